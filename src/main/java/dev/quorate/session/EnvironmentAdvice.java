@@ -14,17 +14,11 @@ import java.util.Set;
  * those with an invalid value. {@code ETCDCTL_API} is not reported: many scripts set it, and it selects the API that is used
  * anyway.
  */
-final class EnvironmentAdvice {
+record EnvironmentAdvice(Map<String, String> environment) {
 
     private static final Map<String, String> OLD = old();
     private static final Set<String> NOT_SETTINGS =
             Set.of("ETCDCTL_API", "ETCDCTL_WATCH_KEY", "ETCDCTL_WATCH_RANGE_END");
-
-    private final Map<String, String> environment;
-
-    EnvironmentAdvice(Map<String, String> environment) {
-        this.environment = environment;
-    }
 
     private static Map<String, String> old() {
         Map<String, String> old = new LinkedHashMap<>();

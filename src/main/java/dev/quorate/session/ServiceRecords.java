@@ -17,7 +17,7 @@ import javax.naming.directory.InitialDirContext;
  * endpoints with TLS and {@code _etcd-client._tcp.DOMAIN} for those without. A service name is appended to the first
  * label, after a hyphen.
  */
-final class ServiceRecords {
+record ServiceRecords(Lookup lookup) {
 
     /** Looks up DNS records. */
     interface Lookup {
@@ -25,12 +25,6 @@ final class ServiceRecords {
          * The SRV records of {@code name}, each {@code priority weight port target}; empty if the name does not exist.
          */
         List<String> records(String name) throws NamingException;
-    }
-
-    private final Lookup lookup;
-
-    ServiceRecords(Lookup lookup) {
-        this.lookup = lookup;
     }
 
     static ServiceRecords ofTheSystem() {

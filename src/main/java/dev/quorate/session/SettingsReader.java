@@ -25,13 +25,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** Creates a session from the settings in force. Their values were checked where they were given. */
-final class SettingsReader {
-
-    private final Function<SettingName, Optional<SettingValue>> values;
-
-    SettingsReader(Function<SettingName, Optional<SettingValue>> values) {
-        this.values = values;
-    }
+record SettingsReader(Function<SettingName, Optional<SettingValue>> values) {
 
     Session session(SettingLayers layers) {
         Optional<String> cluster = layers.base().filter(Base::saved).map(Base::name);

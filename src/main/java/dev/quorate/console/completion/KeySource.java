@@ -10,19 +10,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 
 /** Completes the names of existing keys, segment by segment. */
-final class KeySource implements CompletionSource {
+record KeySource(Connections connections, Lookups lookups, KnownKeys knownKeys) implements CompletionSource {
 
     private static final int DEEPEST_DESCENT = 6;
-
-    private final Connections connections;
-    private final Lookups lookups;
-    private final KnownKeys knownKeys;
-
-    KeySource(Connections connections, Lookups lookups, KnownKeys knownKeys) {
-        this.connections = connections;
-        this.lookups = lookups;
-        this.knownKeys = knownKeys;
-    }
 
     @Override
     public CompletionKind kind() {

@@ -9,7 +9,7 @@ import dev.quorate.kernel.command.ValueTypes;
 import java.util.List;
 
 /** The commands {@code wait} and {@code assert}. */
-public final class ConditionCommands implements CommandGroup {
+public record ConditionCommands(Conditions conditions) implements CommandGroup {
 
     private static final String GRAMMAR = """
                 healthy              every voting member responds and has a leader, and no alarm is active
@@ -27,12 +27,6 @@ public final class ConditionCommands implements CommandGroup {
             "condition",
             ValueTypes.TEXT.named("condition").keeping(Secrecy.CONDITION),
             "for example healthy, or revision >= 100");
-
-    private final Conditions conditions;
-
-    public ConditionCommands(Conditions conditions) {
-        this.conditions = conditions;
-    }
 
     @Override
     public List<CommandSpec> commands() {

@@ -9,16 +9,10 @@ import java.util.List;
 import java.util.Optional;
 
 /** The command {@code history}. */
-public final class HistoryCommands implements CommandGroup {
+public record HistoryCommands(History history) implements CommandGroup {
 
     private static final Argument<Optional<Integer>> COUNT =
             Argument.optional("count", ValueTypes.INT32, "number of recent commands to show (default: all)");
-
-    private final History history;
-
-    public HistoryCommands(History history) {
-        this.history = history;
-    }
 
     @Override
     public List<CommandSpec> commands() {

@@ -8,15 +8,9 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** The commands {@code record start} and {@code record stop}. */
-public final class RecordingCommands implements CommandGroup {
+public record RecordingCommands(Recording recording) implements CommandGroup {
 
     private static final Argument<String> FILE = Argument.required("file", ValueTypes.FILE, "script file to create");
-
-    private final Recording recording;
-
-    public RecordingCommands(Recording recording) {
-        this.recording = recording;
-    }
 
     @Override
     public List<CommandSpec> commands() {

@@ -20,15 +20,7 @@ import java.util.stream.Collectors;
  * Checks every line of a script before its first line runs. Values that are written in the script are checked where they
  * are used: {@code for n in 5 x} and {@code get a --limit $n} do not go together.
  */
-final class ScriptChecker {
-
-    private final CommandChecker lines;
-    private final ScriptFaults faults;
-
-    ScriptChecker(CommandChecker lines, ScriptFaults faults) {
-        this.lines = lines;
-        this.faults = faults;
-    }
+record ScriptChecker(CommandChecker lines, ScriptFaults faults) {
 
     /** @param scope the variables that are set before; afterwards also those that {@code script} sets */
     void check(Script script, Scope scope) {

@@ -24,18 +24,10 @@ import java.util.stream.Collectors;
  * Finds out why endpoints do not answer and combines the reasons into one failure. All endpoints are probed in
  * parallel.
  */
-final class ConnectionDiagnosis {
+record ConnectionDiagnosis(TransportSecurity security, Duration dialTimeout) {
 
     /** Enough for a round trip to anywhere. The endpoints have already had the full dial timeout before. */
     private static final Duration LOOK = Duration.ofMillis(500);
-
-    private final TransportSecurity security;
-    private final Duration dialTimeout;
-
-    ConnectionDiagnosis(TransportSecurity security, Duration dialTimeout) {
-        this.security = security;
-        this.dialTimeout = dialTimeout;
-    }
 
     /** The failure that says why none of the probed endpoints can be reached. */
     OperatorException failure(Map<Endpoint, EndpointProblem> findings) {

@@ -28,13 +28,7 @@ import io.etcd.jetcd.api.AuthUserListResponse;
 import io.etcd.jetcd.api.AuthUserRevokeRoleRequest;
 
 /** The Auth service. */
-final class GrpcAccess implements Access {
-
-    private final Calls calls;
-
-    GrpcAccess(Calls calls) {
-        this.calls = calls;
-    }
+record GrpcAccess(Calls calls) implements Access {
 
     @Override
     public ResponseHeader enable() {

@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The KV service. */
-final class GrpcKeys implements Keys {
+record GrpcKeys(Calls calls) implements Keys {
 
     private static final Rpc<io.etcd.jetcd.api.RangeRequest, io.etcd.jetcd.api.RangeResponse> RANGE =
             Rpc.read(KVGrpc.getRangeMethod());
@@ -38,12 +38,6 @@ final class GrpcKeys implements Keys {
     private static final Rpc<io.etcd.jetcd.api.TxnRequest, io.etcd.jetcd.api.TxnResponse> TXN =
             Rpc.write(KVGrpc.getTxnMethod());
     private static final Rpc<CompactionRequest, CompactionResponse> COMPACT = Rpc.write(KVGrpc.getCompactMethod());
-
-    private final Calls calls;
-
-    GrpcKeys(Calls calls) {
-        this.calls = calls;
-    }
 
     @Override
     public RangeResponse range(RangeRequest request) {

@@ -32,7 +32,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** The Maintenance service. */
-final class GrpcMaintenance implements Maintenance {
+record GrpcMaintenance(Calls calls, Function<Duration, Calls> withTimeout) implements Maintenance {
 
     private static final Rpc<HashKVRequest, HashKVResponse> HASH_KV =
             Rpc.read(MaintenanceGrpc.getHashKVMethod()).local().since("3.3", "endpoint hashkv");
@@ -52,14 +52,6 @@ final class GrpcMaintenance implements Maintenance {
             Rpc.write(io.etcd.jetcd.api.MaintenanceGrpc.getMoveLeaderMethod()).since("3.3", "move-leader");
     private static final Rpc<DowngradeRequest, DowngradeResponse> DOWNGRADE =
             Rpc.write(MaintenanceGrpc.getDowngradeMethod()).since("3.5", "downgrade");
-
-    private final Calls calls;
-    private final Function<Duration, Calls> withTimeout;
-
-    GrpcMaintenance(Calls calls, Function<Duration, Calls> withTimeout) {
-        this.calls = calls;
-        this.withTimeout = withTimeout;
-    }
 
     @Override
     public EndpointStatus status(Endpoint endpoint) {

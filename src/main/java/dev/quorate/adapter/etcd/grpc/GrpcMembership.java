@@ -20,7 +20,7 @@ import io.etcd.jetcd.api.MemberUpdateResponse;
 import java.util.List;
 
 /** The Cluster service. */
-final class GrpcMembership implements Membership {
+record GrpcMembership(Calls calls) implements Membership {
 
     private static final Rpc<MemberListRequest, MemberListResponse> LIST = Rpc.read(ClusterGrpc.getMemberListMethod());
 
@@ -34,12 +34,6 @@ final class GrpcMembership implements Membership {
             Rpc.write(io.etcd.jetcd.api.ClusterGrpc.getMemberPromoteMethod()).since("3.4", "member promote");
 
     private static final int MOST_MEMBERS_AND_URLS = 1000;
-
-    private final Calls calls;
-
-    GrpcMembership(Calls calls) {
-        this.calls = calls;
-    }
 
     @Override
     public MemberList list(boolean linearizable) {

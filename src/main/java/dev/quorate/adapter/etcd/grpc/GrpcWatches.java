@@ -6,13 +6,7 @@ import dev.quorate.adapter.etcd.Watches;
 import java.util.function.Consumer;
 
 /** The Watch service. Each watch has its own stream. */
-final class GrpcWatches implements Watches {
-
-    private final Calls calls;
-
-    GrpcWatches(Calls calls) {
-        this.calls = calls;
-    }
+record GrpcWatches(Calls calls) implements Watches {
 
     @Override
     public Watch open(WatchRequest request, Consumer<WatchResponse> listener) {

@@ -9,19 +9,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /** Finds out why a call through a Unix socket failed. */
-final class SocketProbe {
+record SocketProbe(Path socket, Duration dialTimeout) {
 
     private static final String CHECK =
             "check that etcd is running, and check its listen-client-urls; a path without a leading"
                     + " slash is relative to the current directory";
-
-    private final Path socket;
-    private final Duration dialTimeout;
-
-    SocketProbe(Path socket, Duration dialTimeout) {
-        this.socket = socket;
-        this.dialTimeout = dialTimeout;
-    }
 
     EndpointProblem look() {
         if (!Files.exists(socket)) {

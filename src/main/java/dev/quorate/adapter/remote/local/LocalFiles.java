@@ -29,15 +29,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The files of the local machine. Only files below the root of the host can be changed. */
-final class LocalFiles implements HostFiles {
-
-    private final String host;
-    private final Path root;
-
-    LocalFiles(String host, Path root) {
-        this.host = host;
-        this.root = root;
-    }
+record LocalFiles(String host, Path root) implements HostFiles {
 
     /** A file operation that may fail. */
     @FunctionalInterface

@@ -12,7 +12,7 @@ import java.util.List;
 import net.schmizz.sshj.common.Buffer;
 
 /** The operator's ssh-agent (draft-ietf-sshm-ssh-agent): lists its keys and signs with them. */
-final class Agent {
+record Agent(Path socket) {
 
     private static final byte REQUEST_IDENTITIES = 11;
     private static final byte IDENTITIES_ANSWER = 12;
@@ -20,12 +20,6 @@ final class Agent {
     private static final byte SIGN_RESPONSE = 14;
     private static final int RSA_SHA2_512 = 4;
     private static final int LONGEST_ANSWER = 1 << 20;
-
-    private final Path socket;
-
-    Agent(Path socket) {
-        this.socket = socket;
-    }
 
     /**
      * A public key the agent can sign with.

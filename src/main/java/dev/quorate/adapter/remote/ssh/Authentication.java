@@ -23,16 +23,10 @@ import net.schmizz.sshj.userauth.password.PasswordUtils;
  * Logs in with the keys that are ready, then key files with a passphrase, then a password. Methods that
  * need an operator come last, and questions are asked only if an operator is present.
  */
-final class Authentication {
+record Authentication(Secrets secrets) {
 
     /** Servers delay their answer by some seconds after a failed attempt. */
     private static final Duration PATIENCE = Duration.ofSeconds(30);
-
-    private final Secrets secrets;
-
-    Authentication(Secrets secrets) {
-        this.secrets = secrets;
-    }
 
     /** @throws OperatorException naming the methods tried */
     void logIn(SSHClient client, SshHop stop) throws IOException, InterruptedException {

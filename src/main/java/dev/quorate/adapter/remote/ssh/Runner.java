@@ -17,18 +17,12 @@ import java.time.Duration;
 import java.util.concurrent.TimeoutException;
 
 /** Runs commands on one connection. A command that is interrupted or takes too long is also ended on the host. */
-final class Runner {
+record Runner(Transport connection) {
 
     private static final Duration ENDING = Duration.ofSeconds(4);
 
     /** {@code $1} is the process group. The {@code kill} of dash does not accept {@code --}. */
     private static final ShellScript END = ShellScript.file("end-command", "stop a command");
-
-    private final Transport connection;
-
-    Runner(Transport connection) {
-        this.connection = connection;
-    }
 
     SshHop end() {
         return connection.end();

@@ -28,19 +28,13 @@ import java.util.List;
  * Writes files over SSH: writes a temporary file next to each target, compares its SHA-256, sets its owner and mode, and
  * renames it.
  */
-final class SshFileWriter {
+record SshFileWriter(SshHost host) {
 
     /** Exit status of {@code write-files.sh}. */
     private static final int CHECKSUM_DIFFERS = 70;
 
     private static final ShellScript WRITE = ShellScript.file("write-files", "write files");
     private static final ShellScript CREATE = new ShellScript("create a file", "umask 077; set -C; exec cat >\"$1\"");
-
-    private final SshHost host;
-
-    SshFileWriter(SshHost host) {
-        this.host = host;
-    }
 
     void write(List<NewFile> files) throws InterruptedException {
         List<Object> words = new ArrayList<>();

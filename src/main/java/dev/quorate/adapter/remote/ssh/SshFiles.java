@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The files of a host over SSH. Uses only commands that every Linux has, one command per operation. */
-final class SshFiles implements HostFiles {
+record SshFiles(SshHost host) implements HostFiles {
 
     static final Duration LONGEST_TRANSFER = Duration.ofHours(2);
 
@@ -43,12 +43,6 @@ final class SshFiles implements HostFiles {
 
     /** Prints the metadata on the first line, then the content. */
     private static final String PRESENT = "LC_ALL=C stat -c '%F|%s|%a|%U|%G|%n' -- \"$1\" && cat -- \"$1\"";
-
-    private final SshHost host;
-
-    SshFiles(SshHost host) {
-        this.host = host;
-    }
 
     @Override
     public Optional<FileFacts> stat(Path path) throws InterruptedException {

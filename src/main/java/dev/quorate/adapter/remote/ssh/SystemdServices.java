@@ -19,7 +19,7 @@ import java.util.Optional;
  * systemd units. Starting does not wait until a unit of {@code Type=notify} is ready: an etcd member is ready only when there
  * is a quorum.
  */
-final class SystemdServices implements Services {
+record SystemdServices(SshHost host) implements Services {
 
     private static final Duration LONGEST_JOB = Duration.ofMinutes(3);
 
@@ -33,12 +33,6 @@ final class SystemdServices implements Services {
     private static final ShellScript STOP = new ShellScript("stop a unit", START.text());
     private static final ShellScript CHANGED =
             ShellScript.file("changed-since-start", "compare the process with its files");
-
-    private final SshHost host;
-
-    SystemdServices(SshHost host) {
-        this.host = host;
-    }
 
     @Override
     public ServiceStatus status(String service) throws InterruptedException {

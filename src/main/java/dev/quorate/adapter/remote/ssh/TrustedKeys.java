@@ -19,18 +19,12 @@ import java.util.stream.Stream;
  * Decides whether a server is the one that was meant, from all that the configuration names: files and commands of known
  * hosts, certificate authorities and revoked keys. As in ssh, a certificate that is not accepted counts as its bare key.
  */
-final class TrustedKeys {
+record TrustedKeys(SshHop stop) {
 
     private static final List<Path> SYSTEM_FILES =
             List.of(Path.of("/etc/ssh/ssh_known_hosts"), Path.of("/etc/ssh/ssh_known_hosts2"));
     private static final List<String> TYPES =
             List.of("ssh-ed25519", "ecdsa-sha2-nistp256", "ecdsa-sha2-nistp384", "ecdsa-sha2-nistp521", "ssh-rsa");
-
-    private final SshHop stop;
-
-    TrustedKeys(SshHop stop) {
-        this.stop = stop;
-    }
 
     /** What to ask for first: the types of known keys, and all certificates if an authority is known. sshj goes by type. */
     List<String> algorithms(boolean certificates) throws InterruptedException {

@@ -13,7 +13,7 @@ import dev.quorate.session.Connections;
 import java.util.List;
 
 /** {@code role …}. */
-public final class RoleCommands implements CommandGroup {
+public record RoleCommands(Connections connections) implements CommandGroup {
 
     private static final Argument<String> NEW_ROLE =
             Argument.required("role", ValueTypes.TEXT.named("role"), "name of the new role");
@@ -21,12 +21,6 @@ public final class RoleCommands implements CommandGroup {
             Argument.required("permission", ValueTypes.choice(Permission.Type.class), "permission to grant");
     private static final PermittedKeys GRANTED = PermittedKeys.named("grants");
     private static final PermittedKeys REVOKED = PermittedKeys.named("revokes");
-
-    private final Connections connections;
-
-    public RoleCommands(Connections connections) {
-        this.connections = connections;
-    }
 
     @Override
     public List<CommandSpec> commands() {

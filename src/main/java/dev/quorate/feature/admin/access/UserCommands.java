@@ -14,7 +14,7 @@ import dev.quorate.session.Connections;
 import java.util.List;
 
 /** {@code user …}. */
-public final class UserCommands implements CommandGroup {
+public record UserCommands(Connections connections, boolean asEtcdctl) implements CommandGroup {
 
     private static final String ADD_DETAILS = """
             Asks for the password twice. With --interactive=false, the password is read from standard input.
@@ -26,14 +26,6 @@ public final class UserCommands implements CommandGroup {
     private static final Argument<String> NEW_USER =
             Argument.required("user[:password]", ValueTypes.LOGIN.named("user"), "name of the new user");
     private static final Flag<Boolean> DETAIL = Flag.bool("detail", "also show the permissions of each role");
-
-    private final Connections connections;
-    private final boolean asEtcdctl;
-
-    public UserCommands(Connections connections, boolean asEtcdctl) {
-        this.asEtcdctl = asEtcdctl;
-        this.connections = connections;
-    }
 
     @Override
     public List<CommandSpec> commands() {

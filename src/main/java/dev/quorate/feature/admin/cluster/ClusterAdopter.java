@@ -27,17 +27,9 @@ import java.util.List;
 import java.util.Map;
 
 /** Adopts the cluster the session is connected to, or the one on the hosts that the line names. */
-final class ClusterAdopter {
+record ClusterAdopter(Connections connections, ClusterHosts hosts) {
 
     private static final Duration LONGEST_LOOK = Duration.ofSeconds(10);
-
-    private final Connections connections;
-    private final ClusterHosts hosts;
-
-    ClusterAdopter(Connections connections, ClusterHosts hosts) {
-        this.connections = connections;
-        this.hosts = hosts;
-    }
 
     Adoption adopt(Values line) throws InterruptedException {
         SshSpec ssh =

@@ -31,17 +31,11 @@ import java.util.stream.Stream;
 /**
  * Reads a cluster from another tool's inventory (a file, standard input or hcloud), or from the files of its members.
  */
-final class ClusterImport {
+record ClusterImport(Host local) {
 
     private static final String STANDARD_INPUT = "-";
     private static final int MOST_TOLD = 10;
     private static final int MOST_LINES = 500_000;
-
-    private final Host local;
-
-    ClusterImport(Host local) {
-        this.local = local;
-    }
 
     /**
      * The imported cluster.

@@ -24,15 +24,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Writes the file of a new cluster, from members that were found elsewhere and the settings on the line. */
-final class NewCluster {
-
-    private final ClusterFiles files;
-    private final Supplier<String> tokens;
-
-    NewCluster(ClusterFiles files, Supplier<String> tokens) {
-        this.files = files;
-        this.tokens = tokens;
-    }
+record NewCluster(ClusterFiles files, Supplier<String> tokens) {
 
     /**
      * A cluster of {@code members} with the settings that the line starts from. If {@code members} is empty, the

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** {@code connect}. */
-public final class ConnectCommands implements CommandGroup {
+public record ConnectCommands(ClusterConnector connector) implements CommandGroup {
 
     private static final Argument<List<String>> ENDPOINTS = Argument.oneOrMore(
             "endpoints",
@@ -23,12 +23,6 @@ public final class ConnectCommands implements CommandGroup {
             ValueTypes.TEXT.named("name"),
             "saves the connection as a context with this name; the first saved context becomes the"
                     + " default for new consoles");
-
-    private final ClusterConnector connector;
-
-    public ConnectCommands(ClusterConnector connector) {
-        this.connector = connector;
-    }
 
     @Override
     public List<CommandSpec> commands() {

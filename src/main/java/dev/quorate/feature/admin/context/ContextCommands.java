@@ -25,7 +25,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** {@code use} and {@code context …}. */
-public final class ContextCommands implements CommandGroup {
+public record ContextCommands(Sessions sessions, SessionResolver resolver, ContextStore contexts)
+        implements CommandGroup {
 
     private static final String GROUP = "Session";
     private static final ValueType<String> SAVED = ValueTypes.TEXT.named("name").completing(CompletionKind.CONTEXT);
@@ -38,16 +39,6 @@ public final class ContextCommands implements CommandGroup {
             Argument.optional("name", SAVED, "a saved context, or - for the cluster that was in use before");
     private static final Flag<Boolean> NONE =
             Flag.bool("none", "uses no context, only the settings from the environment");
-
-    private final Sessions sessions;
-    private final SessionResolver resolver;
-    private final ContextStore contexts;
-
-    public ContextCommands(Sessions sessions, SessionResolver resolver, ContextStore contexts) {
-        this.sessions = sessions;
-        this.resolver = resolver;
-        this.contexts = contexts;
-    }
 
     @Override
     public List<CommandSpec> commands() {

@@ -24,7 +24,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** {@code protect}, {@code unprotect} and {@code unlock}. */
-public final class ProtectionCommands implements CommandGroup {
+public record ProtectionCommands(Sessions sessions, ContextStore contexts, Protection protection)
+        implements CommandGroup {
 
     private static final Duration LONGEST = Duration.ofHours(8);
     private static final Argument<Optional<String>> WHICH = Argument.optional(
@@ -36,16 +37,6 @@ public final class ProtectionCommands implements CommandGroup {
             Argument.required("duration", A_WHILE, "how long to allow changes, such as 15m; at most 8h");
     private static final Argument<List<String>> REASON = Argument.oneOrMore(
             "reason", ValueType.of("reason", ProtectionCommands::reason), "reason, which is written to the audit log");
-
-    private final Sessions sessions;
-    private final ContextStore contexts;
-    private final Protection protection;
-
-    public ProtectionCommands(Sessions sessions, ContextStore contexts, Protection protection) {
-        this.sessions = sessions;
-        this.contexts = contexts;
-        this.protection = protection;
-    }
 
     @Override
     public List<CommandSpec> commands() {

@@ -20,7 +20,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /** {@code set} and {@code unset}: settings of the console, until it ends. */
-public final class SettingCommands implements CommandGroup {
+public record SettingCommands(Sessions sessions, SessionResolver resolver, Connections connections)
+        implements CommandGroup {
 
     private static final String GROUP = "Session";
     private static final List<String> WORDS = Arrays.stream(SettingName.values())
@@ -40,16 +41,6 @@ public final class SettingCommands implements CommandGroup {
 
     private static final Argument<String> VALUE =
             Argument.required("value", ValueTypes.TEXT.named("value").keeping(OF_SETTING), "the new value");
-
-    private final Sessions sessions;
-    private final SessionResolver resolver;
-    private final Connections connections;
-
-    public SettingCommands(Sessions sessions, SessionResolver resolver, Connections connections) {
-        this.sessions = sessions;
-        this.resolver = resolver;
-        this.connections = connections;
-    }
 
     @Override
     public List<CommandSpec> commands() {

@@ -24,19 +24,9 @@ import java.util.stream.Collectors;
 /**
  * Adds a public key to {@code authorized_keys} on every host that lacks it, then asks each server whether it accepts the key.
  */
-final class CopyKey {
+record CopyKey(SshHosts connections, Function<SshSettings, Host> audited, Invocation line) {
 
     private static final ShellScript ADD = ShellScript.file("add-authorized-key", "write ~/.ssh/authorized_keys");
-
-    private final SshHosts connections;
-    private final Function<SshSettings, Host> audited;
-    private final Invocation line;
-
-    CopyKey(SshHosts connections, Function<SshSettings, Host> audited, Invocation line) {
-        this.audited = audited;
-        this.connections = connections;
-        this.line = line;
-    }
 
     void to(List<SshSettings> hosts, PublicKey key, int width) throws InterruptedException {
         String names = hosts.stream().map(SshSettings::name).collect(Collectors.joining(", "));

@@ -25,15 +25,7 @@ import java.util.stream.Collectors;
  * Runs a command typed by an operator. With one host, its output is shown as it arrives; with several, equal output is shown
  * once.
  */
-final class Exec {
-
-    private final Function<SshSettings, Host> connections;
-    private final Invocation line;
-
-    Exec(Function<SshSettings, Host> connections, Invocation line) {
-        this.connections = connections;
-        this.line = line;
-    }
+record Exec(Function<SshSettings, Host> connections, Invocation line) {
 
     void run(HostCommandLine command, List<SshSettings> hosts) throws InterruptedException {
         if (!command.onlyLooks() && !confirmed(command, hosts)) {

@@ -9,15 +9,7 @@ import dev.quorate.kernel.guard.Risk;
 import java.util.List;
 
 /** Shows the keys of all hosts, and adds the unknown ones to {@code known_hosts} after one confirmation. */
-final class HostTrust {
-
-    private final SshHosts connections;
-    private final Invocation line;
-
-    HostTrust(SshHosts connections, Invocation line) {
-        this.connections = connections;
-        this.line = line;
-    }
+record HostTrust(SshHosts connections, Invocation line) {
 
     void establish(List<SshSettings> hosts, int width, boolean acceptNew) throws InterruptedException {
         List<CommandAnswer<SeenHostKey>> answers =

@@ -12,16 +12,10 @@ import dev.quorate.session.view.HexIds;
 import java.util.List;
 
 /** The commands {@code alarm list} and {@code alarm disarm}. */
-public final class AlarmCommands implements CommandGroup {
+public record AlarmCommands(Connections connections) implements CommandGroup {
 
     private static final String GROUP = "Health";
     private static final Alarm EVERY = new Alarm(0, Alarm.Type.NONE);
-
-    private final Connections connections;
-
-    public AlarmCommands(Connections connections) {
-        this.connections = connections;
-    }
 
     @Override
     public List<CommandSpec> commands() {

@@ -11,19 +11,13 @@ import dev.quorate.session.Connections;
 import java.util.List;
 
 /** The commands {@code downgrade validate|enable|cancel}. */
-public final class DowngradeCommands implements CommandGroup {
+public record DowngradeCommands(Connections connections) implements CommandGroup {
 
     private static final String GROUP = "Cluster";
     private static final Argument<String> TARGET = Argument.required(
             "version",
             ValueTypes.TEXT.named("version"),
             "version to downgrade to, which must be one minor version lower, such as 3.5");
-
-    private final Connections connections;
-
-    public DowngradeCommands(Connections connections) {
-        this.connections = connections;
-    }
 
     @Override
     public List<CommandSpec> commands() {

@@ -14,19 +14,13 @@ import dev.quorate.session.view.HexIds;
 import java.util.List;
 
 /** The commands {@code endpoint status|health|hashkv}. */
-public final class EndpointCommands implements CommandGroup {
+public record EndpointCommands(EndpointSurvey survey) implements CommandGroup {
 
     private static final String GROUP = "Health";
     private static final Flag<Boolean> CLUSTER =
             Flag.bool("cluster", "queries all endpoints in the member list instead of the session's endpoints");
     private static final Flag<Long> REVISION =
             Flag.value("rev", ValueTypes.INT64, 0L, "last revision to include in the hash; 0 for the latest revision");
-
-    private final EndpointSurvey survey;
-
-    public EndpointCommands(EndpointSurvey survey) {
-        this.survey = survey;
-    }
 
     @Override
     public List<CommandSpec> commands() {

@@ -8,16 +8,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Finds members by name, or by ID as in etcdctl. */
-final class MemberFinder {
+record MemberFinder(Connections connections) {
 
     /** Number of digits in a complete ID. Such an ID is not looked up first, so that an unknown one gives etcd's own error. */
     private static final int DIGITS_OF_AN_ID = 16;
-
-    private final Connections connections;
-
-    MemberFinder(Connections connections) {
-        this.connections = connections;
-    }
 
     /** The ID of the member with the name {@code word}, else {@code word} itself as a hexadecimal ID. */
     long find(String word) {

@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /** Commands on the certificate authority: {@code pki init}, {@code unlock}, {@code lock}, {@code revoke} and {@code crl}. */
-final class AuthorityCommands implements CommandGroup {
+record AuthorityCommands(Stores stores, Passphrases passphrases) implements CommandGroup {
 
     private static final Flag<Optional<Subject>> SUBJECT = Flag.optional(
             "subject", PkiValues.SUBJECT, "subject of the CA, such as /C=CA/O=etcd/CN=etcd CA (default: CN=etcd CA)");
@@ -69,14 +69,6 @@ final class AuthorityCommands implements CommandGroup {
 
           pki init --subject "/O=Example/CN=etcd CA" --key-type ec-p384 --days 7305 --encrypt
         """;
-
-    private final Stores stores;
-    private final Passphrases passphrases;
-
-    AuthorityCommands(Stores stores, Passphrases passphrases) {
-        this.stores = stores;
-        this.passphrases = passphrases;
-    }
 
     @Override
     public List<CommandSpec> commands() {

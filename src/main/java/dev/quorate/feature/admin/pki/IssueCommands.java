@@ -24,7 +24,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Commands that create certificates: {@code pki issue}, {@code pki request} and {@code pki renew}. */
-final class IssueCommands implements CommandGroup {
+record IssueCommands(
+        Stores stores, Passphrases passphrases, CertificateCommands.Installer installer, Supplier<KubeadmPki> kubeadm)
+        implements CommandGroup {
 
     static final Argument<Optional<String>> NAME =
             Argument.optional("name", PkiValues.CERTIFICATE, "name of the certificate");
@@ -67,22 +69,6 @@ final class IssueCommands implements CommandGroup {
           pki renew --within 30d
           pki renew --all --install
         """;
-
-    private final Stores stores;
-    private final Passphrases passphrases;
-    private final CertificateCommands.Installer installer;
-    private final Supplier<KubeadmPki> kubeadm;
-
-    IssueCommands(
-            Stores stores,
-            Passphrases passphrases,
-            CertificateCommands.Installer installer,
-            Supplier<KubeadmPki> kubeadm) {
-        this.kubeadm = kubeadm;
-        this.stores = stores;
-        this.passphrases = passphrases;
-        this.installer = installer;
-    }
 
     @Override
     public List<CommandSpec> commands() {

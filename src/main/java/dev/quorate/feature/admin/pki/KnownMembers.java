@@ -9,17 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The members of the current cluster: from its member list, or from the endpoints if no member answers. */
-final class KnownMembers {
+record KnownMembers(Sessions sessions, Connections connections) {
 
     private static final int PEER_PORT_AFTER_CLIENT_PORT = 1;
-
-    private final Sessions sessions;
-    private final Connections connections;
-
-    KnownMembers(Sessions sessions, Connections connections) {
-        this.sessions = sessions;
-        this.connections = connections;
-    }
 
     /** Empty if no member answers. A single member can answer, without a quorum. */
     private List<Member> members() {

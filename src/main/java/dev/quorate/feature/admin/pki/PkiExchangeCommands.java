@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Commands that import certificates from other programs and export them: {@code pki import} and {@code pki export}. */
-final class PkiExchangeCommands implements CommandGroup {
+record PkiExchangeCommands(Stores stores, Passphrases passphrases) implements CommandGroup {
 
     static final Argument<Path> CERTIFICATE =
             Argument.required("certificate", PkiValues.FILE, "a certificate file, or a directory");
@@ -68,14 +68,6 @@ final class PkiExchangeCommands implements CommandGroup {
           pki export root --format pkcs12 --to root.p12
           pki export apiserver-etcd-client --format kubeadm --to kubernetes-pki
         """;
-
-    private final Stores stores;
-    private final Passphrases passphrases;
-
-    PkiExchangeCommands(Stores stores, Passphrases passphrases) {
-        this.stores = stores;
-        this.passphrases = passphrases;
-    }
 
     @Override
     public List<CommandSpec> commands() {

@@ -16,15 +16,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /** Checks whether a certificate, a key and an authority belong together. */
-final class Verification {
-
-    private final Instant now;
-    private final PassphraseSource passphrases;
-
-    Verification(Instant now, PassphraseSource passphrases) {
-        this.now = now;
-        this.passphrases = passphrases;
-    }
+record Verification(Instant now, PassphraseSource passphrases) {
 
     /** @param revoked serials of the certificates that the authority revoked, if known */
     record Trusted(Path certificate, Set<String> revoked) {

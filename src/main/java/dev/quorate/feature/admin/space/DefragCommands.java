@@ -13,7 +13,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** The command {@code defrag}. */
-final class DefragCommands implements CommandGroup {
+record DefragCommands(
+        RollingDefrag defrag, SpaceSurvey survey, PolicyFlags policies, Supplier<ApiOperationRunner> operations)
+        implements CommandGroup {
 
     private static final Flag<Boolean> CLUSTER =
             Flag.bool("cluster", "defragments all endpoints in the member list instead of the session's endpoints");
@@ -24,19 +26,6 @@ final class DefragCommands implements CommandGroup {
             "when",
             ValueType.of("rule", DefragRule::parse),
             "like --rolling, but only for members that match a rule such as 'fragmented > 40% || free" + " > 200MiB'");
-
-    private final RollingDefrag defrag;
-    private final SpaceSurvey survey;
-    private final PolicyFlags policies;
-    private final Supplier<ApiOperationRunner> operations;
-
-    DefragCommands(
-            RollingDefrag defrag, SpaceSurvey survey, PolicyFlags policies, Supplier<ApiOperationRunner> operations) {
-        this.defrag = defrag;
-        this.survey = survey;
-        this.policies = policies;
-        this.operations = operations;
-    }
 
     @Override
     public List<CommandSpec> commands() {

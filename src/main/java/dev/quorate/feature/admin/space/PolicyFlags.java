@@ -11,24 +11,12 @@ import dev.quorate.session.health.ClusterState;
 import java.util.function.Supplier;
 
 /** Creates a {@link DefragPolicy} from the flags of a command and what is known about the session's cluster. */
-final class PolicyFlags {
+record PolicyFlags(Sessions sessions, StateDirectory home, Supplier<ClusterHosts> hosts, SpaceSurvey survey) {
 
     static final Flag<Boolean> ALLOW_OUTAGE =
             Flag.bool("allow-outage", "continues even if the cluster has no quorum during defragmentation");
     static final Flag<Boolean> FORCE =
             Flag.bool("force", "continues even if defragmentation can corrupt data in this version of etcd");
-
-    private final Sessions sessions;
-    private final StateDirectory home;
-    private final Supplier<ClusterHosts> hosts;
-    private final SpaceSurvey survey;
-
-    PolicyFlags(Sessions sessions, StateDirectory home, Supplier<ClusterHosts> hosts, SpaceSurvey survey) {
-        this.sessions = sessions;
-        this.home = home;
-        this.hosts = hosts;
-        this.survey = survey;
-    }
 
     DefragPolicy policy(Invocation line, ClusterState state, DefragRule rule) throws InterruptedException {
         return new DefragPolicy(rule, survey.quotas(state), disk(), line.get(FORCE), line.get(ALLOW_OUTAGE));

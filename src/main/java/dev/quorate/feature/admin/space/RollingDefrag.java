@@ -26,15 +26,7 @@ import java.util.stream.Collectors;
  * Defragments one member after another. The leader comes last, because it may lose leadership while it does not respond. The
  * results are in the order of the endpoints, as with etcdctl.
  */
-final class RollingDefrag {
-
-    private final EndpointSurvey survey;
-    private final Connections connections;
-
-    RollingDefrag(EndpointSurvey survey, Connections connections) {
-        this.survey = survey;
-        this.connections = connections;
-    }
+record RollingDefrag(EndpointSurvey survey, Connections connections) {
 
     /** What would be defragmented, in this order. */
     List<String> preview(boolean cluster) throws InterruptedException {

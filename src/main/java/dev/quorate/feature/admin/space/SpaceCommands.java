@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The commands {@code space} and {@code space recover}. */
-final class SpaceCommands implements CommandGroup {
+record SpaceCommands(SpaceSurvey survey, SpaceRecovery recovery) implements CommandGroup {
 
     private static final String GROUP = "Space";
 
@@ -25,14 +25,6 @@ final class SpaceCommands implements CommandGroup {
     static final Flag<Boolean> NO_SNAPSHOT = Flag.bool("no-snapshot", "does not save a snapshot before compacting");
     static final Flag<Long> KEEP =
             Flag.value("keep", ValueTypes.DECIMAL.named("revisions"), 1L, "number of recent revisions to keep");
-
-    private final SpaceSurvey survey;
-    private final SpaceRecovery recovery;
-
-    SpaceCommands(SpaceSurvey survey, SpaceRecovery recovery) {
-        this.survey = survey;
-        this.recovery = recovery;
-    }
 
     @Override
     public List<CommandSpec> commands() {

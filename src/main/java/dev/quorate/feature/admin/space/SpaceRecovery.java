@@ -18,15 +18,14 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Runs {@code space recover} if it is needed, and reports what took the space. */
-final class SpaceRecovery {
+record SpaceRecovery(
+        SpaceSurvey survey,
+        PolicyFlags policies,
+        SnapshotDestination snapshots,
+        Supplier<ApiOperationRunner> operations) {
 
     private static final DateTimeFormatter TIMESTAMP =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
-
-    private final SpaceSurvey survey;
-    private final PolicyFlags policies;
-    private final SnapshotDestination snapshots;
-    private final Supplier<ApiOperationRunner> operations;
 
     /**
      * Where snapshots are saved, and what saves them.
@@ -39,17 +38,6 @@ final class SpaceRecovery {
             Path folder = sessions.current().cluster().map(home::cluster).orElseGet(() -> home.seen(clusterId));
             return folder.resolve("snapshots").resolve("full-" + TIMESTAMP.format(clock.instant()) + ".db");
         }
-    }
-
-    SpaceRecovery(
-            SpaceSurvey survey,
-            PolicyFlags policies,
-            SnapshotDestination snapshots,
-            Supplier<ApiOperationRunner> operations) {
-        this.survey = survey;
-        this.policies = policies;
-        this.snapshots = snapshots;
-        this.operations = operations;
     }
 
     void run(Invocation line) throws Exception {

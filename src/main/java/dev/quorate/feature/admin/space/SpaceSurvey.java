@@ -23,19 +23,9 @@ import java.util.Optional;
 import java.util.function.LongPredicate;
 
 /** Finds out how full the databases of the session's cluster are, and what fills them. */
-final class SpaceSurvey {
+record SpaceSurvey(Sessions sessions, Connections connections, SizeLog sizes) {
 
     private static final int LEASES_CHECKED = 500;
-
-    private final Sessions sessions;
-    private final Connections connections;
-    private final SizeLog sizes;
-
-    SpaceSurvey(Sessions sessions, Connections connections, SizeLog sizes) {
-        this.sessions = sessions;
-        this.connections = connections;
-        this.sizes = sizes;
-    }
 
     /** @throws OperatorException if no member reports its status */
     ClusterState state() throws InterruptedException {

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The command {@code tree}. */
-final class TreeCommands implements CommandGroup {
+record TreeCommands(Connections connections) implements CommandGroup {
 
     private static final Argument<Optional<String>> PREFIX =
             Argument.optional("prefix", ValueTypes.KEY, "key prefix to show (default: all keys)");
@@ -22,12 +22,6 @@ final class TreeCommands implements CommandGroup {
     private static final Flag<Boolean> LIST =
             Flag.bool("list", "lists only one level, as ls does at a terminal (up to 1,000 lines by default)");
     private static final int LINES_OF_LIST = 1_000;
-
-    private final Connections connections;
-
-    TreeCommands(Connections connections) {
-        this.connections = connections;
-    }
 
     @Override
     public List<CommandSpec> commands() {

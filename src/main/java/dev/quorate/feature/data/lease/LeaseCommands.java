@@ -13,7 +13,7 @@ import dev.quorate.session.Connections;
 import java.util.List;
 
 /** The commands {@code lease …}. */
-public final class LeaseCommands implements CommandGroup {
+public record LeaseCommands(Connections connections, boolean asEtcdctl) implements CommandGroup {
 
     private static final String GROUP = "Keys";
     private static final Argument<Long> TTL =
@@ -22,14 +22,6 @@ public final class LeaseCommands implements CommandGroup {
             Argument.required("leaseID", ValueTypes.LEASE, "the lease, in hexadecimal");
     private static final Flag<Boolean> KEYS = Flag.bool("keys", "show the keys that are attached to the lease");
     private static final Flag<Boolean> ONCE = Flag.bool("once", "renew the lease once and exit");
-
-    private final Connections connections;
-    private final boolean asEtcdctl;
-
-    public LeaseCommands(Connections connections, boolean asEtcdctl) {
-        this.asEtcdctl = asEtcdctl;
-        this.connections = connections;
-    }
 
     @Override
     public List<CommandSpec> commands() {

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The commands {@code lock} and {@code elect}. */
-public final class LockCommands implements CommandGroup {
+public record LockCommands(Connections connections, boolean asEtcdctl) implements CommandGroup {
 
     private static final String GROUP = "Keys";
     /** The default of etcd's client, in seconds. */
@@ -36,14 +36,6 @@ public final class LockCommands implements CommandGroup {
             Argument.optional("proposal", ValueTypes.DATA.named("value"), "value of the leader's key");
     private static final Flag<Boolean> LISTEN =
             Flag.bool("listen", "only show the leader").shortName('l');
-
-    private final Connections connections;
-    private final boolean asEtcdctl;
-
-    public LockCommands(Connections connections, boolean asEtcdctl) {
-        this.asEtcdctl = asEtcdctl;
-        this.connections = connections;
-    }
 
     @Override
     public List<CommandSpec> commands() {

@@ -11,20 +11,10 @@ import java.util.HashSet;
 import java.util.Set;
 
 /** Prevents a cluster from being mirrored to itself, where the mirror would copy its own writes forever. */
-final class SelfCheck {
+record SelfCheck(MirrorRequest request, EtcdClient source, EtcdClient destination) {
 
     /** The flags for the source cluster; those for the destination begin with {@code dest-}. */
     private static final String OWN_FLAG = "--(cacert|cert|key|user|password)\\b";
-
-    private final MirrorRequest request;
-    private final EtcdClient source;
-    private final EtcdClient destination;
-
-    SelfCheck(MirrorRequest request, EtcdClient source, EtcdClient destination) {
-        this.request = request;
-        this.source = source;
-        this.destination = destination;
-    }
 
     /** @throws OperatorException if both are the same cluster and the prefixes overlap, or if either cannot be reached */
     void requireAnotherCluster() {

@@ -18,15 +18,11 @@ import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
 /** Runs load checks on a cluster. */
-final class LoadChecks {
+record LoadChecks(EtcdClient client, Request request, Listener listener) {
 
     private static final Writers.Size MANY_WRITES = new Writers.Size(256, 1024);
     private static final Writers.Size MUCH_DATA = new Writers.Size(512, 512);
     private static final double MEBIBYTE = 1024 * 1024;
-
-    private final EtcdClient client;
-    private final Request request;
-    private final Listener listener;
 
     /**
      * The options of a check.
@@ -44,12 +40,6 @@ final class LoadChecks {
      * @param progress receives the number of keys written so far
      */
     record Listener(Consumer<String> result, Consumer<String> note, IntConsumer progress) {}
-
-    LoadChecks(EtcdClient client, Request request, Listener listener) {
-        this.client = client;
-        this.request = request;
-        this.listener = listener;
-    }
 
     /** Writes at the load's rate for {@code duration}. */
     CheckResult performance(Duration duration) throws InterruptedException {

@@ -12,15 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** {@code status}. */
-public final class StatusCommands implements CommandGroup {
-
-    private final ClusterStatus status;
-    private final RecordWarnings records;
-
-    public StatusCommands(ClusterStatus status, RecordWarnings records) {
-        this.records = records;
-        this.status = status;
-    }
+public record StatusCommands(ClusterStatus status, RecordWarnings records) implements CommandGroup {
 
     @Override
     public List<CommandSpec> commands() {

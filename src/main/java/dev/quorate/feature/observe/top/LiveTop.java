@@ -8,22 +8,10 @@ import java.util.List;
 import java.util.Optional;
 
 /** The live view of a cluster, until the operator leaves it. */
-final class LiveTop {
+record LiveTop(ClusterMonitor monitor, Optional<String> cluster, ZoneId zone, RunningWork work) {
 
     /** The longest time between two frames. They show what is known by then, so no member delays them. */
     private static final Duration FRAME = Duration.ofSeconds(1);
-
-    private final ClusterMonitor monitor;
-    private final Optional<String> cluster;
-    private final ZoneId zone;
-    private final RunningWork work;
-
-    LiveTop(ClusterMonitor monitor, Optional<String> cluster, ZoneId zone, RunningWork work) {
-        this.work = work;
-        this.monitor = monitor;
-        this.cluster = cluster;
-        this.zone = zone;
-    }
 
     void run(LiveScreen screen) {
         try (screen) {

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The command {@code top}. */
-final class TopCommands implements CommandGroup {
+record TopCommands(ClusterMonitors monitors) implements CommandGroup {
 
     private static final Flag<Boolean> BATCH =
             Flag.bool("batch", "print one result after another instead of a live view");
@@ -24,12 +24,6 @@ final class TopCommands implements CommandGroup {
             TopInterval.TYPE,
             Duration.ofSeconds(1),
             "how often to query each member; metrics are read at most every 5s");
-
-    private final ClusterMonitors monitors;
-
-    TopCommands(ClusterMonitors monitors) {
-        this.monitors = monitors;
-    }
 
     @Override
     public List<CommandSpec> commands() {

@@ -16,21 +16,11 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** Draws the live view. */
-final class TopPainter {
+record TopPainter(ZoneId zone, int width, boolean unicode) {
 
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss");
     private static final int MOST_JOBS = 4;
     private static final String GAP = "  ";
-
-    private final ZoneId zone;
-    private final int width;
-    private final boolean unicode;
-
-    TopPainter(ZoneId zone, int width, boolean unicode) {
-        this.zone = zone;
-        this.width = width;
-        this.unicode = unicode;
-    }
 
     MemberTable table(ClusterReading reading, TopControls controls) {
         return new MemberTable(controls.inOrder(reading.members()), width, unicode);

@@ -30,7 +30,9 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /** The commands {@code sandbox …} for the sandbox. All commands for clusters work on it too. */
-public final class SandboxCommands implements CommandGroup {
+public record SandboxCommands(
+        Supplier<Sandbox> sandbox, Supplier<OperationRunner> operations, Supplier<ClusterContexts> contexts)
+        implements CommandGroup {
 
     private static final Argument<String> MEMBER = Argument.required(
             "member", ValueTypes.TEXT.named("name").completing(CompletionKind.MEMBER), "name of the member");
@@ -39,17 +41,6 @@ public final class SandboxCommands implements CommandGroup {
     private static final Flag<Optional<EtcdVersion>> ETCD_VERSION =
             EtcdVersionFlag.of("the etcd version of a new sandbox (default: the newest on this machine)");
     private static final Flag<Boolean> PURGE = Flag.bool("purge", "also delete the data, certificates and settings");
-
-    private final Supplier<Sandbox> sandbox;
-    private final Supplier<OperationRunner> operations;
-    private final Supplier<ClusterContexts> contexts;
-
-    public SandboxCommands(
-            Supplier<Sandbox> sandbox, Supplier<OperationRunner> operations, Supplier<ClusterContexts> contexts) {
-        this.sandbox = sandbox;
-        this.operations = operations;
-        this.contexts = contexts;
-    }
 
     @Override
     public List<CommandSpec> commands() {

@@ -25,19 +25,13 @@ import java.util.Set;
 import java.util.function.Function;
 
 /** Reads the settings of one certificate role. */
-final class RoleReader {
+record RoleReader(Section section) {
 
     static final Function<String, Optional<Subject>> SUBJECT = Words.lenient(Subject::parse);
     static final String SUBJECT_REMEDY = "use the form /C=CA/O=etcd/CN={member}";
     static final Function<String, Optional<KeyType>> KEY = KeyType::named;
     static final String KEY_REMEDY = "use one of: " + KeyType.words();
     static final Function<String, Optional<Duration>> VALIDITY = Periods::parse;
-
-    private final Section section;
-
-    RoleReader(Section section) {
-        this.section = section;
-    }
 
     static AlternativeName alternativeName(String text) {
         return AlternativeName.of(text);

@@ -12,16 +12,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Finds the services of a compose file that run etcd. */
-final class ComposeServices {
+record ComposeServices(ConfigurationReader reader) {
 
     /** {@code $$} is a dollar sign, and {@code ${NAME:-value}} a variable with a default value, which is used here. */
     private static final Pattern REFERENCE = Pattern.compile("\\$(\\$)|\\$\\{\\w+:?-([^}]*)}");
-
-    private final ConfigurationReader reader;
-
-    ComposeServices(ConfigurationReader reader) {
-        this.reader = reader;
-    }
 
     List<Contained> read(PlainValue services) {
         List<Contained> found = new ArrayList<>();

@@ -11,18 +11,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Finds the programs in a supervisord configuration that run etcd. */
-final class SupervisorPrograms {
+record SupervisorPrograms(ConfigurationReader reader) {
 
     private static final Pattern HEADING = Pattern.compile("(?m)^\\[program:([^\\]]+)]\\s*$");
     private static final Pattern SETTING = Pattern.compile("([a-z_]+)\\s*[=:]\\s*(.*)");
     private static final Pattern VARIABLE =
             Pattern.compile("([A-Za-z_][A-Za-z0-9_]*)\\s*=\\s*(\"[^\"]*\"|'[^']*'|[^,]*)\\s*,?\\s*");
-
-    private final ConfigurationReader reader;
-
-    SupervisorPrograms(ConfigurationReader reader) {
-        this.reader = reader;
-    }
 
     static boolean isOne(String text) {
         return HEADING.matcher(text).find();
