@@ -58,12 +58,12 @@ class KilledStoreTest {
     }
 
     @FunctionalInterface
-    private interface Looking {
+    private interface Inspecting {
         void at(Path directory, Certificate before);
     }
 
     /** Lets {@code change} die before each of its changes of the directory in turn, then live through, and looks each time. */
-    private void atEveryInstant(Consumer<Path> preparation, Consumer<Path> change, Looking looking) {
+    private void atEveryInstant(Consumer<Path> preparation, Consumer<Path> change, Inspecting inspecting) {
         boolean alive = false;
         int instants = 0;
         while (!alive) {
@@ -75,7 +75,7 @@ class KilledStoreTest {
                 before = pairOnDisk(directory);
             }
             alive = survives(change, MortalFiles.of(directory, instants));
-            looking.at(directory, before);
+            inspecting.at(directory, before);
             instants++;
         }
         assertThat(instants).isGreaterThan(10);

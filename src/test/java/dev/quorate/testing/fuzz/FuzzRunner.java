@@ -117,12 +117,12 @@ public final class FuzzRunner {
 
     private static void await(FutureTask<?> task) throws ExecutionException, InterruptedException, TimeoutException {
         for (int again = 0; ; again++) {
-            Duration before = ProcessorWait.total();
+            Duration before = CpuWait.total();
             try {
                 task.get(LIMIT.toMillis(), TimeUnit.MILLISECONDS);
                 return;
             } catch (TimeoutException e) {
-                if (again == PATIENCE || ProcessorWait.total().minus(before).compareTo(BUSY) < 0) {
+                if (again == PATIENCE || CpuWait.total().minus(before).compareTo(BUSY) < 0) {
                     throw e;
                 }
             }

@@ -2,6 +2,7 @@ package dev.quorate.feature.admin.cluster;
 
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.change.journal.ChangeOrder;
+import dev.quorate.change.operation.RandomToken;
 import dev.quorate.change.operation.SnapshotTaker;
 import dev.quorate.change.runner.MemberChanges;
 import dev.quorate.cluster.home.ClusterChoice;

@@ -7,6 +7,7 @@ import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.kernel.output.Compat;
 import dev.quorate.kernel.output.OutputFormat;
 import dev.quorate.session.EndpointSurvey;
 import dev.quorate.session.Reply;

@@ -5,6 +5,7 @@ import dev.quorate.adapter.etcd.WatchResponse;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.Subprocess;
+import dev.quorate.kernel.output.Compat;
 import dev.quorate.kernel.output.GoText;
 import java.util.List;
 import java.util.Map;

@@ -14,6 +14,7 @@ import dev.quorate.diagnosis.collect.AssessedCluster;
 import dev.quorate.diagnosis.collect.HostAnswers;
 import dev.quorate.diagnosis.collect.HostAnswers.Answer;
 import dev.quorate.diagnosis.rules.Assessment;
+import dev.quorate.format.snapshot.TarFile;
 import dev.quorate.kernel.output.OutputFormat;
 import dev.quorate.kernel.output.Surface;
 import dev.quorate.kernel.output.View;

@@ -4,6 +4,7 @@ import dev.quorate.ProgramStart;
 import dev.quorate.QuorateApplication;
 import dev.quorate.console.run.StreamQuestions;
 import dev.quorate.console.run.Streams;
+import dev.quorate.kernel.output.Palette;
 import dev.quorate.kernel.output.Surface;
 import dev.quorate.kernel.output.Visible;
 import dev.quorate.kernel.output.VisibleOutput;

@@ -5,6 +5,7 @@ import dev.quorate.adapter.etcd.KeyValue;
 import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.adapter.etcd.WatchEvent;
 import dev.quorate.adapter.etcd.WatchResponse;
+import dev.quorate.kernel.output.Compat;
 import dev.quorate.kernel.output.View;
 import dev.quorate.testing.ViewGolden;
 import java.util.List;

@@ -8,16 +8,16 @@ import java.time.Duration;
 import java.util.stream.Stream;
 
 /** How long threads of this process were ready to run while the machine ran others, as Linux counts it. */
-final class ProcessorWait {
+final class CpuWait {
 
     private static final Path THREADS = Path.of("/proc/self/task");
 
-    private ProcessorWait() {}
+    private CpuWait() {}
 
     /** Of all threads together, since each began; zero where the system does not count it. */
     static Duration total() {
         try (Stream<Path> threads = Files.list(THREADS)) {
-            return Duration.ofNanos(threads.mapToLong(ProcessorWait::of).sum());
+            return Duration.ofNanos(threads.mapToLong(CpuWait::of).sum());
         } catch (IOException | UncheckedIOException e) {
             return Duration.ZERO;
         }
