@@ -21,7 +21,7 @@ import java.util.TreeMap;
  */
 public record FoundContent(NodeLayout layout) {
 
-    /** Like {@link #settings(Host)}; empty if the host has no unit that starts etcd, or no options for it. */
+    /** The settings that etcd would have if it started now; empty if no unit starts etcd, or it has no options. */
     Optional<NodeSettings> installedSettings() throws InterruptedException {
         MemberInspector inspector = look(layout.host());
         return inspector
