@@ -12,6 +12,7 @@ import dev.quorate.kernel.command.ValueTypes;
 import dev.quorate.kernel.output.Compat;
 import dev.quorate.kernel.output.OutputFormat;
 import dev.quorate.session.audit.SecretRule;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -263,5 +264,25 @@ public enum SettingName {
             return "true";
         }
         return this == ENDPOINTS ? String.join(",", words) : words.getLast();
+    }
+
+    /** Parses the timeouts for the network, from one millisecond to one year. */
+    static final class Timing {
+
+        private static final Duration SHORTEST = Duration.ofMillis(1);
+        private static final Duration LONGEST = Duration.ofDays(365);
+
+        /** Also accepts zero, which etcdctl takes for no limit of its own. */
+        static Duration parseOrZero(String word) throws BadValueException {
+            return ValueTypes.DURATION.parser().parse(word).isZero() ? Duration.ZERO : parse(word);
+        }
+
+        static Duration parse(String word) throws BadValueException {
+            Duration time = ValueTypes.DURATION.parser().parse(word);
+            if (time.compareTo(SHORTEST) < 0 || time.compareTo(LONGEST) > 0) {
+                throw new BadValueException("must be from 1ms to 8760h");
+            }
+            return time;
+        }
     }
 }

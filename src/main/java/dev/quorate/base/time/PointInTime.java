@@ -6,11 +6,17 @@ import java.time.Clock;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -98,5 +104,101 @@ public final class PointInTime {
     @Override
     public String toString() {
         return typed;
+    }
+
+    /**
+     * A date, a time of day, or both, with or without a zone.
+     *
+     * @param day a date, {@code today} or {@code yesterday}; empty for the last day on which it was that time
+     */
+    private record ClockTime(String day, LocalTime time, Optional<ZoneId> zone) {
+
+        private static final Pattern FORM = Pattern.compile("(?i)(?<day>\\d{4}-\\d\\d-\\d\\d|today|yesterday)?[ T]?"
+                + "(?:(?<hour>\\d\\d?):(?<minute>\\d\\d)(?::(?<second>\\d\\d(?:\\.\\d{1,9})?))?(?: ?(?<half>[ap])m\\b)?)?"
+                + " ?(?<zone>[a-z+-][a-z0-9/_:+-]*)?");
+
+        /** As in the names of snapshots. */
+        private static final Pattern COMPACT = Pattern.compile("^(\\d{4})(\\d\\d)(\\d\\d)T(\\d\\d)(\\d\\d)(\\d\\d)");
+
+        static DateTimeException notATime() {
+            return new DateTimeException("expected a time such as 10:42, '2026-03-01 10:42:30 UTC' or '20m ago'");
+        }
+
+        /** @throws DateTimeException if {@code words} are not such a time */
+        static ClockTime parse(String words) {
+            Matcher form = FORM.matcher(COMPACT.matcher(words).replaceFirst("$1-$2-$3T$4:$5:$6"));
+            if (!form.matches() || (form.group("day") == null && form.group("hour") == null)) {
+                throw notATime();
+            }
+            String day = Objects.requireNonNullElse(form.group("day"), "").toLowerCase(Locale.ROOT);
+            Optional<ZoneId> zone = Optional.ofNullable(form.group("zone")).map(ClockTime::zone);
+            try {
+                var parsed = new ClockTime(day, form.group("hour") == null ? LocalTime.MIDNIGHT : time(form), zone);
+                var _ = parsed.date(LocalDateTime.of(LocalDate.EPOCH, LocalTime.MAX));
+                return parsed;
+            } catch (DateTimeException e) {
+                throw new DateTimeException("invalid date or time", e);
+            }
+        }
+
+        private static LocalTime time(Matcher form) {
+            int hour = Integer.parseInt(form.group("hour"));
+            String half = form.group("half");
+            if (half != null && hour >= 1 && hour <= 12) {
+                hour = hour % 12 + (half.equalsIgnoreCase("p") ? 12 : 0);
+            } else if (half != null) {
+                throw notATime();
+            }
+            return LocalTime.parse(String.format(
+                    Locale.ROOT,
+                    "%02d:%s:%s",
+                    hour,
+                    form.group("minute"),
+                    Objects.requireNonNullElse(form.group("second"), "00")));
+        }
+
+        /** Abbreviations such as CST and IST stand for several zones, so only those of UTC are accepted. */
+        private static ZoneId zone(String word) {
+            String upper = word.toUpperCase(Locale.ROOT);
+            try {
+                if (word.contains("/")) {
+                    return ZoneId.of(word);
+                }
+                return ZoneOffset.of(upper.matches("UTC|GMT") ? "Z" : upper.replaceFirst("^(UTC|GMT)", ""));
+            } catch (DateTimeException e) {
+                throw new DateTimeException(
+                        "unknown time zone " + word + "; expected a zone such as UTC, +01:00 or Europe/Berlin", e);
+            }
+        }
+
+        /** @throws OperatorException if a change of the clocks skipped or repeated this time */
+        Instant before(Instant now, ZoneId local) {
+            ZoneId where = zone.orElse(local);
+            LocalDateTime meant = date(LocalDateTime.ofInstant(now, where)).atTime(time);
+            List<ZoneOffset> offsets = where.getRules().getValidOffsets(meant);
+            if (offsets.size() == 1) {
+                return meant.toInstant(offsets.getFirst());
+            }
+            String what = "%s %s in %s, because the clocks were changed"
+                    .formatted(
+                            meant.toString().replace('T', ' '),
+                            offsets.isEmpty() ? "did not exist" : "occurred twice",
+                            where);
+            ZoneOffset earlier = where.getRules().getOffset(meant);
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS,
+                    what,
+                    "specify the UTC offset, for example '%s'".formatted(meant.atOffset(earlier)));
+        }
+
+        private LocalDate date(LocalDateTime now) {
+            LocalDate today = now.toLocalDate();
+            return switch (day) {
+                case "" -> time.isAfter(now.toLocalTime()) ? today.minusDays(1) : today;
+                case "today" -> today;
+                case "yesterday" -> today.minusDays(1);
+                default -> LocalDate.parse(day);
+            };
+        }
     }
 }

@@ -2,13 +2,26 @@ package dev.quorate.console.background;
 
 import dev.quorate.adapter.etcd.EtcdClientFactory;
 import dev.quorate.base.concurrent.Daemons;
+import dev.quorate.base.files.PrivateFiles;
 import dev.quorate.base.time.Polling;
 import dev.quorate.base.time.Sleeper;
 import java.io.Closeable;
 import java.io.IOException;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.ValueLayout;
+import java.lang.invoke.MethodHandle;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.IntStream;
 
 /** Serves launchers until it is idle, its program or its directory has changed, or its thread is interrupted. */
 public final class BackgroundProcess {
@@ -91,5 +104,124 @@ public final class BackgroundProcess {
         timer.close();
         folder.withdraw();
         new Polling(Sleeper.real(), patience, END_INTERVAL).until(() -> !timer.isBusy());
+    }
+
+    /**
+     * Closes the files that this process has inherited from the script that called the launcher. Otherwise it would hold that
+     * script's locks and pipes until it ends. The launcher closes those up to 9, which are all that a POSIX shell can name.
+     */
+    private static final class InheritedFiles {
+
+        private static final Path OWN = Path.of("/proc/self/fd");
+
+        /** @param launcher the directory in {@code /proc} of the launcher that started this process */
+        static void close(Path launcher) throws IOException {
+            try (DirectoryStream<Path> theirs = Files.newDirectoryStream(launcher.resolve("fd"), "??*")) {
+                for (Path file : theirs) {
+                    String descriptor = String.valueOf(file.getFileName());
+                    if (isInherited(file, OWN.resolve(descriptor))) {
+                        close(Integer.parseInt(descriptor));
+                    }
+                }
+            }
+        }
+
+        private static boolean isInherited(Path theirs, Path own) throws IOException {
+            try {
+                return Files.readSymbolicLink(own).equals(Files.readSymbolicLink(theirs));
+            } catch (NoSuchFileException e) {
+                return false;
+            }
+        }
+
+        @SuppressWarnings("restricted") // Java has no other way to close a descriptor that it did not open.
+        private static void close(int descriptor) throws IOException {
+            Linker linker = Linker.nativeLinker();
+            MethodHandle close = linker.downcallHandle(
+                    linker.defaultLookup().findOrThrow("close"), FunctionDescriptor.ofVoid(ValueLayout.JAVA_INT));
+            try {
+                close.invokeExact(descriptor);
+            } catch (Throwable thrown) {
+                throw new IOException("cannot close descriptor " + descriptor, thrown);
+            }
+        }
+    }
+
+    /** The files by which launchers find this process. */
+    static final class BackgroundDirectory implements Closeable {
+
+        private static final Path STANDARD_INPUT = Path.of("/proc/self/fd/0");
+        private static final int WRITABLE_BY_OTHERS = 0b000_010_010;
+        private static final int STICKY = 1 << 9;
+
+        private final Path place;
+        private final Path users;
+        private final long id = ThreadLocalRandom.current().nextLong(Long.MAX_VALUE);
+        private final Path folder;
+
+        /** @param place the file that the launcher has created for this process, which is its standard input */
+        BackgroundDirectory(Path place) throws IOException {
+            this.place = place.toAbsolutePath();
+            this.users = this.place.resolveSibling(".").normalize();
+            this.folder = Path.of(this.place + "." + id);
+            if (!isOurs() || Files.readAllLines(place).size() != 1) {
+                throw new IOException(place + " is not private, or belongs to another process");
+            }
+            PrivateFiles.createFolder(folder);
+        }
+
+        List<SlotFiles> slots(int count) {
+            return IntStream.rangeClosed(1, count)
+                    .mapToObj(number -> new SlotFiles(folder, number))
+                    .toList();
+        }
+
+        /** Lets launchers find the slots. */
+        void publish() throws IOException {
+            Files.writeString(
+                    STANDARD_INPUT, ProcessHandle.current().pid() + " " + id + "\n", StandardOpenOption.APPEND);
+        }
+
+        /** Whether launchers can still find this process, and no other user can. */
+        boolean isIntact() {
+            return isOurs() && Files.isDirectory(folder);
+        }
+
+        private boolean isOurs() {
+            try {
+                int above = (int) Files.getAttribute(users.resolve(".."), "unix:mode");
+                return Files.isSameFile(place, STANDARD_INPUT)
+                        && ((above & WRITABLE_BY_OTHERS) == 0 || (above & STICKY) != 0)
+                        && Files.getAttribute(users, "unix:uid")
+                                .equals(Files.getAttribute(Path.of("/proc/self"), "unix:uid"))
+                        && PosixFilePermissions.toString(
+                                        Files.getPosixFilePermissions(users, LinkOption.NOFOLLOW_LINKS))
+                                .equals("rwx------");
+            } catch (IOException e) {
+                return false;
+            }
+        }
+
+        /** Leaves the place to a new process. */
+        void withdraw() throws IOException {
+            if (Files.exists(place) && Files.isSameFile(place, STANDARD_INPUT)) {
+                Files.deleteIfExists(place);
+            }
+        }
+
+        /** Renames the directory first, so that a late launcher creates no file in it. */
+        @Override
+        public void close() throws IOException {
+            withdraw();
+            if (Files.exists(folder)) {
+                Path old = Files.move(folder, Path.of(folder + ".old"));
+                try (DirectoryStream<Path> files = Files.newDirectoryStream(old)) {
+                    for (Path file : files) {
+                        Files.deleteIfExists(file);
+                    }
+                }
+                Files.delete(old);
+            }
+        }
     }
 }

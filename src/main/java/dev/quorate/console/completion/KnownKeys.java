@@ -3,17 +3,27 @@ package dev.quorate.console.completion;
 import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.KeyRange;
+import dev.quorate.adapter.etcd.RangeRequest;
+import dev.quorate.adapter.etcd.WatchEvent;
+import dev.quorate.adapter.etcd.WatchRequest;
+import dev.quorate.adapter.etcd.WatchResponse;
+import dev.quorate.adapter.etcd.Watches;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Caches some keys of a store that may be large. A small store needs none. */
@@ -82,5 +92,51 @@ final class KnownKeys {
 
     private static long sizeInUse(EtcdClient client, Endpoint endpoint) {
         return client.maintenance().status(endpoint).dbSizeInUse();
+    }
+
+    /**
+     * The most recently written keys, read by a watch that starts at an earlier revision. This is the cheapest way to find out
+     * where a large store has most of its keys, because etcd reads this history by revision and not by name.
+     */
+    private static final class RecentKeys {
+
+        private static final int REVISIONS = 100;
+        private static final int ENOUGH = 2000;
+        private static final int PATIENCE_MILLISECONDS = 180;
+
+        private final Set<Bytes> seen = new ConcurrentSkipListSet<>();
+        private final CountDownLatch finished = new CountDownLatch(1);
+
+        /** The keys in order; none if the history has been compacted. */
+        static List<Bytes> of(EtcdClient client) throws InterruptedException {
+            Bytes anyKey = Bytes.wrap(new byte[] {0});
+            long now = client.keys()
+                    .range(RangeRequest.of(KeyRange.single(anyKey)).withSerializable(true))
+                    .header()
+                    .revision();
+            RecentKeys keys = new RecentKeys();
+            long first = Math.max(1, now - REVISIONS);
+            WatchRequest history = new WatchRequest(KeyRange.all(), first, false, false);
+            Watches.Watch watch = client.watches().open(history, answer -> keys.note(answer, now));
+            try {
+                keys.finished.await(PATIENCE_MILLISECONDS, TimeUnit.MILLISECONDS);
+            } finally {
+                watch.close();
+            }
+            return List.copyOf(keys.seen);
+        }
+
+        private void note(WatchResponse answer, long now) {
+            for (WatchEvent event : answer.events()) {
+                if (event.type() == WatchEvent.Type.PUT && seen.size() < ENOUGH) {
+                    seen.add(event.keyValue().key());
+                }
+            }
+            boolean caughtUp =
+                    answer.events().stream().anyMatch(event -> event.keyValue().modRevision() >= now);
+            if (caughtUp || answer.canceled() || seen.size() >= ENOUGH) {
+                finished.countDown();
+            }
+        }
     }
 }

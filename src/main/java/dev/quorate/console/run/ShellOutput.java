@@ -1,8 +1,10 @@
 package dev.quorate.console.run;
 
 import dev.quorate.base.concurrent.Lazy;
+import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.Interruption;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.kernel.output.Surface;
 import java.lang.ProcessBuilder.Redirect;
 import java.util.function.Supplier;
@@ -114,6 +116,41 @@ record ShellOutput(String text, Streams streams, Importance importance) implemen
                 Thread.interrupted();
             }
             return ended;
+        }
+    }
+
+    /** The questions of a line whose output goes to another program. They are refused while that program reads the keyboard. */
+    private record PipeQuestions(Questions questions, OperatorTerminal terminal) implements Questions {
+
+        @Override
+        public boolean person() {
+            return questions.person();
+        }
+
+        @Override
+        public String readLine(String prompt) {
+            requireKeyboard();
+            return questions.readLine(prompt);
+        }
+
+        @Override
+        public char[] readSecret(String prompt) {
+            requireKeyboard();
+            return questions.readSecret(prompt);
+        }
+
+        @Override
+        public Unseen unseen() {
+            return questions.unseen();
+        }
+
+        private void requireKeyboard() {
+            if (terminal.keyboardTaken()) {
+                throw OperatorException.of(
+                        ExitCode.INVALID_INPUT,
+                        "this command needs an answer, but the program after | is reading the keyboard",
+                        "run the command without that program");
+            }
         }
     }
 }

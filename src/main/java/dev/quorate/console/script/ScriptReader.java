@@ -5,17 +5,23 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.TextFile;
 import dev.quorate.console.line.BindException;
 import dev.quorate.console.line.Lexed;
+import dev.quorate.console.line.ParsedCommand;
+import dev.quorate.console.line.ScriptFlags;
 import dev.quorate.console.line.ScriptSyntax;
 import dev.quorate.console.line.ScriptVariables;
+import dev.quorate.console.line.SourceText;
 import dev.quorate.console.line.Word;
 import dev.quorate.console.run.Streams;
+import dev.quorate.kernel.command.Effect;
 import dev.quorate.kernel.output.RawText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Reads scripts. The whole text is read and checked, and all its errors are reported, before any line of it runs. */
 public final class ScriptReader {
@@ -176,6 +182,101 @@ public final class ScriptReader {
             } finally {
                 limits.leave();
             }
+        }
+    }
+
+    /**
+     * Leaves out the beginning of a script that has been checked: {@code run FILE --from LINE}. Of the statements before that
+     * line, only those remain that the others may need and that change no cluster: {@code let}, {@code on-error}, and commands
+     * for the session, such as {@code use}.
+     *
+     * @param number the line to start with
+     */
+    private record LaterStart(CommandChecker lines, int number) {
+
+        /** @throws OperatorException if no statement outside a block begins at the line, or the state there is unknown */
+        Script of(Script script) {
+            Statement first = script.statements().stream()
+                    .filter(statement -> statement.source().number() >= number)
+                    .findFirst()
+                    .orElseThrow(() -> refused(script, "no statement starts at or after that line"));
+            if (first.source().number() != number) {
+                int before = script.statements().stream()
+                        .mapToInt(statement -> statement.source().number())
+                        .filter(line -> line < number)
+                        .max()
+                        .orElse(first.source().number());
+                throw refused(
+                        script,
+                        "no top-level statement starts at that line; the nearest ones start at lines " + before
+                                + " and " + first.source().number());
+            }
+            int index = script.statements().indexOf(first);
+            List<Statement> rest =
+                    script.statements().subList(index, script.statements().size());
+            Script before = script.with(script.statements().subList(0, index));
+            List<Statement> statements =
+                    new ArrayList<>(new SkippedLines(lines, refusal(script)).neededBy(rest, before));
+            statements.addAll(rest);
+            return script.with(statements);
+        }
+
+        private OperatorException refused(Script script, String why) {
+            return OperatorException.of(ExitCode.BAD_ARGUMENTS, refusal(script) + why);
+        }
+
+        private String refusal(Script script) {
+            return script.name() + " cannot start from line " + number + ": ";
+        }
+    }
+
+    /** Lists the commands of a script, in all its branches and included files, with the worst that each can do. */
+    record ScriptOutline(CommandChecker lines, Script script) {
+
+        /** Such as {@code steps:4: del (destroys)}. Arguments are left out, because they may be secret. */
+        Stream<String> commands() {
+            return of(script.statements());
+        }
+
+        private Stream<String> of(List<Statement> block) {
+            return block.stream().flatMap(this::of);
+        }
+
+        private Stream<String> of(Statement statement) {
+            return switch (statement) {
+                case Statement.Command(SourceText line) -> of(line);
+                case Statement.Let let when let.value() instanceof Statement.Value.Answer(SourceText line) -> of(line);
+                case Statement.OnError handler
+                when handler.reaction() instanceof Statement.Reaction.Run(SourceText line) -> of(line);
+                case Statement.Let _, Statement.OnError _ -> Stream.empty();
+                case Statement.If branch -> Stream.concat(of(branch.then()), of(branch.otherwise()));
+                case Statement.For loop -> of(loop.body());
+                case Statement.Include include -> new ScriptOutline(lines, include.script()).commands();
+            };
+        }
+
+        private Stream<String> of(SourceText line) {
+            try {
+                ParsedCommand bound = lines.check(line);
+                String shell = line.forShell().isEmpty() ? "" : ", and runs a shell command";
+                return Stream.of("%s: %s (%s%s)"
+                        .formatted(script.place(line), bound.command().words(), effect(bound), shell));
+            } catch (BindException e) {
+                throw e.asFailure();
+            }
+        }
+
+        private static String effect(ParsedCommand line) {
+            if (line.command().changesSession()) {
+                return "changes the session";
+            }
+            if (line.command().flags().contains(ScriptFlags.FROM)) {
+                return "runs another script";
+            }
+            Effect effect = line.source().open().isEmpty()
+                    ? line.command().effectOf().apply(line)
+                    : line.command().effect();
+            return effect.name().toLowerCase(Locale.ROOT);
         }
     }
 }

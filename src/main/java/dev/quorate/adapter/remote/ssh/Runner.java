@@ -142,4 +142,14 @@ record Runner(Transport connection) {
             return errors.toByteArray();
         }
     }
+
+    /** A command wrote more output than is kept. */
+    private static final class OutputLimitException extends IOException {
+
+        private static final long serialVersionUID = 1;
+
+        OutputLimitException() {
+            super("too much output");
+        }
+    }
 }

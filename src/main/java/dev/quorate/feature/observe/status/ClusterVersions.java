@@ -6,11 +6,16 @@ import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.output.GoText;
+import dev.quorate.kernel.output.LineSink;
+import dev.quorate.kernel.output.Table;
+import dev.quorate.kernel.output.Tree;
 import dev.quorate.kernel.output.View;
 import dev.quorate.session.Connections;
 import dev.quorate.session.Sessions;
 import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.MemberState;
 import dev.quorate.session.health.ProbeResult;
 import dev.quorate.session.health.ProbeTimeouts;
 import java.util.List;
@@ -82,5 +87,69 @@ public final class ClusterVersions {
                 .collect(Collectors.joining(", "));
         return Optional.of(
                 heading.apply(versions, worst.severity()) + ": " + worst.what() + ", fixed in " + worst.fixed() + more);
+    }
+
+    /** @param advisories that apply to a version in use, the most severe first */
+    private record VersionsView(ClusterState state, List<Advisory> advisories) implements View {
+
+        private static String version(MemberState member) {
+            return member.status().map(EndpointStatus::version).orElse("-");
+        }
+
+        private List<List<String>> rows() {
+            return state.members().stream()
+                    .map(member -> List.of(member.name(), version(member)))
+                    .toList();
+        }
+
+        @Override
+        public Tree tree() {
+            return Tree.fields()
+                    .put(
+                            "members",
+                            Tree.array(state.members().stream()
+                                    .map(member -> Tree.fields()
+                                            .put("name", member.name())
+                                            .put("version", version(member))
+                                            .build())
+                                    .toList()))
+                    .put(
+                            "advisories",
+                            Tree.array(
+                                    advisories.stream().map(VersionsView::tree).toList()))
+                    .build();
+        }
+
+        private static Tree tree(Advisory advisory) {
+            return Tree.fields()
+                    .put("severity", advisory.severity().toString())
+                    .put("what", advisory.what())
+                    .put("fixed", advisory.fixed())
+                    .put("source", advisory.source())
+                    .build();
+        }
+
+        @Override
+        public Table table() {
+            String caption = advisories.stream().map(Advisory::text).collect(Collectors.joining("\n"));
+            return Table.leftAligned(List.of("name", "version"), rows()).withCaption(caption);
+        }
+
+        @Override
+        public boolean tabular() {
+            return true;
+        }
+
+        @Override
+        public void lines(LineSink out) {
+            table().writeLines(out);
+            advisories.forEach(advisory -> out.words(advisory.text()));
+        }
+
+        @Override
+        public void fields(LineSink out) {
+            table().writeFields(out);
+            advisories.forEach(advisory -> out.line("\"advisory\" : " + GoText.quote(advisory.text())));
+        }
     }
 }

@@ -1,6 +1,8 @@
 package dev.quorate.feature.practice.sandbox;
 
 import dev.quorate.adapter.etcd.Quorum;
+import dev.quorate.adapter.remote.FileFacts;
+import dev.quorate.adapter.remote.HostFiles;
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
@@ -168,5 +170,22 @@ public final class Sandbox {
                 urls.advertiseClients(layout.member()),
                 urls.advertisePeers(layout.member()),
                 TreeSize.of(node.host().files(), node.dataDirectory()));
+    }
+
+    /** Computes the size of a directory. */
+    private static final class TreeSize {
+
+        /** The total size in bytes of all files below {@code path}; 0 if it does not exist. */
+        static long of(HostFiles files, Path path) throws InterruptedException {
+            Optional<FileFacts> facts = files.stat(path);
+            if (facts.isEmpty() || !facts.get().isDirectory()) {
+                return facts.map(FileFacts::size).orElse(0L);
+            }
+            long size = 0;
+            for (String name : files.list(path)) {
+                size += of(files, path.resolve(name));
+            }
+            return size;
+        }
     }
 }
