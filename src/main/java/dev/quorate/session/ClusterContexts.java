@@ -6,17 +6,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Manages the saved contexts of clusters that the console itself creates and removes. */
-public final class ClusterContexts {
-
-    private final ContextStore contexts;
-    private final SessionResolver resolver;
-    private final Sessions sessions;
-
-    public ClusterContexts(ContextStore contexts, SessionResolver resolver, Sessions sessions) {
-        this.contexts = contexts;
-        this.resolver = resolver;
-        this.sessions = sessions;
-    }
+public record ClusterContexts(ContextStore contexts, SessionResolver resolver, Sessions sessions) {
 
     /**
      * Saves how to connect to the cluster {@code name} and switches the session to it. Other settings of its context

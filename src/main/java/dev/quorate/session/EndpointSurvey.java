@@ -13,15 +13,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** Sends the same query to every endpoint of the session or of the member list. */
-public final class EndpointSurvey {
-
-    private final Sessions sessions;
-    private final Connections connections;
-
-    public EndpointSurvey(Sessions sessions, Connections connections) {
-        this.sessions = sessions;
-        this.connections = connections;
-    }
+public record EndpointSurvey(Sessions sessions, Connections connections) {
 
     public List<Reply<EndpointStatus>> statuses(boolean cluster) throws InterruptedException {
         return statuses(endpoints(cluster));

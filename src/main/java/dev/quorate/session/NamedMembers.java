@@ -20,21 +20,13 @@ import java.util.stream.Collectors;
  * has an endpoint of a member, that endpoint is used: the advertised ones may be reachable only from the cluster's own
  * network.
  */
-public final class NamedMembers implements MemberEndpoints {
+public record NamedMembers(Sessions sessions, Connections connections) implements MemberEndpoints {
 
     /** Means all members, unless a member has this name. */
     public static final String ALL = "cluster";
 
     /** Fewer digits could be a mistyped name, such as {@code e1} or {@code db2}. */
     private static final int SHORTEST_PREFIX = 4;
-
-    private final Sessions sessions;
-    private final Connections connections;
-
-    public NamedMembers(Sessions sessions, Connections connections) {
-        this.sessions = sessions;
-        this.connections = connections;
-    }
 
     @Override
     public List<String> of(List<String> names) throws InterruptedException {

@@ -15,20 +15,10 @@ import org.jline.utils.AttributedStringBuilder;
 import org.jline.utils.AttributedStyle;
 
 /** Colours the flags, quoted words and operators of a line while it is typed, and underlines its first unknown word. */
-final class LineHighlighter implements Highlighter {
+record LineHighlighter(LineHints hints, Fence fence, TerminalStyle look) implements Highlighter {
 
     /** A longer text, such as a paste, is not read again at every key. */
     private static final int LONGEST = 2000;
-
-    private final LineHints hints;
-    private final Fence fence;
-    private final TerminalStyle look;
-
-    LineHighlighter(LineHints hints, Fence fence, TerminalStyle look) {
-        this.hints = hints;
-        this.fence = fence;
-        this.look = look;
-    }
 
     @Override
     public AttributedString highlight(LineReader reader, String buffer) {

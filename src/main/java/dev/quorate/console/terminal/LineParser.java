@@ -13,13 +13,7 @@ import org.jline.reader.SyntaxError;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the line reader parse lines as the lexer does: whether a line is complete, and which word the cursor is in. */
-final class LineParser implements Parser {
-
-    private final Fence fence;
-
-    LineParser(Fence fence) {
-        this.fence = fence;
-    }
+record LineParser(Fence fence) implements Parser {
 
     /**
      * A line with its cursor.

@@ -9,17 +9,7 @@ import java.util.function.Supplier;
 import org.jline.terminal.Terminal;
 
 /** Asks before several pasted lines run in a protected context, because they may have been pasted into the wrong window. */
-final class PasteGuard {
-
-    private final Terminal terminal;
-    private final TerminalQuestions questions;
-    private final Supplier<State> protection;
-
-    PasteGuard(Terminal terminal, TerminalQuestions questions, Supplier<State> protection) {
-        this.terminal = terminal;
-        this.questions = questions;
-        this.protection = protection;
-    }
+record PasteGuard(Terminal terminal, TerminalQuestions questions, Supplier<State> protection) {
 
     /**
      * Whether {@code lines}, which were read from {@code typed}, may run. Lines that change something still need their own

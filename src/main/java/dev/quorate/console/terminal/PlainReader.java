@@ -14,13 +14,7 @@ import org.jline.terminal.Terminal.SignalHandler;
  * Reads lines at a dumb terminal, such as the shell window of an editor. The prompt is written once, and the terminal itself
  * echoes what is typed.
  */
-final class PlainReader {
-
-    private final Terminal terminal;
-
-    PlainReader(Terminal terminal) {
-        this.terminal = terminal;
-    }
+record PlainReader(Terminal terminal) {
 
     /** Whether {@code terminal} is a dumb terminal. */
     static boolean suits(Terminal terminal) {

@@ -19,18 +19,12 @@ import org.jline.utils.AttributedStyle;
  * The prompt: {@code prod ●2/3 L=etcd1 NOSPACE PROTECTED ›}. Colours only repeat what the text says, so that nothing is lost
  * in a screenshot, in a log or for a colour-blind operator.
  */
-final class PromptPainter {
+record PromptPainter(TerminalStyle look) {
 
     private static final Endpoint NOWHERE_IN_PARTICULAR = new Endpoint("127.0.0.1:2379");
 
     private static final int FEW_DAYS = 14;
     private static final List<Colour> CONTEXT_COLOURS = List.of(Colour.CYAN, Colour.BLUE, Colour.MAGENTA, Colour.GREEN);
-
-    private final TerminalStyle look;
-
-    PromptPainter(TerminalStyle look) {
-        this.look = look;
-    }
 
     /** @param columns of the terminal; a prompt that is wider than half of them gets its own line */
     AttributedString paint(PromptFacts facts, int columns) {

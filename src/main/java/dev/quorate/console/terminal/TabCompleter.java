@@ -12,17 +12,7 @@ import org.jline.reader.ParsedLine;
 import org.jspecify.annotations.Nullable;
 
 /** Passes proposals to the line reader. */
-final class TabCompleter implements Completer {
-
-    private final LineCompletion completion;
-    private final Fence fence;
-    private final TerminalStyle look;
-
-    TabCompleter(LineCompletion completion, Fence fence, TerminalStyle look) {
-        this.completion = completion;
-        this.fence = fence;
-        this.look = look;
-    }
+record TabCompleter(LineCompletion completion, Fence fence, TerminalStyle look) implements Completer {
 
     @Override
     public void complete(LineReader reader, ParsedLine parsed, List<Candidate> candidates) {

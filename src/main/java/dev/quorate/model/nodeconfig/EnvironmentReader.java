@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Reads etcd's options from environment variables. */
-final class EnvironmentReader {
+record EnvironmentReader(EtcdOptions known) {
 
     private static final Pattern LINE = Pattern.compile("(export\\s+)?([A-Za-z_][A-Za-z0-9_]*)=(.*)");
     private static final String PREFIX = "ETCD_";
@@ -17,12 +17,6 @@ final class EnvironmentReader {
 
     /** Variables that etcd reads but that are not options. */
     private static final List<String> OTHERS = List.of("ETCD_UNSUPPORTED_ARCH", "ETCD_CONFIG_FILE");
-
-    private final EtcdOptions known;
-
-    EnvironmentReader(EtcdOptions known) {
-        this.known = known;
-    }
 
     static boolean isLine(String line) {
         return LINE.matcher(line.strip()).matches();

@@ -5,13 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Reads a command line as Go's {@code flag} package does: one dash or two, the value after {@code =} or in the next word. */
-final class FlagReader {
-
-    private final EtcdOptions known;
-
-    FlagReader(EtcdOptions known) {
-        this.known = known;
-    }
+record FlagReader(EtcdOptions known) {
 
     /** @param words the arguments after {@code etcd} */
     FoundSettings read(List<String> words) {

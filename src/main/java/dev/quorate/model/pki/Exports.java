@@ -29,13 +29,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Exports certificates in other formats. Existing files of the same name are kept under a new name. */
-public final class Exports {
-
-    private final PkiStore store;
-
-    public Exports(PkiStore store) {
-        this.store = store;
-    }
+public record Exports(PkiStore store) {
 
     /** Writes key, certificate and authority to one PEM file with mode 0600. */
     public Path bundle(IssuedCertificate certificate, Path file) {

@@ -22,13 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Imports certificates and keys that other programs made. Keys are copied unchanged, so encrypted keys stay encrypted. */
-public final class StoreImports {
-
-    private final PkiStore store;
-
-    public StoreImports(PkiStore store) {
-        this.store = store;
-    }
+public record StoreImports(PkiStore store) {
 
     /**
      * Imports an authority.

@@ -23,13 +23,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Renews certificates, keeping their names and usages. Replaced files are kept under a new name. */
-public final class StoreRenewals {
-
-    private final PkiStore store;
-
-    public StoreRenewals(PkiStore store) {
-        this.store = store;
-    }
+public record StoreRenewals(PkiStore store) {
 
     /** @param key the new key; empty if the old one is kept */
     private record Renewed(

@@ -20,15 +20,9 @@ import java.util.List;
 import java.util.Optional;
 
 /** Creates requests for an authority elsewhere, finds the requests that certificates answer, and signs requests of others. */
-public final class StoreRequests {
+public record StoreRequests(PkiStore store) {
 
     private static final String SUFFIX = ".csr";
-
-    private final PkiStore store;
-
-    public StoreRequests(PkiStore store) {
-        this.store = store;
-    }
 
     /**
      * Creates a request, and a key for it if there is none, and returns the request's file. The key stays here. An existing

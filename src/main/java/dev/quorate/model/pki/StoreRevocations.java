@@ -19,16 +19,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The revoked certificates of a store, and the revocation list that etcd reads as {@code client-crl-file}. */
-public final class StoreRevocations {
+public record StoreRevocations(PkiStore store) {
 
     /** The revocation list in PEM. etcd's {@code client-crl-file} accepts PEM and DER (Go's {@code x509.ParseCRL}). */
     public static final String LIST = "ca.crl";
-
-    private final PkiStore store;
-
-    public StoreRevocations(PkiStore store) {
-        this.store = store;
-    }
 
     /** Serials in lower-case hexadecimal. */
     public Set<String> serials() {

@@ -30,18 +30,10 @@ import java.util.stream.Collectors;
  * Restores keys to another state: shows what would change, asks for confirmation, and writes the keys that nobody else has
  * changed in the meantime. This can be undone like any other write.
  */
-public final class KeyRestore {
+public record KeyRestore(Connections connections, UndoJournal journal) {
 
     /** Maximum number of keys or leases that a message names. */
     private static final int NAMED = 5;
-
-    private final Connections connections;
-    private final UndoJournal journal;
-
-    public KeyRestore(Connections connections, UndoJournal journal) {
-        this.connections = connections;
-        this.journal = journal;
-    }
 
     /**
      * Makes {@code changes}. They are opened twice: once to show them, and once to write them.

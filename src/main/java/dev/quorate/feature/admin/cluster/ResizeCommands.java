@@ -20,16 +20,10 @@ import java.util.List;
 import java.util.Optional;
 
 /** {@code cluster grow} and {@code cluster shrink}: change hosts, membership and cluster file together. */
-final class ResizeCommands implements CommandGroup {
+record ResizeCommands(MemberChanges changes) implements CommandGroup {
 
     private static final Argument<String> NEW_MEMBER =
             Argument.required("member", ValueTypes.TEXT.named("name=address"), "name and address of the new member");
-
-    private final MemberChanges changes;
-
-    ResizeCommands(MemberChanges changes) {
-        this.changes = changes;
-    }
 
     @Override
     public List<CommandSpec> commands() {

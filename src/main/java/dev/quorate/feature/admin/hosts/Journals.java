@@ -19,13 +19,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The journals of several hosts, merged by time. */
-final class Journals {
+record Journals(SshHosts connections, Invocation line, List<SshSettings> hosts) {
 
     private static final Duration LONGEST = Duration.ofDays(30);
-
-    private final SshHosts connections;
-    private final Invocation line;
-    private final List<SshSettings> hosts;
 
     /**
      * Which entries to show.
@@ -72,12 +68,6 @@ final class Journals {
             words.addAll(wanted);
             return words.toArray();
         }
-    }
-
-    Journals(SshHosts connections, Invocation line, List<SshSettings> hosts) {
-        this.connections = connections;
-        this.line = line;
-        this.hosts = hosts;
     }
 
     /** @param result turns the entries into the view to print */

@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** {@code kube ls|get|masterleases}. */
-final class KubeCommands implements CommandGroup {
+record KubeCommands(Connections connections, Supplier<ClusterPast> past) implements CommandGroup {
     static final String GROUP = "Kubernetes";
 
     private static final Argument<Optional<String>> RESOURCE = Argument.optional(
@@ -63,14 +63,6 @@ final class KubeCommands implements CommandGroup {
             "snapshot",
             ValueTypes.FILE.completing(CompletionKind.SNAPSHOT),
             "read this snapshot or continuous backup instead of the cluster");
-
-    private final Connections connections;
-    private final Supplier<ClusterPast> past;
-
-    KubeCommands(Connections connections, Supplier<ClusterPast> past) {
-        this.past = past;
-        this.connections = connections;
-    }
 
     @Override
     public List<CommandSpec> commands() {

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * Compacts the history up to a given revision, or to one that is computed from how much history to keep. If neither is given
  * at a prompt, the error message names the newest revision.
  */
-final class Compaction {
+record Compaction(Connections connections, Sessions sessions, SizeLog sizes) {
 
     static final Argument<Optional<Long>> REVISION = Argument.optional(
             "revision",
@@ -46,16 +46,6 @@ final class Compaction {
 
             etcd does not record the time of a revision. An open console records the current revision every five minutes, and --older uses the latest record that is old enough. If there is no such record, the command fails without compacting.
             """;
-
-    private final Connections connections;
-    private final Sessions sessions;
-    private final SizeLog sizes;
-
-    Compaction(Connections connections, Sessions sessions, SizeLog sizes) {
-        this.connections = connections;
-        this.sessions = sessions;
-        this.sizes = sizes;
-    }
 
     static Effect effect(Values line) {
         return given(line) > 0 ? Effect.DESTROYS : Effect.READS;

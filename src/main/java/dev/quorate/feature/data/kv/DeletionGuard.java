@@ -11,18 +11,10 @@ import dev.quorate.session.Sessions;
  * Shows an operator at a terminal which keys a deletion removes, and asks for confirmation. Without a terminal, and with
  * {@code --yes}, keys are deleted without a question, as with etcdctl. Deleting a single key never needs a confirmation.
  */
-final class DeletionGuard {
+record DeletionGuard(Connections connections, Sessions sessions) {
 
     /** From this number of keys on, the operator must type the cluster's name to confirm. */
     private static final long MANY = 10_000;
-
-    private final Connections connections;
-    private final Sessions sessions;
-
-    DeletionGuard(Connections connections, Sessions sessions) {
-        this.connections = connections;
-        this.sessions = sessions;
-    }
 
     void before(Invocation line, KeyRange range) {
         if (!line.interactive() || line.dryRun() || range.isSingle()) {

@@ -23,17 +23,9 @@ import java.util.Optional;
  * If that revision is compacted on one member but not yet on another, the transaction has different results on them before
  * etcd 3.7 (etcd#18667).
  */
-final class DivergenceGuard {
+record DivergenceGuard(Connections connections, Sessions sessions) {
 
     private static final EtcdVersion SAFE = new EtcdVersion(3, 7, 0);
-
-    private final Connections connections;
-    private final Sessions sessions;
-
-    DivergenceGuard(Connections connections, Sessions sessions) {
-        this.connections = connections;
-        this.sessions = sessions;
-    }
 
     void before(Invocation line, TxnRequest request) throws InterruptedException {
         if (line.assumeYes() || line.dryRun() || !risky(request)) {

@@ -5,13 +5,7 @@ import dev.quorate.kernel.command.CommandSpec;
 import java.util.List;
 
 /** The command {@code edit}. */
-final class EditCommands implements CommandGroup {
-
-    private final KeyEdit edit;
-
-    EditCommands(KeyEdit edit) {
-        this.edit = edit;
-    }
+record EditCommands(KeyEdit edit) implements CommandGroup {
 
     @Override
     public List<CommandSpec> commands() {

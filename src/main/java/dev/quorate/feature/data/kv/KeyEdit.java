@@ -32,21 +32,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** {@code edit}: changes the value of a key in the operator's editor, unless somebody else changes it meanwhile. */
-final class KeyEdit {
+record KeyEdit(Connections connections, UndoJournal journal, EditorProgram editor) {
 
     private static final Argument<String> KEY =
             Argument.required("key", ValueTypes.KEY, "the key; it is created if it does not exist");
     private static final Pattern EXTENSION = Pattern.compile("\\.[A-Za-z0-9]{1,8}$");
-
-    private final Connections connections;
-    private final UndoJournal journal;
-    private final EditorProgram editor;
-
-    KeyEdit(Connections connections, UndoJournal journal, EditorProgram editor) {
-        this.connections = connections;
-        this.journal = journal;
-        this.editor = editor;
-    }
 
     static CommandSpec.Builder declaration() {
         return CommandSpec.named("edit", "Changes the value of a key in an editor")

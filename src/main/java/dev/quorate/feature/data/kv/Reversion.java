@@ -33,7 +33,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** {@code kv revert}: restores keys to an earlier revision or time, or undoes the operator's own last write. */
-final class Reversion {
+record Reversion(Connections connections, UndoJournal journal, Supplier<ClusterPast> past) {
 
     private static final Argument<Optional<String>> KEY =
             Argument.optional("key", ValueTypes.KEY, "the key, or a prefix");
@@ -47,16 +47,6 @@ final class Reversion {
 
     private static final Flag<Optional<String>> FILE =
             Flag.optional("undo-file", ValueTypes.FILE, "restore the keys from an undo file that del saved");
-
-    private final Connections connections;
-    private final UndoJournal journal;
-    private final Supplier<ClusterPast> past;
-
-    Reversion(Connections connections, UndoJournal journal, Supplier<ClusterPast> past) {
-        this.past = past;
-        this.connections = connections;
-        this.journal = journal;
-    }
 
     static CommandSpec.Builder declaration() {
         return CommandSpec.named("kv revert", "Restores keys to their values at an earlier revision or time")

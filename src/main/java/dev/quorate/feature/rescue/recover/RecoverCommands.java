@@ -24,7 +24,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** {@code recover} and {@code recover collect}. */
-final class RecoverCommands implements CommandGroup {
+record RecoverCommands(AssessedClusters clusters, Assessments assessments, EvidenceArchive archive, Clock clock)
+        implements CommandGroup {
 
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -38,18 +39,6 @@ final class RecoverCommands implements CommandGroup {
             "snapshot",
             ValueTypes.FILE.completing(CompletionKind.SNAPSHOT),
             "if only the endpoints are known: print the commands that restore each member from this snapshot");
-
-    private final AssessedClusters clusters;
-    private final Assessments assessments;
-    private final EvidenceArchive archive;
-    private final Clock clock;
-
-    RecoverCommands(AssessedClusters clusters, Assessments assessments, EvidenceArchive archive, Clock clock) {
-        this.clusters = clusters;
-        this.assessments = assessments;
-        this.archive = archive;
-        this.clock = clock;
-    }
 
     @Override
     public List<CommandSpec> commands() {

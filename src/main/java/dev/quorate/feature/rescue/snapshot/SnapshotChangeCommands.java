@@ -27,7 +27,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** {@code snapshot diff|put-back}: compares a snapshot with the cluster or another snapshot, and restores keys from it. */
-public final class SnapshotChangeCommands implements CommandGroup {
+public record SnapshotChangeCommands(
+        Connections connections, KeyRestore restore, SnapshotDirectory folder, Supplier<ClusterPast> past)
+        implements CommandGroup {
 
     private static final Argument<Optional<String>> OTHER = Argument.optional(
             "other",
@@ -35,19 +37,6 @@ public final class SnapshotChangeCommands implements CommandGroup {
             "a later snapshot (default: the current cluster)");
     private static final Flag<String> ONLY =
             Flag.value("prefix", ValueTypes.BYTES.named("prefix"), "", "compare only keys with this prefix");
-
-    private final Connections connections;
-    private final KeyRestore restore;
-    private final SnapshotDirectory folder;
-    private final Supplier<ClusterPast> past;
-
-    public SnapshotChangeCommands(
-            Connections connections, KeyRestore restore, SnapshotDirectory folder, Supplier<ClusterPast> past) {
-        this.past = past;
-        this.connections = connections;
-        this.restore = restore;
-        this.folder = folder;
-    }
 
     @Override
     public List<CommandSpec> commands() {

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** {@code snapshot inspect|ls|get}: shows what a snapshot contains. Needs no running etcd. */
-public final class SnapshotContentCommands implements CommandGroup {
+public record SnapshotContentCommands(SnapshotDirectory folder, Supplier<ClusterPast> past) implements CommandGroup {
 
     private static final Argument<Optional<String>> BEGINNING =
             Argument.optional("prefix", ValueTypes.BYTES, "list only keys with this prefix");
@@ -30,14 +30,6 @@ public final class SnapshotContentCommands implements CommandGroup {
             Flag.bool("print-value-only", "print values without their keys, in the simple format");
     static final Flag<Optional<Long>> REVISION =
             Flag.optional("rev", ValueTypes.DECIMAL.named("revision"), "the revision to read (default: the latest)");
-
-    private final SnapshotDirectory folder;
-    private final Supplier<ClusterPast> past;
-
-    public SnapshotContentCommands(SnapshotDirectory folder, Supplier<ClusterPast> past) {
-        this.folder = folder;
-        this.past = past;
-    }
 
     @Override
     public List<CommandSpec> commands() {

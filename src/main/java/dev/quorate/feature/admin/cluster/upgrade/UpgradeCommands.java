@@ -27,28 +27,14 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /** {@code cluster upgrade} and {@code cluster downgrade}. */
-public final class UpgradeCommands implements CommandGroup {
+public record UpgradeCommands(
+        ClusterChoice choice, Supplier<OperationRunner> operations, EtcdClientFactory clients, SnapshotTaker snapshots)
+        implements CommandGroup {
 
     private static final Argument<String> VERSION = Argument.required(
             "version",
             ValueTypes.TEXT.named("version"),
             "etcd version, such as 3.6.16, or 3.6 for the recommended 3.6 release");
-
-    private final ClusterChoice choice;
-    private final Supplier<OperationRunner> operations;
-    private final EtcdClientFactory clients;
-    private final SnapshotTaker snapshots;
-
-    public UpgradeCommands(
-            ClusterChoice choice,
-            Supplier<OperationRunner> operations,
-            EtcdClientFactory clients,
-            SnapshotTaker snapshots) {
-        this.choice = choice;
-        this.operations = operations;
-        this.clients = clients;
-        this.snapshots = snapshots;
-    }
 
     @Override
     public List<CommandSpec> commands() {
