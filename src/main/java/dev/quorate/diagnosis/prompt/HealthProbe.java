@@ -70,6 +70,9 @@ public final class HealthProbe {
         if (look instanceof ClusterState state) {
             sizes.add(state);
         }
+        if (!name.equals(sessions.standing().cluster())) {
+            return Optional.empty(); // the records are those of another cluster now
+        }
         Optional<Failure> refusal = look.refusal();
         return refusal.isPresent() ? refused(refusal.get()) : Optional.of(summary(name, look, client.get()));
     }

@@ -1,6 +1,9 @@
 package dev.quorate.diagnosis.rules;
 
+import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.records.RevisionRecord;
+import dev.quorate.cluster.records.SeenRevision;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.FailedRepair;
 import dev.quorate.diagnosis.evidence.MemberCondition;
@@ -14,6 +17,8 @@ import dev.quorate.kernel.finding.Severity;
 import dev.quorate.session.audit.AuditEvent;
 import dev.quorate.session.audit.AuditNote;
 import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.MemberState;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -57,12 +62,38 @@ public record Assessment(ClusterEvidence evidence, Diagnosis diagnosis, List<Dia
             return;
         }
         ClusterState state = evidence.state().get();
+        rememberRevision(home, Duration.ZERO);
         Map<ClusterCondition, SeenDiagnosis> kept = new LinkedHashMap<>();
         RecordRules.unsettled(evidence).forEach(seen -> kept.put(seen.condition(), seen));
         hidden(DiagnosisRules.diagnose(state))
                 .forEach((condition, severity) ->
                         kept.putIfAbsent(condition, SeenDiagnosis.found(state, condition, severity, now)));
         SeenDiagnosis.replace(home, List.copyOf(kept.values()));
+    }
+
+    /**
+     * Records the leader's revision, so that a later loss is noticed, unless the cluster is split or has lost writes already.
+     *
+     * @param interval the least time since the last record
+     */
+    void rememberRevision(ClusterDirectory home, Duration interval) {
+        if (diagnosis.conditions().contains(ClusterCondition.SPLIT)
+                || diagnosis.conditions().contains(ClusterCondition.OLDER_DATA)
+                || RevisionRecord.of(home).isEmpty()) {
+            return;
+        }
+        var seen = new SeenRevision(home);
+        Instant due = evidence.records().now().minus(interval);
+        evidence.state()
+                .filter(ClusterState::quorum)
+                .flatMap(ClusterState::leader)
+                .flatMap(MemberState::status)
+                .map(EndpointStatus::header)
+                .filter(header -> interval.isZero()
+                        || seen.of(header.clusterId())
+                                .filter(last -> last.time().isAfter(due))
+                                .isEmpty())
+                .ifPresent(seen::raiseTo);
     }
 
     /** @param shown what the endpoints alone show */

@@ -25,6 +25,9 @@ public record EndpointDiagnosis(RecordWarnings records) {
     /** Longer than any check of a cluster takes. */
     private static final Duration SINCE_ASKED = Duration.ofSeconds(30);
 
+    /** The prompt checks the cluster every few seconds, and need not write a file each time. */
+    private static final Duration RECORD_INTERVAL = Duration.ofSeconds(10);
+
     /** @param quotas the maximum size of the database at each endpoint, as far as known */
     public Diagnosis of(ProbeResult result, Map<Endpoint, Long> quotas) {
         return assess(result, quotas, MemberHashes.NONE).diagnosis();
@@ -41,11 +44,11 @@ public record EndpointDiagnosis(RecordWarnings records) {
     }
 
     private Assessment assess(ProbeResult result, Map<Endpoint, Long> quotas, MemberHashes hashes, Instant asked) {
-        Optional<ClusterState> state = result instanceof ClusterState found ? Optional.of(found) : Optional.empty();
+        Optional<ClusterState> state = result instanceof ClusterState answer ? Optional.of(answer) : Optional.empty();
         Instant now = records.clock().instant();
         var local = new LocalRecords(
                 now,
-                state.flatMap(found -> records.cluster().map(home -> SeenDiagnosis.of(home, found, now)))
+                state.flatMap(seen -> records.cluster().map(home -> SeenDiagnosis.of(home, seen, now)))
                         .orElse(List.of()),
                 List.of(),
                 state.flatMap(records::retired).isPresent(),
@@ -54,7 +57,9 @@ public record EndpointDiagnosis(RecordWarnings records) {
                 .flatMap(MemberState::status)
                 .flatMap(leader -> records.highestRevision(leader.header(), asked));
         var serving = new ServingEvidence(Optional.empty(), hashes, Map.of(), MassDeletion.Search.NONE, quotas);
-        return DiagnosisRules.assess(
+        Assessment found = DiagnosisRules.assess(
                 ClusterEvidence.ofEndpoints(result, ConnectionFlags.of(records.sessions()), serving, highest, local));
+        records.cluster().ifPresent(home -> found.rememberRevision(home, RECORD_INTERVAL));
+        return found;
     }
 }

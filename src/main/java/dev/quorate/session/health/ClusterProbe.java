@@ -20,6 +20,7 @@ import dev.quorate.session.EndpointQuery;
 import dev.quorate.session.Reply;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -60,6 +61,30 @@ public final class ClusterProbe {
     private final EtcdClient client;
     private final ProbeTimeouts time;
     private final FairStopwatch watch = FairStopwatch.start();
+
+    /**
+     * One of the clusters that the session's endpoints belong to.
+     *
+     * @param retired whether a recovery has replaced it
+     */
+    private record Side(ClusterState state, boolean retired) {
+
+        static final Comparator<Side> BY_SUPPORT = Comparator.comparing((Side side) -> !side.retired)
+                .thenComparingLong(Side::answeringVoters)
+                .thenComparingInt(side -> side.state.votes().voters())
+                .thenComparingLong(side -> side.state.leaderRevision().orElse(0L))
+                .thenComparing(side -> side.state.strangers().toString());
+
+        /** A member that was forced into a cluster of its own keeps its IDs, and is still listed by the others. */
+        long answeringVoters() {
+            return state.members().stream()
+                    .filter(member -> member.votes() && member.status().isPresent())
+                    .filter(member -> member.endpoint()
+                            .filter(state.strangers()::contains)
+                            .isEmpty())
+                    .count();
+        }
+    }
 
     private ClusterProbe(EtcdClient client, ProbeTimeouts time) {
         this.client = client;
@@ -139,18 +164,31 @@ public final class ClusterProbe {
         if (members.isEmpty()) {
             return new ProbeResult.Nothing(inOrder(lists));
         }
-        ClusterState state = look(members.get());
-        boolean old = !state.strangers().isEmpty()
-                && client.isRetired(lists.getLast().endpoint(), members.get().header());
-        return old ? recovered(state) : state;
+        Side first = side(lists.getLast().endpoint(), members.get());
+        return first.state().strangers().isEmpty() ? first.state() : majority(first);
     }
 
-    /** In a split, the recovered cluster is the one to report, whichever has answered first. */
-    private ClusterState recovered(ClusterState old) throws InterruptedException {
-        Optional<MemberList> members = EndpointQuery.untilFirst(old.strangers(), time.silent(), this::list)
-                .getLast()
-                .value();
-        return members.isPresent() ? new ClusterProbe(client, time).look(members.get()) : old;
+    private Side side(Endpoint endpoint, MemberList list) throws InterruptedException {
+        ClusterState state = look(list);
+        return new Side(state, !state.strangers().isEmpty() && client.isRetired(endpoint, list.header()));
+    }
+
+    /** In a split, every side is checked, so that the result does not depend on which endpoint has answered first. */
+    private ClusterState majority(Side first) throws InterruptedException {
+        List<Side> sides = new ArrayList<>(List.of(first));
+        List<Endpoint> left = new ArrayList<>(first.state().strangers());
+        while (!left.isEmpty()) {
+            Reply<MemberList> reply =
+                    EndpointQuery.untilFirst(left, time.silent(), this::list).getLast();
+            if (reply.value().isEmpty()) {
+                break;
+            }
+            sides.add(new ClusterProbe(client, time)
+                    .side(reply.endpoint(), reply.value().get()));
+            left.remove(reply.endpoint());
+            left.retainAll(sides.getLast().state().strangers());
+        }
+        return Collections.max(sides, Side.BY_SUPPORT).state();
     }
 
     private MemberList list(Endpoint endpoint) {

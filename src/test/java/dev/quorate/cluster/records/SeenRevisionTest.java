@@ -34,6 +34,19 @@ class SeenRevisionTest {
         assertThat(compare("prod", 3)).isEmpty();
     }
 
+    @Test
+    void comparesAClusterThatHasAnotherIdWithTheLastOneOnRecord() {
+        var other = new ResponseHeader(2, 1, 16, 1);
+        RevisionRecord.write(seen("prod").cluster(), 0, Instant.EPOCH);
+        compare("prod", 500);
+        compare("context", 500);
+
+        assertThat(seen("prod").above(other, Instant.MAX))
+                .map(RevisionRecord::revision)
+                .contains(500L);
+        assertThat(seen("context").above(other, Instant.MAX)).isEmpty();
+    }
+
     private Optional<Long> compare(String context, long revision) {
         var header = new ResponseHeader(1, 1, revision, 1);
         seen(context).raiseTo(header);

@@ -41,7 +41,8 @@ final class AssessedClusters {
     }
 
     <T> T with(Invocation line, Work<T> work) throws Exception {
-        Optional<Session> failed = namesCluster(line) ? Optional.empty() : sessions.failedConnection();
+        Optional<Session> failed =
+                namesCluster(line) || hasCluster(sessions.standing()) ? Optional.empty() : sessions.failedConnection();
         if (failed.isPresent()) {
             line.note(("checking %s, because the last connect to it failed; to check another cluster, specify its"
                             + " name or select it with use")
@@ -55,6 +56,11 @@ final class AssessedClusters {
         return line.get(UnknownCluster.HOSTS).isEmpty()
                 ? connected(known(line), () -> unknown(false).with(line), work)
                 : work.on(onHosts(line));
+    }
+
+    /** Whether the operator has chosen a cluster, which the prompt then shows. */
+    private static boolean hasCluster(Session session) {
+        return session.layers().base().isPresent() || session.layers().set().has(SettingName.ENDPOINTS);
     }
 
     private boolean namesCluster(Invocation line) {

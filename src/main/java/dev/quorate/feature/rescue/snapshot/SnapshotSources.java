@@ -5,23 +5,25 @@ import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdSettings.Timeouts;
-import dev.quorate.adapter.etcd.MemberList;
-import dev.quorate.adapter.etcd.ResponseHeader;
+import dev.quorate.adapter.etcd.Member;
+import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.session.EndpointQuery;
 import dev.quorate.session.Reply;
+import dev.quorate.session.health.ClusterProbe;
+import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.HashVerdict;
 import dev.quorate.session.health.MemberHashes;
+import dev.quorate.session.health.ProbeTimeouts;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Finds the best members to take a snapshot from. */
 final class SnapshotSources {
@@ -98,24 +100,21 @@ final class SnapshotSources {
         return replies.stream().filter(reply -> reply.value().isPresent()).toList();
     }
 
-    /** Leaves out endpoints that are not members of the cluster that the session uses, unless none is. */
-    private List<SnapshotSource> sources(List<Reply<EndpointStatus>> answers, Consumer<String> note) {
-        Optional<MemberList> list = members();
-        Map<Long, String> names = new HashMap<>();
-        list.ifPresent(found -> found.members().forEach(member -> names.put(member.id(), member.name())));
-        List<Reply<EndpointStatus>> strangers = answers.stream()
-                .filter(reply -> list.filter(
-                                found -> isStranger(reply.value().orElseThrow().header(), found))
-                        .isPresent())
+    /** Leaves out endpoints that do not belong to the cluster of the majority. */
+    private List<SnapshotSource> sources(List<Reply<EndpointStatus>> answers, Consumer<String> note)
+            throws InterruptedException {
+        List<Endpoint> strangers = strangers(answers);
+        strangers.forEach(endpoint ->
+                note.accept("warning: skipping " + endpoint + ": it is not a member of this cluster; run recover"));
+        List<Reply<EndpointStatus>> own = answers.stream()
+                .filter(reply -> !strangers.contains(reply.endpoint()))
                 .toList();
-        boolean skips = strangers.size() < answers.size();
-        strangers.stream()
-                .filter(_ -> skips)
-                .forEach(reply -> note.accept(
-                        "warning: skipping " + reply.endpoint() + ": it is not a member of this cluster; run recover"));
+        if (own.isEmpty()) {
+            throw undecided();
+        }
+        Map<Long, String> names = names(own.getFirst().endpoint());
         Set<Long> alarmed = alarmed();
-        return answers.stream()
-                .filter(reply -> !skips || !strangers.contains(reply))
+        return own.stream()
                 .flatMap(reply -> reply.value().stream().map(status -> {
                     long id = status.header().memberId();
                     return new SnapshotSource(
@@ -124,17 +123,44 @@ final class SnapshotSources {
                 .toList();
     }
 
-    private static boolean isStranger(ResponseHeader header, MemberList list) {
-        return header.clusterId() != list.header().clusterId()
-                || list.members().stream().noneMatch(member -> member.id() == header.memberId());
+    /** Endpoints that agree on the cluster's ID and on its leader need no further check. */
+    private List<Endpoint> strangers(List<Reply<EndpointStatus>> answers) throws InterruptedException {
+        long views = answers.stream()
+                .flatMap(reply -> reply.value().stream())
+                .map(status -> List.of(status.header().clusterId(), status.leader()))
+                .distinct()
+                .count();
+        if (views == 1) {
+            return List.of();
+        }
+        if (ClusterProbe.look(client, ProbeTimeouts.within(timeouts)) instanceof ClusterState state) {
+            return state.strangers();
+        }
+        if (answers.stream()
+                        .flatMap(reply -> reply.value().stream())
+                        .map(status -> status.header().clusterId())
+                        .distinct()
+                        .count()
+                > 1) {
+            throw undecided();
+        }
+        return List.of();
+    }
+
+    private static OperatorException undecided() {
+        return OperatorException.of(
+                ExitCode.BAD_CONNECTION,
+                "the endpoints belong to different clusters, and the cluster of the majority is not responding",
+                "run recover, or choose one member with --endpoints");
     }
 
     /** Errors are ignored, because a snapshot is needed most when something is wrong. */
-    private Optional<MemberList> members() {
+    private Map<Long, String> names(Endpoint endpoint) {
         try {
-            return Optional.of(client.membership().list(false));
+            return client.at(endpoint).membership().list(false).members().stream()
+                    .collect(Collectors.toMap(Member::id, Member::name, (first, _) -> first));
         } catch (OperatorException e) {
-            return Optional.empty();
+            return Map.of();
         }
     }
 

@@ -16,16 +16,29 @@ class FailedConnectTest {
 
     @Test
     void recoverChecksTheEndpointsOfAFailedConnect() throws IOException {
-        int port;
-        try (var unused = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = unused.getLocalPort();
-        }
-        String endpoint = "127.0.0.1:" + port;
+        String endpoint = unusedEndpoint();
 
         Program.Result result = new Program(home).runScript("on-error continue; connect " + endpoint + "; recover");
 
         assertThat(result.output())
                 .as("%s", result.error())
                 .contains(endpoint + ": unknown", "do: recover --hosts 127.0.0.1");
+    }
+
+    @Test
+    void recoverChecksTheClusterOfThePromptAfterAFailedConnect() throws IOException {
+        String chosen = unusedEndpoint();
+
+        Program.Result result = new Program(home)
+                .runScript(
+                        "on-error continue; set endpoints %s; connect %s; recover".formatted(chosen, unusedEndpoint()));
+
+        assertThat(result.output()).as("%s", result.error()).contains(chosen + ": unknown");
+    }
+
+    private static String unusedEndpoint() throws IOException {
+        try (var unused = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return "127.0.0.1:" + unused.getLocalPort();
+        }
     }
 }

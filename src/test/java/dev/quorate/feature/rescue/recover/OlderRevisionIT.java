@@ -28,7 +28,7 @@ class OlderRevisionIT {
             String stranger =
                     "https://" + cluster.settings().endpoints().getFirst().host() + ":1";
             assertThat(program()
-                            .runScript("put late 1;".repeat(5) + "status; status --context lab --endpoints "
+                            .runScript("put late 1;".repeat(5) + "recover; status --context lab --endpoints "
                                     + cluster.settings().endpoints().getFirst() + "," + stranger)
                             .error())
                     .singleElement()

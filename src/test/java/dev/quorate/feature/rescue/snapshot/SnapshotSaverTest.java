@@ -120,7 +120,7 @@ class SnapshotSaverTest {
 
         assertThat(notes)
                 .contains("skipping m3: no response from m3 within 3.0 s")
-                .endsWith("saving a snapshot from m2, a follower");
+                .endsWith("saving a snapshot from etcd2 (m2), a follower");
     }
 
     @Test
