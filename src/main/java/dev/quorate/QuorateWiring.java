@@ -78,7 +78,7 @@ record QuorateWiring(SharedServices shared, ConsoleWiring console) implements Au
                 clusters(shared, snapshots, status),
                 status,
                 new UpgradeFeature(shared, snapshots::save),
-                new DoctorFeature(shared, snapshots::last, recover::diagnose),
+                new DoctorFeature(shared, snapshots::lastBackup, recover::diagnose),
                 new TopFeature(
                         shared,
                         () -> jobs.running().stream().map(JobStatus::summary).toList()),

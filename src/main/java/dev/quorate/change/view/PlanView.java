@@ -90,13 +90,17 @@ public record PlanView(PlanReport report, OwnNames names, PlanDetail detail, Opt
     public void lines(LineSink out) {
         obstacles(out);
         List<AlikeRows> open = AlikeRows.of(shownRows(), names, PlanRow::shownReason);
-        open.forEach(alike -> open(alike, out));
+        for (int index = 0; index < open.size(); index++) {
+            open(out.decodes() ? number(index, open.size()) : "", open.get(index), out);
+        }
         if (open.stream().anyMatch(alike -> alike.named() && !isLongFile(alike))) {
             out.words("<name> and <address> stand for the name and the address of each host.");
         }
         questions().forEach(out::words);
         warnings().forEach(warning -> out.words("warning: " + warning));
-        out.words(summary(open.size()));
+        if (!out.decodes() || open.isEmpty() || !report.obstacles().none()) {
+            out.words(summary(open.size()));
+        }
         hash.ifPresent(known -> out.words("To run exactly this plan, use --approve " + known.text()));
     }
 
@@ -155,9 +159,15 @@ public record PlanView(PlanReport report, OwnNames names, PlanDetail detail, Opt
         }
     }
 
-    private void open(AlikeRows alike, LineSink out) {
+    /** What precedes a step in a numbered list of {@code count} steps. */
+    static String number(int index, int count) {
+        String number = Integer.toString(index + 1);
+        return " ".repeat(Integer.toString(count).length() - number.length()) + number + ". ";
+    }
+
+    private void open(String number, AlikeRows alike, LineSink out) {
         PlanRow row = alike.first();
-        out.words(alike.sentence(detail));
+        out.words(number + alike.sentence(detail));
         if (isLongFile(alike)) {
             out.change("    + %d lines (use --full to show them)"
                     .formatted(row.changes().size()));

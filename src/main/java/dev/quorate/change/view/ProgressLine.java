@@ -100,7 +100,8 @@ public final class ProgressLine implements PlanListener, AutoCloseable {
         if (row.isEmpty()) {
             lines.stepApplying(step);
         }
-        applying.put(step, clock.instant());
+        lines.countFrom(step);
+ applying.put(step, clock.instant());
         redraw();
     }
 

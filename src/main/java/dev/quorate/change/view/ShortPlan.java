@@ -1,5 +1,7 @@
 package dev.quorate.change.view;
 
+import java.util.ArrayList;
+import java.util.TreeMap;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.output.Folding;
 import dev.quorate.kernel.output.LineSink;
@@ -33,7 +35,7 @@ public final class ShortPlan implements View {
     /** A plan of at most this many lines is shown whole. */
     private static final int FEW_LINES = 10;
 
-    private static final int MOST_STEP_LINES = 8;
+    private static final int MAX_STEPS = 14;
     private static final int MOST_EDITED_LINES = 6;
 
     private final PlanView plan;
@@ -74,7 +76,7 @@ public final class ShortPlan implements View {
     @Override
     public void lines(LineSink out) {
         plan.obstacles(out);
-        steps().forEach(out::line);
+        steps().forEach(out::words);
         votes().ifPresent(out::words);
         kept().forEach(out::words);
         edits(out);
@@ -84,7 +86,7 @@ public final class ShortPlan implements View {
         out.words("Type ? to see the details of each step.");
     }
 
-    /** One line for each step. If they are too many, they form a paragraph, and the last ones are only counted. */
+    /** A numbered list. If the steps are too many, the last ones are only counted. */
     private List<String> steps() {
         List<String> sentences =
                 AlikeRows.of(
@@ -95,45 +97,37 @@ public final class ShortPlan implements View {
                         .stream()
                         .map(step -> step.action(plan.detail()) + ".")
                         .toList();
-        List<String> lines = sentences.stream()
-                .flatMap(sentence -> folded(sentence).stream())
-                .toList();
-        for (int shown = sentences.size(); lines.size() > MOST_STEP_LINES && shown > 0; shown--) {
-            lines = folded(String.join(" ", sentences.subList(0, shown)) + remaining(sentences.size() - shown));
+        int shown = sentences.size() > MAX_STEPS ? MAX_STEPS - 1 : sentences.size();
+        List<String> lines = new ArrayList<>();
+        for (int index = 0; index < shown; index++) {
+            lines.add(PlanView.number(index, shown) + sentences.get(index));
+        }
+        if (shown < sentences.size()) {
+            lines.add("%d more steps follow.".formatted(sentences.size() - shown));
         }
         return lines;
     }
 
-    private static String remaining(int steps) {
-        return switch (steps) {
-            case 0 -> "";
-            case 1 -> " 1 more step follows.";
-            default -> " %d more steps follow.".formatted(steps);
-        };
-    }
-
-    private static List<String> folded(String text) {
-        return Folding.fold(text, COLUMNS - 1);
-    }
-
+    /** How many failures the cluster can tolerate when it has the fewest votes. */
     private Optional<String> votes() {
-        return open.stream()
-                .flatMap(row -> row.changes().stream())
-                .flatMap(change -> change instanceof Change.VotingChange votes ? Stream.of(votes) : Stream.empty())
-                .min(Comparator.comparingInt(votes -> votes.healthy() - votes.needed()))
-                .map(ShortPlan::lowest);
+        TreeMap<Integer, Set<String>> bySpareVotes = new TreeMap<>();
+        for (PlanRow row : open) {
+            for (Change change : row.changes()) {
+                if (change instanceof Change.VotingChange votes) {
+                    bySpareVotes.computeIfAbsent(votes.healthy() - votes.needed(), _ -> new LinkedHashSet<>()).add(row.target());
+                }
+            }
+        }
+        return Optional.ofNullable(bySpareVotes.firstEntry()).map(fewest -> tolerance(fewest.getKey(), fewest.getValue()));
     }
 
-    private static String lowest(Change.VotingChange votes) {
-        int spare = votes.healthy() - votes.needed();
+    private static String tolerance(int spare, Set<String> members) {
         String meaning = spare < 0
-                ? "The cluster has NO QUORUM during that time."
+                ? "the cluster has NO QUORUM and cannot accept writes"
                 : spare == 0
-                        ? "The cluster cannot tolerate a failure during that time."
-                        : "The cluster can tolerate %d more %s during that time."
-                                .formatted(spare, spare == 1 ? "failure" : "failures");
-        return "At the lowest point, %d of %d voting members will be available (quorum is %d). %s"
-                .formatted(votes.healthy(), votes.voters(), votes.needed(), meaning);
+                        ? "another failure would stop the cluster"
+                        : "the cluster can tolerate %d more %s".formatted(spare, spare == 1 ? "failure" : "failures");
+        return "While %s is out of service, %s.".formatted(members.size() == 1 ? StepDescription.inSentence(members) : "a member", meaning);
     }
 
     /** One entry for each place, with all the targets that have something there. */
@@ -151,7 +145,7 @@ public final class ShortPlan implements View {
                 .map(place -> "The %s of %s will be kept in %s"
                         .formatted(
                                 place.getKey().getFirst(),
-                                StepDescription.list(place.getValue()),
+                                StepDescription.inSentence(place.getValue()),
                                 place.getKey().getLast()))
                 .toList();
     }

@@ -105,7 +105,7 @@ public final class StandardStreams {
 
         private String folded(String text) {
             return text.lines()
-                    .flatMap(line -> Folding.fold(Visible.text(line), surface.width()).stream())
+                    .flatMap(line -> Folding.paragraph(Visible.text(line), surface.width()).stream())
                     .collect(Collectors.joining("\n"));
         }
 

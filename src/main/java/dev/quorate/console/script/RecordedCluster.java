@@ -1,5 +1,8 @@
 package dev.quorate.console.script;
 
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Refusal;
+import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.console.line.ParsedCommand;
 import dev.quorate.console.run.LeaveException;
@@ -66,8 +69,7 @@ public final class RecordedCluster {
                 && !session.options().assumeYes()
                 && !session.options().dryRun();
         if (asks && !Confirmation.isYes(streams.questions().readLine("Continue? (yes/no) "))) {
-            streams.error().line("the script was stopped before its first change");
-            throw new LeaveException(ExitCode.INTERRUPTED.status());
+            throw new OperatorException(new Failure("nothing was changed", null, ExitCode.INTERRUPTED, Refusal.NOT_CONFIRMED));
         }
         unconfirmed = Optional.empty();
     }

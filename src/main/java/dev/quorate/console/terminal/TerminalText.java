@@ -21,7 +21,7 @@ final class TerminalText {
     static void line(Terminal terminal, String text) {
         String wrapped = Visible.text(text)
                 .lines()
-                .flatMap(line -> Folding.fold(line, width(terminal)).stream())
+                .flatMap(line -> Folding.paragraph(line, width(terminal)).stream())
                 .collect(Collectors.joining("\n"));
         PrintWriter writer = terminal.writer();
         synchronized (terminal) {

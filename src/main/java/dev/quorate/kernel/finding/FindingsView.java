@@ -1,5 +1,8 @@
 package dev.quorate.kernel.finding;
 
+import java.util.LinkedHashMap;
+import java.util.stream.Collectors;
+import java.util.Map;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.kernel.output.LineSink;
@@ -119,6 +122,34 @@ public record FindingsView(String file, List<Finding> findings, String allWell, 
         Table table = Table.leftAligned(
                 withId(columns, id(0).map(_ -> "id")), each((finding, id) -> withId(cells(finding, located), id)));
         return file.isEmpty() && !findings.isEmpty() ? table : table.withCaption(summary());
+    }
+
+    /** Two columns, so that sentences have room. Findings that differ only in their location are shown once. */
+    @Override
+    public Table forPerson(Table table) {
+        Map<Shared, List<String>> locations = new LinkedHashMap<>();
+        for (int index = 0; index < findings.size(); index++) {
+            Finding finding = findings.get(index);
+            locations.computeIfAbsent(new Shared(finding.severity(), finding.message(), finding.remedy(), id(index)), _ -> new ArrayList<>())
+                    .add(finding.location() instanceof Position ? "line " + finding.location() : finding.location().toString());
+        }
+        List<List<String>> rows = new ArrayList<>();
+        locations.forEach((shared, where) -> {
+            if (!rows.isEmpty()) {
+                rows.add(List.of("", ""));
+            }
+            rows.addAll(shared.rows(where));
+        });
+        return Table.leftAligned(List.of("severity", "finding"), rows).withCaption(table.caption());
+    }
+
+    private record Shared(Severity severity, String message, String remedy, Optional<String> id) {
+        List<List<String>> rows(List<String> locations) {
+            String where = locations.stream().filter(name -> !name.isEmpty()).distinct().collect(Collectors.joining(", "));
+            String text = (where.isEmpty() ? "" : where + ": ") + message + id.map(word -> " [" + word + "]").orElse("");
+            List<String> finding = List.of(severity.word(), text);
+            return remedy.isEmpty() ? List.of(finding) : List.of(finding, List.of("", "What to do: " + remedy));
+        }
     }
 
     private static List<String> withId(List<String> cells, Optional<String> id) {

@@ -5,7 +5,9 @@ import java.util.List;
 /** How wide each column of a table is. */
 final class ColumnWidths {
 
-    private ColumnWidths() {}
+    private static final int USUAL_TERMINAL = 80;
+
+ private ColumnWidths() {}
 
     /**
      * The widths that the cells need. On a terminal the widest columns shrink until the table fits, or until none can shrink
@@ -22,6 +24,10 @@ final class ColumnWidths {
             }
         }
         if (surface.terminal()) {
+            if (columns == 2 && surface.width() >= USUAL_TERMINAL) {
+                // One cell per line would not make room for a long path either, so it may run over the border.
+                least[1] = Math.min(least[1], surface.width() / 2);
+            }
             shrink(widths, least, surface.width());
         }
         return widths;

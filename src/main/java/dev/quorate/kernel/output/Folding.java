@@ -1,5 +1,7 @@
 package dev.quorate.kernel.output;
 
+import java.util.stream.IntStream;
+import java.util.regex.Matcher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -14,7 +16,9 @@ public final class Folding {
     private static final Pattern NAME = Pattern.compile(
             "[(\\[]?(?:\\w+=)?(?:\\w+://\\S+|[~.]{0,2}/\\S+|[\\w@./-]+[.:]\\w{1,5}|[\\[\\]:\\p{XDigit}]+|SHA256:\\S+)[)\\].,;:]*");
 
-    private static final int LONGEST_NAME = 255;
+    private static final Pattern INDENTATION = Pattern.compile(" *+(?:\\d{1,3}\\. )?");
+
+ private static final int LONGEST_NAME = 255;
     private static final String WORD_ENDS = " ,";
 
     /** A longer word that is not a name is treated as data, which may be split. */
@@ -83,6 +87,16 @@ public final class Folding {
         }
         lines.add(rest);
         return lines;
+    }
+
+    /** Like {@link #fold}, but all lines keep the indentation of {@code text}. In a numbered list, they begin below its first word. */
+    public static List<String> paragraph(String text, int width) {
+        Matcher start = INDENTATION.matcher(text);
+        int indent = start.lookingAt() && 2 * start.end() < width ? start.end() : 0;
+        List<String> lines = fold(text.substring(indent), width - indent);
+        return IntStream.range(0, lines.size())
+                .mapToObj(index -> (index == 0 ? text.substring(0, indent) : " ".repeat(indent)) + lines.get(index))
+                .toList();
     }
 
     /** Where the first word of {@code line} ends, with the spaces after it. */

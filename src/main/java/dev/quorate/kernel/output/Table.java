@@ -1,5 +1,6 @@
 package dev.quorate.kernel.output;
 
+import java.util.stream.IntStream;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
@@ -66,6 +67,21 @@ public record Table(
     /** The same table, but columns are left out in this order until the rest fits the terminal. */
     public Table withExpendable(List<String> inThisOrder) {
         return new Table(columns, rows, alignment, caption, inThisOrder);
+    }
+
+    /** The same table with another heading for {@code column}. */
+    public Table withHeading(String column, String heading) {
+        UnaryOperator<String> renamed = name -> name.equals(column) ? heading : name;
+        return new Table(columns.stream().map(renamed).toList(), rows, alignment, caption, expendable.stream().map(renamed).toList());
+    }
+
+    /** The same table with other texts in {@code column}. */
+    public Table withCells(String column, UnaryOperator<String> reworded) {
+        int index = columns.indexOf(column);
+        Iterable<List<String>> changed = new MappedRows<>(rows, row -> IntStream.range(0, row.size())
+                .mapToObj(each -> each == index ? reworded.apply(row.get(each)) : row.get(each))
+                .toList());
+        return new Table(columns, changed, alignment, caption, expendable);
     }
 
     /** Writes the rows in the {@code simple} format: one line each, with commas between the cells. */

@@ -58,7 +58,7 @@ final class TableRenderer {
     private void caption(String line) {
         String harmless = Visible.text(line);
         (surface.terminal() && !line.stripLeading().startsWith("$ ")
-                        ? Folding.fold(harmless, surface.width())
+                        ? Folding.paragraph(harmless, surface.width())
                         : List.of(harmless))
                 .forEach(out::line);
     }

@@ -17,6 +17,14 @@ public interface View {
 
     Table table();
 
+    /**
+     * What a terminal shows of {@code table} if no format is chosen. Filters and all formats get the table itself, so this form may be
+     * reworded freely.
+     */
+    default Table forPerson(Table table) {
+        return table;
+    }
+
     /** The result as etcdctl's {@code simple} format writes it, byte for byte. */
     void lines(LineSink out);
 

@@ -63,7 +63,7 @@ public final class ViewWriter {
             case FIELDS -> view.fields(textual(sink));
             case JSON -> json(view, sink);
             case YAML -> yaml(view, sink);
-            case TABLE -> table(view, sink);
+            case TABLE -> table(view, sink, decodes && !surface.expands());
             case CSV -> rows(view, sink).csv();
             case MD -> rows(view, sink).markdown();
             case JSONL -> rows(view, sink).jsonLines(new JsonRenderer(sink, surface.terminal()));
@@ -73,14 +73,14 @@ public final class ViewWriter {
     }
 
     /** Writes a table. Results that etcdctl prints regardless of the format are not tables there either. */
-    private void table(View view, LineSink sink) {
+    private void table(View view, LineSink sink, boolean forPerson) {
         if (view.sameInEveryFormat() && compat != Compat.AUTO) {
             view.lines(textual(sink));
             return;
         }
         Table table = view.table();
         columns = table.columns();
-        new TableRenderer(sink, surface, TableBorder.of(compat)).write(table);
+        new TableRenderer(sink, surface, TableBorder.of(compat)).write(forPerson ? view.forPerson(table) : table);
     }
 
     private RowRenderer rows(View view, LineSink sink) {
@@ -135,9 +135,7 @@ public final class ViewWriter {
 
         @Override
         public void words(String text) {
-            String indent =
-                    text.substring(0, text.length() - text.stripLeading().length());
-            Folding.fold(text.strip(), surface.width() - indent.length()).forEach(line -> line(indent + line));
+            Folding.paragraph(text.stripTrailing(), surface.width()).forEach(this::line);
         }
 
         @Override

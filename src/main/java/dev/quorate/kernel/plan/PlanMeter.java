@@ -10,6 +10,9 @@ final class PlanMeter implements PlanListener, AutoCloseable {
     private int total;
     private int done;
 
+ /** The steps before the first change do not count; -1 until then. */
+ private int skipped = -1;
+
     @Override
     public void planStarted(Plan plan) {
         total = plan.stages().stream().mapToInt(stage -> stage.steps().size()).sum();
@@ -22,11 +25,13 @@ final class PlanMeter implements PlanListener, AutoCloseable {
 
     @Override
     public void stepApplying(Step step) {
-        report(List.of(step));
+        skipped = skipped < 0 ? done : skipped;
+ report(List.of(step));
     }
 
     private void report(List<? extends Step> steps) {
-        meter.report(PlanDetail.FULL.describe(steps), done, total);
+        int uncounted = skipped < 0 ? done : skipped;
+ meter.report(PlanDetail.FULL.describe(steps), done - uncounted, total - uncounted);
     }
 
     @Override

@@ -26,6 +26,9 @@ public final class PlanProgress implements PlanListener, AutoCloseable {
     private final PlanDetail detail;
     private List<Stage> stages = List.of();
     private int reached;
+
+    /** The number of stages before the first one that is reported; -1 until then. */
+    private int skipped = -1;
     private boolean announced;
     private final ExecutorService looking;
 
@@ -45,7 +48,8 @@ public final class PlanProgress implements PlanListener, AutoCloseable {
     public synchronized void planStarted(Plan begun) {
         stages = begun.stages();
         reached = 0;
-    }
+ skipped = -1;
+ }
 
     /** Also counts the stages before it that were left out because their branch had failed. */
     @Override
@@ -60,9 +64,18 @@ public final class PlanProgress implements PlanListener, AutoCloseable {
     @Override
     public synchronized void stepApplying(Step step) {
         atWork.began(step);
+ countFrom(step);
         if (!announced && !stages.isEmpty() && detail.shows(step.title())) {
             announced = true;
+ 
             report(detail.describe(stages.get(reached - 1).steps()) + " ..." + nextStage());
+        }
+    }
+
+    /** Makes the percentage start at the stage of {@code step}, if it is the first change that is shown. */
+    public synchronized void countFrom(Step step) {
+        if (skipped < 0 && reached > 0 && detail.shows(step.title())) {
+            skipped = reached - 1;
         }
     }
 
@@ -76,9 +89,10 @@ public final class PlanProgress implements PlanListener, AutoCloseable {
         lines.accept(withPercentage(text));
     }
 
-    /** Prefixes {@code text} with the share of the stages that are finished, for example {@code [ 40%]}. */
+    /** Prefixes {@code text} with the share of the stages that are finished, for example {@code [ 40%]}. Stages before the first change do not count. */
     public synchronized String withPercentage(String text) {
-        return reached == 0 ? text : "[%3d%%] %s".formatted((reached - 1) * 100 / stages.size(), text);
+        int percent = skipped < 0 ? 0 : (reached - 1 - skipped) * 100 / (stages.size() - skipped);
+        return reached == 0 ? text : "[%3d%%] %s".formatted(percent, text);
     }
 
     @Override

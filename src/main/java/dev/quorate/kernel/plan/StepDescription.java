@@ -1,5 +1,6 @@
 package dev.quorate.kernel.plan;
 
+import dev.quorate.kernel.output.ProperName;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -58,7 +59,7 @@ public record StepDescription(Set<Option> options, String action, String failedA
 
     /** For example, {@code start etcd2 and etcd3}. */
     public String action(Collection<String> targets) {
-        return action.replace(TARGETS, list(targets));
+        return action.replace(TARGETS, inSentence(targets));
     }
 
     /** Like {@link #action(Collection)}, but starts with a capital letter. It has no final period. */
@@ -69,7 +70,7 @@ public record StepDescription(Set<Option> options, String action, String failedA
 
     /** For example, {@code cannot start etcd2}. */
     public String cannot(Collection<String> targets) {
-        return "cannot " + failedAction.replace(TARGETS, list(targets));
+        return "cannot " + failedAction.replace(TARGETS, inSentence(targets));
     }
 
     /** For example, {@code etcd1, etcd2 and etcd3}. */
@@ -78,6 +79,11 @@ public record StepDescription(Set<Option> options, String action, String failedA
         return names.size() < 2
                 ? String.join("", names)
                 : String.join(", ", names.subList(0, names.size() - 1)) + " and " + names.getLast();
+    }
+
+    /** Like {@link #list}, with quotes around names that would be read as English, such as etcd's own {@code default}. */
+    public static String inSentence(Collection<String> targets) {
+        return list(targets.stream().map(ProperName::of).toList());
     }
 
     private static Map<String, StepDescription> load() {

@@ -2,6 +2,7 @@ package dev.quorate.change.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.kernel.output.Folding;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.output.OutputFormat;
@@ -68,15 +69,9 @@ class ShortPlanTest {
 
         assertThat(shown(plan, line(OutputFormat.AUTO).atTerminal()))
                 .containsExactly(
-                        "Save a snapshot of prod.",
-                        "Restart etcd1.",
-                        "Remove etcd1 from the cluster.",
-                        "Write the service file on etcd1.",
-                        "Step 0 on etcd1, if necessary.",
-                        "Step 1 on etcd1, if necessary.",
-                        "Step 2 on etcd1, if necessary.",
-                        "At the lowest point, 2 of 2 voting members will be available (quorum is 2). The",
-                        "cluster cannot tolerate a failure during that time.",
+"1. Save a snapshot of prod.", "2. Restart etcd1.", "3. Remove etcd1 from the cluster.", "4. Write the service file on etcd1.",
+"5. Step 0 on etcd1, if necessary.", "6. Step 1 on etcd1, if necessary.", "7. Step 2 on etcd1, if necessary.",
+"While etcd1 is out of service, another failure would stop the cluster.",
                         "The snapshot of prod will be kept in /s.db",
                         "These lines will change in files:",
                         "    - a=1",
@@ -88,7 +83,7 @@ class ShortPlanTest {
     @Test
     void staysShortHoweverLongThePlanIs() {
         assertThat(shown(plan(500), line(OutputFormat.AUTO).atTerminal()))
-                .hasSize(9)
+                .hasSize(15).startsWith(" 1. Step 0 on etcd1, if necessary.")
                 .allMatch(line -> line.length() < 80)
                 .anyMatch(line -> line.matches(".*follow\\."));
     }
@@ -102,8 +97,7 @@ class ShortPlanTest {
 
         assertThat(shown(plan, line(OutputFormat.AUTO).atTerminal()))
                 .contains(
-                        "At the lowest point, 1 of 2 voting members will be available (quorum is 2). The",
-                        "cluster has NO QUORUM during that time.",
+                        "While etcd1 is out of service, the cluster has NO QUORUM and cannot accept", "writes.",
                         "warning: etcd2: its disk is slow");
     }
 
@@ -132,6 +126,15 @@ class ShortPlanTest {
 
         assertThat(PlanHash.of("prod", typed.report(), RISK)).isEqualTo(PlanHash.of("prod", plain.report(), RISK));
         assertThat(written(typed, OutputFormat.JSON)).isEqualTo(written(plain, OutputFormat.JSON));
+    }
+
+    @Test
+    void aNameThatIsAnEnglishWordIsQuotedAndALongStepIsIndented() {
+        PlanView plan = plan(0, needed("start member", "default"), needed("prevent start without data", "one"));
+
+        assertThat(shown(plan, line(OutputFormat.AUTO).atTerminal()))
+                .containsExactly("1. Start 'default' (because).", "2. Add a safeguard on 'one' so that etcd never restarts after losing its data.");
+        assertThat(Folding.paragraph("12. Start it again", 14)).containsExactly("12. Start it", "    again");
     }
 
     private static Step needed(String title, String target, Change... changes) {

@@ -36,7 +36,7 @@ class PlanProgressTest {
 
         assertThat(lines)
                 .filteredOn(line -> line.endsWith(" ..."))
-                .containsExactly("[ 33%] Set the stone on etcd1 and etcd2 ...", "[ 66%] Set the stone on etcd1 ...");
+                .containsExactly("[  0%] Set the stone on etcd1 and etcd2 ...", "[ 50%] Set the stone on etcd1 ...");
     }
 
     @Test
@@ -61,6 +61,7 @@ class PlanProgressTest {
         StepState missing = StepState.needed("missing");
         StepState refused = StepState.blocked("no room", "make some");
         List<Stage> stages = List.of(
+                stage("prepare", new RecordedStep("etcd2", events, missing, StepState.done())),
                 stage("install", new RecordedStep("etcd1", events, refused)).inBranch("etcd1"),
                 stage("start", new RecordedStep("etcd1", events)).inBranch("etcd1"),
                 stage("save", new RecordedStep("etcd2", events, missing, StepState.done())));
@@ -72,7 +73,7 @@ class PlanProgressTest {
                     .isInstanceOf(OperatorException.class);
         }
 
-        assertThat(lines).contains("[ 66%] Set the stone on etcd2 ...");
+        assertThat(lines).contains("[ 75%] Set the stone on etcd2 ...");
     }
 
     @Test

@@ -153,7 +153,7 @@ public final class RestartMember extends InformedStep<StepState> implements Retu
         QuorumPolicy.Decision stop = QuorumPolicy.mayStop(state, self.get().name());
         if (!stop.allowed() && !rules.outage()) {
             return expected.next(state)
-                    .map(step -> StepState.waiting("%s; now %s".formatted(why, stop.counted()), step))
+                    .map(step -> StepState.waiting(why + "; the steps before this one keep the quorum", step))
                     .orElseGet(() -> stop.refusalOfOutage(why));
         }
         changes.set(changes.indexOf(restart), stop.change(restart.text()));

@@ -90,4 +90,9 @@ record AlarmsView(Optional<ResponseHeader> header, List<Alarm> alarms) implement
         }
         out.write(message.toArray());
     }
+
+    @Override
+    public Table forPerson(Table table) {
+        return alarms.isEmpty() && header.isPresent() ? Table.leftAligned(List.of(), List.of()).withCaption("no alarms are active") : table;
+    }
 }

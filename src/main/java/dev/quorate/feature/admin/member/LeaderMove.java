@@ -1,5 +1,6 @@
 package dev.quorate.feature.admin.member;
 
+import java.util.Map;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.ResponseHeader;
@@ -27,10 +28,14 @@ final class LeaderMove {
 
     LeaderMovedView to(long target) throws InterruptedException {
         EtcdClient client = connections.client();
-        MemberState leader = leader(ClusterProbe.look(client, ProbeTimeouts.PATIENT));
+        ProbeResult probed = ClusterProbe.look(client, ProbeTimeouts.PATIENT);
+ MemberState leader = leader(probed);
         Endpoint endpoint = leader.endpoint().orElseThrow(LeaderMove::noLeader);
         ResponseHeader header = client.maintenance().moveLeader(endpoint, target);
-        return new LeaderMovedView(leader.member().id(), target, header);
+        Map<Long, String> names = probed instanceof ClusterState state
+                ? state.members().stream().collect(Collectors.toMap(each -> each.member().id(), MemberState::name))
+                : Map.of();
+        return new LeaderMovedView(leader.member().id(), target, header, names);
     }
 
     /** etcdctl does not look for the leader. Scripts that try each member in turn rely on its error. */

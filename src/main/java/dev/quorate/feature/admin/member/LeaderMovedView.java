@@ -1,5 +1,6 @@
 package dev.quorate.feature.admin.member;
 
+import java.util.Map;
 import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.ProtobufMessage;
@@ -9,8 +10,10 @@ import dev.quorate.kernel.output.View;
 import dev.quorate.session.view.HeaderView;
 import java.util.List;
 
-/** @param header all fields are 0, because etcd leaves the header out of this response */
-record LeaderMovedView(long from, long to, ResponseHeader header) implements View {
+/** * @param header all fields are 0, because etcd leaves the header out of this response
+ * @param names of the members by their IDs, for a terminal
+ */
+record LeaderMovedView(long from, long to, ResponseHeader header, Map<Long, String> names) implements View {
 
     private static final ResponseHeader NONE = new ResponseHeader(0, 0, 0, 0);
 
@@ -30,7 +33,11 @@ record LeaderMovedView(long from, long to, ResponseHeader header) implements Vie
 
     @Override
     public void lines(LineSink out) {
-        out.line("Leadership transferred from " + Long.toHexString(from) + " to " + Long.toHexString(to));
+        out.line("Leadership transferred from " + name(from, out) + " to " + name(to, out));
+    }
+
+    private String name(long id, LineSink out) {
+        return out.decodes() ? names.getOrDefault(id, Long.toHexString(id)) : Long.toHexString(id);
     }
 
     @Override

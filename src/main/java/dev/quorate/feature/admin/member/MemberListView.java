@@ -71,7 +71,10 @@ record MemberListView(MemberList list, boolean hex, Compat compat) implements Vi
 
     @Override
     public Table table() {
-        return MemberText.table(list.members());
+        boolean learners = list.members().stream().anyMatch(Member::learner);
+        boolean started = list.members().stream().allMatch(Member::started);
+        return MemberText.table(list.members())
+                .withExpendable(learners || !started ? List.of("client addrs") : List.of("is learner", "status"));
     }
 
     @Override

@@ -38,11 +38,10 @@ final class VoteGuard {
         Quorum now = state.get().votes();
         Quorum after = QuorumPolicy.mayJoin(state.get(), false).votes();
         if (now.survives(after)) {
-            line.note(counted(now, after));
+            line.note("Until " + name + " has started, " + counted(after));
             return;
         }
-        String consequence = counted(now, after) + "; the cluster will not accept writes until " + name
-                + " has started; use --learner to add it as a non-voting member";
+        String consequence = "Until " + name + " has started, " + counted(after) + " It will not accept writes during that time. To avoid this, use --learner.";
         new Confirmation(line).of(new Risk.Loss(consequence, name));
     }
 
@@ -61,11 +60,9 @@ final class VoteGuard {
         if (!line.interactive() || urls.list().equals(moving.get().member().peerUrls())) {
             return;
         }
-        Quorum now = state.get().votes();
         Quorum after = QuorumPolicy.mayStop(state.get(), moving.get().name()).votes();
-        String consequence = ("the other members will connect to %s at %s; now: %s; until it responds at"
-                        + " that address: %s")
-                .formatted(moving.get().name(), String.join(",", urls.list()), counted(now), counted(after));
+        String consequence = "The other members will connect to %s at %s. Until it responds at that address, %s"
+                .formatted(moving.get().name(), String.join(",", urls.list()), counted(after));
         new Confirmation(line).of(new Risk.Loss(consequence, moving.get().name()));
     }
 
@@ -154,7 +151,7 @@ final class VoteGuard {
                     "to remove the whole cluster, run: cluster down");
         }
         String consequence =
-                leaving.name() + " will be permanently removed from the cluster; " + counted(state.votes(), after);
+                leaving.name() + " will be permanently removed from the cluster. Afterwards, " + counted(after);
         new Confirmation(line).of(new Risk.Loss(consequence, leaving.name()));
     }
 
@@ -165,15 +162,14 @@ final class VoteGuard {
                 .findFirst();
     }
 
-    private static String counted(Quorum now, Quorum after) {
-        return "before the change: " + counted(now) + ". After the change: " + counted(after);
-    }
-
     private static String counted(Quorum votes) {
-        String room = votes.present()
-                ? ", can tolerate " + votes.tolerance() + (votes.tolerance() == 1 ? " failure" : " failures")
-                : ", NO QUORUM";
-        return QuorumPolicy.counted(votes) + room;
+        String meaning = !votes.present()
+                ? "the cluster will have NO QUORUM"
+                : votes.tolerance() == 0
+                        ? "another failure would stop the cluster"
+                        : "the cluster can tolerate " + votes.tolerance() + (votes.tolerance() == 1 ? " failure" : " failures");
+        return "%d of %d voting members will be healthy (%d needed), so %s."
+                .formatted(votes.healthy(), votes.voters(), votes.needed(), meaning);
     }
 
     private Optional<ClusterState> looked() throws InterruptedException {

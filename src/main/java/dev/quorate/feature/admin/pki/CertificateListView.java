@@ -70,4 +70,19 @@ record CertificateListView(List<Row> rows, Instant now) implements TableView {
     public Table table() {
         return columns().table(rows).withUpperCaseColumns();
     }
+
+    /** Without the subject, the key, the serial number and the paths, which {@code pki show} and {@code -w table} have. */
+    @Override
+    public Table forPerson(Table table) {
+        return new RowLayout<Row>()
+                .text("name", Row::name)
+                .text("profile", Row::profile)
+                .texts("valid for", ", ", row -> row.names(AlternativeName::value))
+                .number("days left", row -> row.certificate().validity().daysLeft(now))
+                .text("state", Row::state)
+                .texts("installed on", " ", row -> row.installed().stream().map(where -> where.replaceFirst(":/.*", "")).distinct().toList())
+                .text("issued by", Row::authority)
+                .table(rows)
+                .withExpendable(List.of("issued by", "installed on", "profile"));
+    }
 }

@@ -46,6 +46,13 @@ record LintView(List<Row> rows, FindingsView findings) implements View {
             return certificate.orElse("none");
         }
 
+        private String summary() {
+            if (certificate.isEmpty()) {
+                return "no certificate";
+            }
+            return !covered && need == Need.NO ? "not needed" : answer() + " (" + name() + ")";
+        }
+
         private String answer() {
             if (covered) {
                 return "yes";
@@ -109,5 +116,17 @@ record LintView(List<Row> rows, FindingsView findings) implements View {
     @Override
     public boolean tabular() {
         return true;
+    }
+
+    /** Without the settings that name each host: they are many, and matter only if a certificate lacks the name. */
+    @Override
+    public Table forPerson(Table table) {
+        return new RowLayout<Row>()
+                .text("member", Row::member)
+                .text("name or address", Row::host)
+                .text("in the server certificate", row -> row.server().summary())
+                .text("in the peer certificate", row -> row.peer().summary())
+                .table(rows)
+                .withCaption(table.caption());
     }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.feature.admin.pki;
 
+import java.util.ArrayList;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.x509.MemberNames;
 import dev.quorate.base.environment.SmallFile;
@@ -49,6 +50,7 @@ final class TargetSources {
     private final Optional<EtcdVersion> version;
     private final Map<String, LintTarget> targets = new LinkedHashMap<>();
     private final Findings findings = new Findings();
+ private final List<String> notes = new ArrayList<>();
 
     private TargetSources(KnownMembers members, Stores stores, Optional<EtcdVersion> version) {
         this.members = members;
@@ -57,12 +59,12 @@ final class TargetSources {
     }
 
     /** @param findings problems with the sources themselves */
-    record Learned(List<LintTarget> targets, List<Finding> findings) {}
+    record Learned(List<LintTarget> targets, List<Finding> findings, List<String> notes) {}
 
     static Learned learn(Values line, KnownMembers members, Stores stores) {
         TargetSources sources = new TargetSources(members, stores, version(line, stores));
         sources.learn(line);
-        return new Learned(List.copyOf(sources.targets.values()), sources.findings.worstFirst());
+        return new Learned(List.copyOf(sources.targets.values()), sources.findings.worstFirst(), sources.notes);
     }
 
     /** The version of etcd that reads the configurations. */
@@ -81,6 +83,10 @@ final class TargetSources {
         if (!given) {
             stores.configurations(line).forEach(this::configuration);
             askMembers(line);
+        }
+        if (!given && !targets.isEmpty() && line.given(PkiFlags.DIRECTORY) && !line.given(PkiFlags.CLUSTER_FILE)) {
+            notes.add("The certificates were checked against the members of the current cluster (%s). For other members, add --member NAME=ADDRESS."
+                    .formatted(String.join(", ", targets.keySet())));
         }
         if (targets.isEmpty()) {
             findings.note(

@@ -77,4 +77,9 @@ record KeyTreeView(KeyTree keys) implements TableView {
         byte[] all = prefix.unsafeArray();
         return Quoting.shown(Arrays.copyOfRange(all, branch.parent().length(), all.length));
     }
+
+    @Override
+    public Table forPerson(Table table) {
+        return table.withHeading("about", "estimated size");
+    }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.feature.observe.doctor;
 
+import java.util.function.BiFunction;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.backup.destination.ContinuousBackups;
@@ -28,7 +29,7 @@ import java.util.function.Function;
 record DataExamination(
         Sessions sessions,
         SizeLog sizes,
-        Function<String, Optional<LastSnapshot>> snapshots,
+        BiFunction<String, Long, Optional<LastSnapshot>> snapshots,
         ContinuousBackups backups,
         Clock clock) {
 
@@ -48,7 +49,7 @@ record DataExamination(
                 hashes,
                 leases,
                 sizes.of(state.clusterId()),
-                sessions.current().cluster().flatMap(snapshots).map(LastSnapshot::saved),
+                sessions.current().cluster().flatMap(name -> snapshots.apply(name, state.clusterId())).map(LastSnapshot::saved),
                 backups.progress(state.clusterId(), clock),
                 V2Keys.of(client, state, deadline));
     }

@@ -1,5 +1,6 @@
 package dev.quorate.feature.observe.doctor;
 
+import java.util.function.BiFunction;
 import dev.quorate.backup.snapshot.LastSnapshot;
 import dev.quorate.base.time.Sleeper;
 import dev.quorate.cluster.home.ClusterChoice;
@@ -19,7 +20,7 @@ import java.util.function.Function;
  * @param recover makes the diagnosis that includes the hosts
  */
 public record DoctorFeature(
-        SharedServices shared, Function<String, Optional<LastSnapshot>> snapshots, AssessmentSource recover)
+        SharedServices shared, BiFunction<String, Long, Optional<LastSnapshot>> snapshots, AssessmentSource recover)
         implements Feature {
 
     @Override

@@ -60,6 +60,11 @@ record DoctorView(DoctorReport report, DoctorMetrics metrics) implements View {
     }
 
     @Override
+    public Table forPerson(Table table) {
+        return findings().forPerson(table);
+    }
+
+    @Override
     public boolean tabular() {
         return findings().tabular();
     }

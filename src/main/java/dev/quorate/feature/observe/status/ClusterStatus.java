@@ -1,5 +1,6 @@
 package dev.quorate.feature.observe.status;
 
+import java.util.function.BiFunction;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdSettings.Timeouts;
@@ -44,13 +45,13 @@ public final class ClusterStatus {
     private final Sessions sessions;
     private final Connections connections;
     private final Clock clock;
-    private final Function<String, KnownBackups> backups;
+    private final BiFunction<String, Long, KnownBackups> backups;
     private final ContinuousBackups continuous;
     private final SizeLog sizes;
     private final EndpointDiagnosis diagnosis;
 
-    /** @param backups of a cluster, by its name */
-    ClusterStatus(SharedServices shared, Function<String, KnownBackups> backups) {
+    /** @param backups of a cluster, by its name and ID */
+    ClusterStatus(SharedServices shared, BiFunction<String, Long, KnownBackups> backups) {
         this.sessions = shared.sessions();
         this.connections = shared.connections();
         this.clock = shared.clock();
@@ -123,7 +124,7 @@ public final class ClusterStatus {
                         quotas,
                         unready(client, state, timeouts.dial()),
                         uptimes(metrics),
-                        cluster.map(backups)
+                        cluster.map(name -> backups.apply(name, state.clusterId()))
                                 .orElse(KnownBackups.NONE)
                                 .with(continuous.progress(state.clusterId(), clock)),
                         diagnosis.of(state, quotas, asked));

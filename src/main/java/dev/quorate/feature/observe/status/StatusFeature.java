@@ -1,5 +1,6 @@
 package dev.quorate.feature.observe.status;
 
+import java.util.function.BiFunction;
 import dev.quorate.backup.schedule.SeenSchedule;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.records.RecordWarnings;
@@ -18,7 +19,7 @@ import java.util.function.Function;
  *
  * @param lastSaved when the newest snapshot of a cluster on this machine was saved
  */
-public record StatusFeature(SharedServices shared, Function<String, Optional<Instant>> lastSaved) implements Feature {
+public record StatusFeature(SharedServices shared, BiFunction<String, Long, Optional<Instant>> lastSaved) implements Feature {
 
     @Override
     public List<CommandGroup> commands() {
@@ -37,9 +38,9 @@ public record StatusFeature(SharedServices shared, Function<String, Optional<Ins
         return new ClusterStatus(shared, this::backups);
     }
 
-    private KnownBackups backups(String cluster) {
+    private KnownBackups backups(String cluster, long id) {
         return new KnownBackups(
-                lastSaved.apply(cluster),
+                lastSaved.apply(cluster, id),
                 SeenSchedule.of(new ClusterDirectory(shared.home().cluster(cluster))),
                 shared.clock().instant());
     }

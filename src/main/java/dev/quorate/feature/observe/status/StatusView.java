@@ -103,6 +103,9 @@ record StatusView(MembersReport report, List<MemberRow> rows, boolean atTerminal
                 .withExpendable(expendable());
     }
 
+    /** A certificate that is valid for longer needs no attention. */
+    private static final int MANY_DAYS = 30;
+
     /**
      * The columns to drop on a narrow terminal: first those without content, then those that matter least in an
      * emergency.
@@ -115,7 +118,11 @@ record StatusView(MembersReport report, List<MemberRow> rows, boolean atTerminal
         if (rows.stream().allMatch(row -> row.certificateDays().isEmpty())) {
             expendable.add("cert");
         }
-        expendable.addAll(List.of("in use", "latency", "lag", "version"));
+        expendable.addAll(List.of("in use", "latency"));
+        if (rows.stream().allMatch(row -> row.certificateDays().stream().allMatch(days -> days > MANY_DAYS))) {
+            expendable.add("cert");
+        }
+        expendable.addAll(List.of("lag", "version"));
         return expendable;
     }
 

@@ -12,6 +12,7 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.schedule.LocalSchedule;
 import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.identity.RecordCopies;
 import dev.quorate.cluster.records.RecordWarnings;
 import dev.quorate.cluster.records.RevisionRecord;
 import dev.quorate.feature.Feature;
@@ -73,7 +74,17 @@ public record SnapshotFeature(SharedServices shared) implements Feature {
         saving().save(client, file, _ -> {}, _ -> {});
     }
 
-    /** The newest undamaged snapshot of {@code cluster} on this machine. */
+    /** The newest undamaged snapshot on this machine of the running cluster with this name and ID. */
+    public Optional<LastSnapshot> lastBackup(String cluster, long id) {
+        return firstUndamaged(backups(cluster, id));
+    }
+
+    private Stream<StoredSnapshot> backups(String cluster, long id) {
+        Path record = new ClusterDirectory(shared.home().cluster(cluster)).identity();
+        return newestFirst(cluster).filter(new SnapshotOwner(id, RecordCopies.in(record))::owns);
+    }
+
+    /** The newest undamaged snapshot of any cluster that had this name: the running one may have lost its data. */
     public Optional<LastSnapshot> last(String cluster) {
         return firstUndamaged(newestFirst(cluster));
     }
@@ -125,9 +136,9 @@ public record SnapshotFeature(SharedServices shared) implements Feature {
     }
 
     /** When the newest snapshot of {@code cluster} on this machine was saved. It is not verified; empty if none can be read. */
-    public Optional<Instant> lastSaved(String cluster) {
-        try {
-            return newestFirst(cluster).findFirst().map(StoredSnapshot::saved);
+    public Optional<Instant> lastSaved(String cluster, long id) {
+ try {
+ return backups(cluster, id).findFirst().map(StoredSnapshot::saved);
         } catch (OperatorException _) {
             return Optional.empty();
         }

@@ -13,8 +13,12 @@ import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.Tree;
 import dev.quorate.kernel.output.View;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -46,6 +50,9 @@ record StoredSnapshotsView(List<Entry> entries, List<Span> spans, List<String> c
 
     /** The names of the snapshots that are saved before an upgrade, a removal, a drill or a repair. */
     private static final Pattern SAFETY_SNAPSHOT = Pattern.compile("(before-.+|full|survivor)-\\d{8}T\\d{6}Z\\.db");
+
+    private static final DateTimeFormatter SAVED =
+            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     private static final List<String> COLUMNS =
             List.of("name", "saved", "cluster", "member", "revision", "size", "remarks");
@@ -152,5 +159,11 @@ record StoredSnapshotsView(List<Entry> entries, List<Span> spans, List<String> c
     @Override
     public void fields(LineSink out) {
         table().writeFields(out);
+    }
+
+    @Override
+    public Table forPerson(Table table) {
+        return table.withCells("saved", time -> SAVED.format(Instant.parse(time)))
+                .withCells("remarks", text -> text.equals("no manifest") ? "origin unknown (no matching .json file)" : text);
     }
 }

@@ -141,7 +141,7 @@ class RestartMemberTest {
 
         assertThat(step.inspect())
                 .isEqualTo(StepState.waiting(
-                        "its unit changed; now 0 of 2 voting members healthy, 2 required", "start member on etcd2"));
+                        "its unit changed; the steps before this one keep the quorum", "start member on etcd2"));
         assertThatThrownBy(step::apply).hasMessageContaining("the step 'start member on etcd2'");
         assertThat(host.changes()).isEmpty();
     }
@@ -164,7 +164,7 @@ class RestartMemberTest {
 
         assertThat(step.inspect())
                 .isEqualTo(StepState.waiting(
-                        "its unit changed; now 1 of 2 voting members healthy, 2 required", "promote member on etcd3"));
+                        "its unit changed; the steps before this one keep the quorum", "promote member on etcd3"));
         assertThatThrownBy(step::apply).hasMessageContaining("the step 'promote member on etcd3'");
         assertThat(host.changes()).isEmpty();
     }

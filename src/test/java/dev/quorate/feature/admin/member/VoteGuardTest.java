@@ -43,9 +43,7 @@ class VoteGuardTest {
         guard().beforeRemoving(line, 2);
 
         assertThat(line.notes())
-                .containsExactly("etcd2 will be permanently removed from the cluster; before the change: 2 of 3 voting"
-                        + " members healthy, 2 required, can tolerate 0 failures. After the change: 1 of 2 voting"
-                        + " members healthy, 2 required, NO QUORUM");
+                .containsExactly("etcd2 will be permanently removed from the cluster. Afterwards, 1 of 2 voting members will be healthy (2 needed), so the cluster will have NO QUORUM.");
     }
 
     @Test
@@ -92,7 +90,7 @@ class VoteGuardTest {
         guard().beforeRemoving(line, 3);
 
         assertThat(line.notes().getFirst())
-                .endsWith("After the change: 2 of 2 voting members healthy, 2 required, can tolerate 0 failures");
+                .endsWith("2 of 2 voting members will be healthy (2 needed), so another failure would stop the cluster.");
     }
 
     @Test
@@ -102,7 +100,7 @@ class VoteGuardTest {
         guard().beforeRemoving(line, 4);
 
         assertThat(line.notes().getFirst())
-                .endsWith("After the change: 2 of 3 voting members healthy, 2 required, can tolerate 0 failures");
+                .endsWith("2 of 3 voting members will be healthy (2 needed), so another failure would stop the cluster.");
     }
 
     @Test
@@ -112,7 +110,7 @@ class VoteGuardTest {
         assertThatThrownBy(() -> guard().beforeAdding(line, "etcd5", false, ELSEWHERE))
                 .hasMessage("nothing was changed");
         assertThat(line.notes().getFirst())
-                .contains("After the change: 2 of 4 voting members healthy, 3 required, NO QUORUM");
+                .contains("2 of 4 voting members will be healthy (3 needed), so the cluster will have NO QUORUM");
     }
 
     @Test
@@ -145,9 +143,7 @@ class VoteGuardTest {
         guard().beforeUpdating(line, 2, ELSEWHERE);
 
         assertThat(line.notes())
-                .containsExactly("the other members will connect to etcd2 at http://elsewhere:2380; now: 2 of 3 voting"
-                        + " members healthy, 2 required, can tolerate 0 failures; until it responds at that address:"
-                        + " 1 of 3 voting members healthy, 2 required, NO QUORUM");
+                .containsExactly("The other members will connect to etcd2 at http://elsewhere:2380. Until it responds at that address, 1 of 3 voting members will be healthy (2 needed), so the cluster will have NO QUORUM.");
     }
 
     @Test

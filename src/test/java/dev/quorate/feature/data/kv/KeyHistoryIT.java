@@ -296,7 +296,7 @@ class KeyHistoryIT {
                 .containsExactly(
                         "replaced the previous value; to undo this, run kv revert --last; to see the old value,"
                                 + " run kv history /offer/a",
-                        "to undo this, run kv revert --last");
+                        "deleted 1 key; to undo this, run kv revert --last");
         assertThat(program(home)
                         .run("-c", "put /offer/a 1; put /offer/a 2; del /offer/a")
                         .error())

@@ -78,7 +78,18 @@ record Lab(Scenario scenario, Site site, Path home, Transcript transcript) {
         return line.replace("; ", " " + flag + "; ") + " " + flag;
     }
 
+    /** With {@code -Dscreens}, the transcript also has what a person would see: the result of a check, or the plan of a repair. */
+    private void addScreen(String line) {
+        if (System.getProperty("screens") == null || !line.contains(" -w json")) {
+            return;
+        }
+        String typed = line.replace(" -w json", "").replace(" --yes", " --dry-run");
+        Program.Result seen = console(home).atTerminal().run("-c", typed);
+        transcript.add("screen > %s%n%s%s".formatted(typed, seen.output(), seen.errorText()));
+    }
+
     private Program.Result run(String line) throws InterruptedException {
+        addScreen(line);
         Instant start = Instant.now();
         Program.Result result = console(home).run("-c", line);
         transcript.add("> %s%nstatus %d after %d ms%n%s%s"
