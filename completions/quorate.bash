@@ -341,11 +341,11 @@ _quorate_at() { # what may stand at a place among the command words
         ;;
     'cluster upgrade')
         flags=(--file --allow-outage --soak --sudo-password-file --sudo-password-env --approve)
-        kinds=('--file=file' '--soak=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '1=' '2=live')
+        kinds=('--file=file' '--soak=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '1=:3.5 3.6 3.7' '2=live')
         ;;
     'cluster downgrade')
         flags=(--file --allow-outage --soak --sudo-password-file --sudo-password-env --approve)
-        kinds=('--file=file' '--soak=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '1=' '2=live')
+        kinds=('--file=file' '--soak=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '1=:3.5 3.6 3.7' '2=live')
         ;;
     'cluster quorum-table')
         flags=(--up-to)

@@ -341,11 +341,11 @@ _quorate_at() { # what may stand at a place among the command words
         ;;
     'cluster upgrade')
         flags=('--file:cluster file to use instead of the file saved under the cluster'\''s name' '--allow-outage:allows a restart even if the cluster has no quorum until the member is back' '--soak:how long the leader must stay the same before the next member is restarted' '--sudo-password-file:read the sudo password for the hosts from the first line of this file' '--sudo-password-env:read the sudo password for the hosts from this environment variable' '--approve:runs without confirmation, but only if the plan matches this hash from --dry-run')
-        kinds=('--file=file' '--soak=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '1=' '2=live')
+        kinds=('--file=file' '--soak=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '1=:3.5 3.6 3.7' '2=live')
         ;;
     'cluster downgrade')
         flags=('--file:cluster file to use instead of the file saved under the cluster'\''s name' '--allow-outage:allows a restart even if the cluster has no quorum until the member is back' '--soak:how long the leader must stay the same before the next member is restarted' '--sudo-password-file:read the sudo password for the hosts from the first line of this file' '--sudo-password-env:read the sudo password for the hosts from this environment variable' '--approve:runs without confirmation, but only if the plan matches this hash from --dry-run')
-        kinds=('--file=file' '--soak=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '1=' '2=live')
+        kinds=('--file=file' '--soak=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '1=:3.5 3.6 3.7' '2=live')
         ;;
     'cluster quorum-table')
         flags=('--up-to:largest cluster size to show')

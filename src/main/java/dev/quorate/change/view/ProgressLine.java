@@ -101,7 +101,7 @@ public final class ProgressLine implements PlanListener, AutoCloseable {
             lines.stepApplying(step);
         }
         lines.countFrom(step);
- applying.put(step, clock.instant());
+        applying.put(step, clock.instant());
         redraw();
     }
 

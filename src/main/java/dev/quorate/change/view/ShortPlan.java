@@ -1,9 +1,6 @@
 package dev.quorate.change.view;
 
-import java.util.ArrayList;
-import java.util.TreeMap;
 import dev.quorate.kernel.command.Invocation;
-import dev.quorate.kernel.output.Folding;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.OutputFormat;
 import dev.quorate.kernel.output.RawText;
@@ -15,13 +12,14 @@ import dev.quorate.kernel.output.ViewWriter;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.StepDescription;
 import java.io.ByteArrayOutputStream;
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -114,11 +112,14 @@ public final class ShortPlan implements View {
         for (PlanRow row : open) {
             for (Change change : row.changes()) {
                 if (change instanceof Change.VotingChange votes) {
-                    bySpareVotes.computeIfAbsent(votes.healthy() - votes.needed(), _ -> new LinkedHashSet<>()).add(row.target());
+                    bySpareVotes
+                            .computeIfAbsent(votes.healthy() - votes.needed(), _ -> new LinkedHashSet<>())
+                            .add(row.target());
                 }
             }
         }
-        return Optional.ofNullable(bySpareVotes.firstEntry()).map(fewest -> tolerance(fewest.getKey(), fewest.getValue()));
+        return Optional.ofNullable(bySpareVotes.firstEntry())
+                .map(fewest -> tolerance(fewest.getKey(), fewest.getValue()));
     }
 
     private static String tolerance(int spare, Set<String> members) {
@@ -127,7 +128,8 @@ public final class ShortPlan implements View {
                 : spare == 0
                         ? "another failure would stop the cluster"
                         : "the cluster can tolerate %d more %s".formatted(spare, spare == 1 ? "failure" : "failures");
-        return "While %s is out of service, %s.".formatted(members.size() == 1 ? StepDescription.inSentence(members) : "a member", meaning);
+        return "While %s is out of service, %s."
+                .formatted(members.size() == 1 ? StepDescription.inSentence(members) : "a member", meaning);
     }
 
     /** One entry for each place, with all the targets that have something there. */

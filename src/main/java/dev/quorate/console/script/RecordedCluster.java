@@ -1,11 +1,10 @@
 package dev.quorate.console.script;
 
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
-import dev.quorate.base.failure.Failure;
-import dev.quorate.base.failure.ExitCode;
 import dev.quorate.console.line.ParsedCommand;
-import dev.quorate.console.run.LeaveException;
 import dev.quorate.console.run.Streams;
 import dev.quorate.kernel.command.Effect;
 import dev.quorate.kernel.guard.Confirmation;
@@ -69,7 +68,8 @@ public final class RecordedCluster {
                 && !session.options().assumeYes()
                 && !session.options().dryRun();
         if (asks && !Confirmation.isYes(streams.questions().readLine("Continue? (yes/no) "))) {
-            throw new OperatorException(new Failure("nothing was changed", null, ExitCode.INTERRUPTED, Refusal.NOT_CONFIRMED));
+            throw new OperatorException(
+                    new Failure("nothing was changed", null, ExitCode.INTERRUPTED, Refusal.NOT_CONFIRMED));
         }
         unconfirmed = Optional.empty();
     }

@@ -1,5 +1,6 @@
 package dev.quorate.diagnosis.advice;
 
+import dev.quorate.kernel.output.ProperName;
 import dev.quorate.kernel.output.Quoting;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -89,7 +90,7 @@ public record AdviceText(Advice advice) {
     private String value(String placeholder, List<String> members) {
         AdviceTarget target = advice.target();
         return switch (placeholder) {
-            case "members" -> String.join(", ", members);
+            case "members" -> members.stream().map(ProperName::of).collect(Collectors.joining(", "));
             case "member" -> Quoting.of(members.getFirst());
             case "hosts" -> Quoting.of(String.join(",", members));
             case "scope" -> target.scope();

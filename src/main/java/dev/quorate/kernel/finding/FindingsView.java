@@ -1,8 +1,5 @@
 package dev.quorate.kernel.finding;
 
-import java.util.LinkedHashMap;
-import java.util.stream.Collectors;
-import java.util.Map;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.kernel.output.LineSink;
@@ -10,9 +7,12 @@ import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.Tree;
 import dev.quorate.kernel.output.View;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -130,8 +130,14 @@ public record FindingsView(String file, List<Finding> findings, String allWell, 
         Map<Shared, List<String>> locations = new LinkedHashMap<>();
         for (int index = 0; index < findings.size(); index++) {
             Finding finding = findings.get(index);
-            locations.computeIfAbsent(new Shared(finding.severity(), finding.message(), finding.remedy(), id(index)), _ -> new ArrayList<>())
-                    .add(finding.location() instanceof Position ? "line " + finding.location() : finding.location().toString());
+            locations
+                    .computeIfAbsent(
+                            new Shared(finding.severity(), finding.message(), finding.remedy(), id(index)),
+                            _ -> new ArrayList<>())
+                    .add(
+                            finding.location() instanceof Position
+                                    ? "line " + finding.location()
+                                    : finding.location().toString());
         }
         List<List<String>> rows = new ArrayList<>();
         locations.forEach((shared, where) -> {
@@ -145,8 +151,13 @@ public record FindingsView(String file, List<Finding> findings, String allWell, 
 
     private record Shared(Severity severity, String message, String remedy, Optional<String> id) {
         List<List<String>> rows(List<String> locations) {
-            String where = locations.stream().filter(name -> !name.isEmpty()).distinct().collect(Collectors.joining(", "));
-            String text = (where.isEmpty() ? "" : where + ": ") + message + id.map(word -> " [" + word + "]").orElse("");
+            String where = locations.stream()
+                    .filter(name -> !name.isEmpty())
+                    .distinct()
+                    .collect(Collectors.joining(", "));
+            String text = (where.isEmpty() ? "" : where + ": ")
+                    + message
+                    + id.map(word -> " [" + word + "]").orElse("");
             List<String> finding = List.of(severity.word(), text);
             return remedy.isEmpty() ? List.of(finding) : List.of(finding, List.of("", "What to do: " + remedy));
         }

@@ -7,7 +7,7 @@ final class ColumnWidths {
 
     private static final int USUAL_TERMINAL = 80;
 
- private ColumnWidths() {}
+    private ColumnWidths() {}
 
     /**
      * The widths that the cells need. On a terminal the widest columns shrink until the table fits, or until none can shrink

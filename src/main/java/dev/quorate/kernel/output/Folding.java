@@ -1,10 +1,10 @@
 package dev.quorate.kernel.output;
 
-import java.util.stream.IntStream;
-import java.util.regex.Matcher;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * Where text may be wrapped, so that an ID, an address, a file name or a word is not split. A line breaks after its last space
@@ -18,7 +18,7 @@ public final class Folding {
 
     private static final Pattern INDENTATION = Pattern.compile(" *+(?:\\d{1,3}\\. )?");
 
- private static final int LONGEST_NAME = 255;
+    private static final int LONGEST_NAME = 255;
     private static final String WORD_ENDS = " ,";
 
     /** A longer word that is not a name is treated as data, which may be split. */

@@ -4,9 +4,10 @@ import java.util.Set;
 
 /** Writes the name of a member or a cluster for use in a sentence. */
 public final class ProperName {
-    private static final Set<String> ENGLISH = Set.of(("all another backup both data default first five follower four host"
-                    + " it last leader local main master member new no node old one other primary second secondary third three two")
-            .split(" "));
+    private static final Set<String> ENGLISH =
+            Set.of(("all another backup both data default first five follower four host"
+                            + " it last leader local main master member new no node old one other primary second secondary third three two")
+                    .split(" "));
 
     private ProperName() {}
 

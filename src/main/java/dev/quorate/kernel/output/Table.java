@@ -1,9 +1,9 @@
 package dev.quorate.kernel.output;
 
-import java.util.stream.IntStream;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /**
  * Rows under headings. Cells contain text as it should be read; the renderer makes control characters visible and fits the
@@ -72,15 +72,22 @@ public record Table(
     /** The same table with another heading for {@code column}. */
     public Table withHeading(String column, String heading) {
         UnaryOperator<String> renamed = name -> name.equals(column) ? heading : name;
-        return new Table(columns.stream().map(renamed).toList(), rows, alignment, caption, expendable.stream().map(renamed).toList());
+        return new Table(
+                columns.stream().map(renamed).toList(),
+                rows,
+                alignment,
+                caption,
+                expendable.stream().map(renamed).toList());
     }
 
     /** The same table with other texts in {@code column}. */
     public Table withCells(String column, UnaryOperator<String> reworded) {
         int index = columns.indexOf(column);
-        Iterable<List<String>> changed = new MappedRows<>(rows, row -> IntStream.range(0, row.size())
-                .mapToObj(each -> each == index ? reworded.apply(row.get(each)) : row.get(each))
-                .toList());
+        Iterable<List<String>> changed = new MappedRows<>(
+                rows,
+                row -> IntStream.range(0, row.size())
+                        .mapToObj(each -> each == index ? reworded.apply(row.get(each)) : row.get(each))
+                        .toList());
         return new Table(columns, changed, alignment, caption, expendable);
     }
 

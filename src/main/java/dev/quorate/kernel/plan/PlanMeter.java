@@ -10,8 +10,8 @@ final class PlanMeter implements PlanListener, AutoCloseable {
     private int total;
     private int done;
 
- /** The steps before the first change do not count; -1 until then. */
- private int skipped = -1;
+    /** The steps before the first change do not count; -1 until then. */
+    private int skipped = -1;
 
     @Override
     public void planStarted(Plan plan) {
@@ -26,12 +26,12 @@ final class PlanMeter implements PlanListener, AutoCloseable {
     @Override
     public void stepApplying(Step step) {
         skipped = skipped < 0 ? done : skipped;
- report(List.of(step));
+        report(List.of(step));
     }
 
     private void report(List<? extends Step> steps) {
         int uncounted = skipped < 0 ? done : skipped;
- meter.report(PlanDetail.FULL.describe(steps), done - uncounted, total - uncounted);
+        meter.report(PlanDetail.FULL.describe(steps), done - uncounted, total - uncounted);
     }
 
     @Override

@@ -29,6 +29,7 @@ public final class PlanProgress implements PlanListener, AutoCloseable {
 
     /** The number of stages before the first one that is reported; -1 until then. */
     private int skipped = -1;
+
     private boolean announced;
     private final ExecutorService looking;
 
@@ -48,8 +49,8 @@ public final class PlanProgress implements PlanListener, AutoCloseable {
     public synchronized void planStarted(Plan begun) {
         stages = begun.stages();
         reached = 0;
- skipped = -1;
- }
+        skipped = -1;
+    }
 
     /** Also counts the stages before it that were left out because their branch had failed. */
     @Override
@@ -64,10 +65,10 @@ public final class PlanProgress implements PlanListener, AutoCloseable {
     @Override
     public synchronized void stepApplying(Step step) {
         atWork.began(step);
- countFrom(step);
+        countFrom(step);
         if (!announced && !stages.isEmpty() && detail.shows(step.title())) {
             announced = true;
- 
+
             report(detail.describe(stages.get(reached - 1).steps()) + " ..." + nextStage());
         }
     }

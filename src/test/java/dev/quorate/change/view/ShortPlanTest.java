@@ -2,9 +2,9 @@ package dev.quorate.change.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.kernel.output.Folding;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.output.Folding;
 import dev.quorate.kernel.output.OutputFormat;
 import dev.quorate.kernel.output.Surface;
 import dev.quorate.kernel.output.View;
@@ -69,9 +69,14 @@ class ShortPlanTest {
 
         assertThat(shown(plan, line(OutputFormat.AUTO).atTerminal()))
                 .containsExactly(
-"1. Save a snapshot of prod.", "2. Restart etcd1.", "3. Remove etcd1 from the cluster.", "4. Write the service file on etcd1.",
-"5. Step 0 on etcd1, if necessary.", "6. Step 1 on etcd1, if necessary.", "7. Step 2 on etcd1, if necessary.",
-"While etcd1 is out of service, another failure would stop the cluster.",
+                        "1. Save a snapshot of prod.",
+                        "2. Restart etcd1.",
+                        "3. Remove etcd1 from the cluster.",
+                        "4. Write the service file on etcd1.",
+                        "5. Step 0 on etcd1, if necessary.",
+                        "6. Step 1 on etcd1, if necessary.",
+                        "7. Step 2 on etcd1, if necessary.",
+                        "While etcd1 is out of service, another failure would stop the cluster.",
                         "The snapshot of prod will be kept in /s.db",
                         "These lines will change in files:",
                         "    - a=1",
@@ -83,7 +88,8 @@ class ShortPlanTest {
     @Test
     void staysShortHoweverLongThePlanIs() {
         assertThat(shown(plan(500), line(OutputFormat.AUTO).atTerminal()))
-                .hasSize(15).startsWith(" 1. Step 0 on etcd1, if necessary.")
+                .hasSize(15)
+                .startsWith(" 1. Step 0 on etcd1, if necessary.")
                 .allMatch(line -> line.length() < 80)
                 .anyMatch(line -> line.matches(".*follow\\."));
     }
@@ -97,7 +103,8 @@ class ShortPlanTest {
 
         assertThat(shown(plan, line(OutputFormat.AUTO).atTerminal()))
                 .contains(
-                        "While etcd1 is out of service, the cluster has NO QUORUM and cannot accept", "writes.",
+                        "While etcd1 is out of service, the cluster has NO QUORUM and cannot accept",
+                        "writes.",
                         "warning: etcd2: its disk is slow");
     }
 
@@ -133,7 +140,9 @@ class ShortPlanTest {
         PlanView plan = plan(0, needed("start member", "default"), needed("prevent start without data", "one"));
 
         assertThat(shown(plan, line(OutputFormat.AUTO).atTerminal()))
-                .containsExactly("1. Start 'default' (because).", "2. Add a safeguard on 'one' so that etcd never restarts after losing its data.");
+                .containsExactly(
+                        "1. Start 'default' (because).",
+                        "2. Add a safeguard on 'one' so that etcd never restarts after losing its data.");
         assertThat(Folding.paragraph("12. Start it again", 14)).containsExactly("12. Start it", "    again");
     }
 

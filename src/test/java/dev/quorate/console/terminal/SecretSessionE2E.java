@@ -80,7 +80,7 @@ class SecretSessionE2E {
         run("user grant-role root root", "granted");
         run("auth enable --yes --user root:s3cr3t-root", "Authentication Enabled");
         console.enter("clear");
- console.enter("set user root").awaitCursorLine("Password for root:");
+        console.enter("set user root").awaitCursorLine("Password for root:");
         console.enter("s3cr3t-wrong").await("The password is incorrect");
         assertThat(console.enter("s3cr3t-root").await("root@").text()).doesNotContain(MARK);
         run("set insecure-skip-tls-verify off", "NOT-LOGGED-IN");

@@ -1,17 +1,17 @@
 package dev.quorate.kernel.finding;
 
-import java.io.ByteArrayOutputStream;
-import dev.quorate.kernel.output.View;
-import java.nio.charset.StandardCharsets;
-import dev.quorate.kernel.output.Surface;
-import java.util.List;
-import dev.quorate.kernel.output.OutputFormat;
-import dev.quorate.kernel.output.ViewWriter;
-import java.util.stream.Stream;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-
 import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.kernel.output.OutputFormat;
+import dev.quorate.kernel.output.Surface;
+import dev.quorate.kernel.output.View;
+import dev.quorate.kernel.output.ViewWriter;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FindingsAtTerminalTest {
     @ParameterizedTest

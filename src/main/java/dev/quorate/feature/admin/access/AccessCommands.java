@@ -44,7 +44,8 @@ public final class AccessCommands implements CommandGroup {
         var query = new AccessQuery(line.get(AccessWords.USER), line.get(RIGHT), KEYS.of(line));
         AccessDecision decision = AccessDecision.on(query, access);
         if (decision.idle()) {
-            line.note("authentication is disabled, so every client has full access; this answer applies once it is enabled");
+            line.note(
+                    "authentication is disabled, so every client has full access; this answer applies once it is enabled");
         }
         line.print(new AccessDecisionView(decision));
         decision.requireAllowed();

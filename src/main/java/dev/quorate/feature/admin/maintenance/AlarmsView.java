@@ -93,6 +93,8 @@ record AlarmsView(Optional<ResponseHeader> header, List<Alarm> alarms) implement
 
     @Override
     public Table forPerson(Table table) {
-        return alarms.isEmpty() && header.isPresent() ? Table.leftAligned(List.of(), List.of()).withCaption("no alarms are active") : table;
+        return alarms.isEmpty() && header.isPresent()
+                ? Table.leftAligned(List.of(), List.of()).withCaption("no alarms are active")
+                : table;
     }
 }

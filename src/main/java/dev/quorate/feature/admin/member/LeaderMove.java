@@ -1,6 +1,5 @@
 package dev.quorate.feature.admin.member;
 
-import java.util.Map;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.ResponseHeader;
@@ -12,6 +11,7 @@ import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberState;
 import dev.quorate.session.health.ProbeResult;
 import dev.quorate.session.health.ProbeTimeouts;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
@@ -29,11 +29,12 @@ final class LeaderMove {
     LeaderMovedView to(long target) throws InterruptedException {
         EtcdClient client = connections.client();
         ProbeResult probed = ClusterProbe.look(client, ProbeTimeouts.PATIENT);
- MemberState leader = leader(probed);
+        MemberState leader = leader(probed);
         Endpoint endpoint = leader.endpoint().orElseThrow(LeaderMove::noLeader);
         ResponseHeader header = client.maintenance().moveLeader(endpoint, target);
         Map<Long, String> names = probed instanceof ClusterState state
-                ? state.members().stream().collect(Collectors.toMap(each -> each.member().id(), MemberState::name))
+                ? state.members().stream()
+                        .collect(Collectors.toMap(each -> each.member().id(), MemberState::name))
                 : Map.of();
         return new LeaderMovedView(leader.member().id(), target, header, names);
     }

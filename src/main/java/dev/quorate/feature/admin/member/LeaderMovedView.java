@@ -1,6 +1,5 @@
 package dev.quorate.feature.admin.member;
 
-import java.util.Map;
 import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.ProtobufMessage;
@@ -9,6 +8,7 @@ import dev.quorate.kernel.output.Tree;
 import dev.quorate.kernel.output.View;
 import dev.quorate.session.view.HeaderView;
 import java.util.List;
+import java.util.Map;
 
 /** * @param header all fields are 0, because etcd leaves the header out of this response
  * @param names of the members by their IDs, for a terminal

@@ -41,7 +41,8 @@ final class VoteGuard {
             line.note("Until " + name + " has started, " + counted(after));
             return;
         }
-        String consequence = "Until " + name + " has started, " + counted(after) + " It will not accept writes during that time. To avoid this, use --learner.";
+        String consequence = "Until " + name + " has started, " + counted(after)
+                + " It will not accept writes during that time. To avoid this, use --learner.";
         new Confirmation(line).of(new Risk.Loss(consequence, name));
     }
 
@@ -167,7 +168,8 @@ final class VoteGuard {
                 ? "the cluster will have NO QUORUM"
                 : votes.tolerance() == 0
                         ? "another failure would stop the cluster"
-                        : "the cluster can tolerate " + votes.tolerance() + (votes.tolerance() == 1 ? " failure" : " failures");
+                        : "the cluster can tolerate " + votes.tolerance()
+                                + (votes.tolerance() == 1 ? " failure" : " failures");
         return "%d of %d voting members will be healthy (%d needed), so %s."
                 .formatted(votes.healthy(), votes.voters(), votes.needed(), meaning);
     }

@@ -196,7 +196,7 @@ final class CertificateCommands implements CommandGroup {
         TargetSources.Learned learned = TargetSources.learn(line, served.members(), stores);
         LintView result = new Lint(store, stores.clock().instant()).check(learned);
         line.print(result);
- learned.notes().forEach(line::note);
- result.findings().requireNoBlocker();
- }
+        learned.notes().forEach(line::note);
+        result.findings().requireNoBlocker();
+    }
 }

@@ -80,7 +80,13 @@ record CertificateListView(List<Row> rows, Instant now) implements TableView {
                 .texts("valid for", ", ", row -> row.names(AlternativeName::value))
                 .number("days left", row -> row.certificate().validity().daysLeft(now))
                 .text("state", Row::state)
-                .texts("installed on", " ", row -> row.installed().stream().map(where -> where.replaceFirst(":/.*", "")).distinct().toList())
+                .texts(
+                        "installed on",
+                        " ",
+                        row -> row.installed().stream()
+                                .map(where -> where.replaceFirst(":/.*", ""))
+                                .distinct()
+                                .toList())
                 .text("issued by", Row::authority)
                 .table(rows)
                 .withExpendable(List.of("issued by", "installed on", "profile"));

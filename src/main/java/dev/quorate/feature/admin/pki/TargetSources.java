@@ -1,6 +1,5 @@
 package dev.quorate.feature.admin.pki;
 
-import java.util.ArrayList;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.x509.MemberNames;
 import dev.quorate.base.environment.SmallFile;
@@ -28,6 +27,7 @@ import dev.quorate.model.spec.source.ContainedMembers.Contained;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +50,7 @@ final class TargetSources {
     private final Optional<EtcdVersion> version;
     private final Map<String, LintTarget> targets = new LinkedHashMap<>();
     private final Findings findings = new Findings();
- private final List<String> notes = new ArrayList<>();
+    private final List<String> notes = new ArrayList<>();
 
     private TargetSources(KnownMembers members, Stores stores, Optional<EtcdVersion> version) {
         this.members = members;
@@ -85,8 +85,9 @@ final class TargetSources {
             askMembers(line);
         }
         if (!given && !targets.isEmpty() && line.given(PkiFlags.DIRECTORY) && !line.given(PkiFlags.CLUSTER_FILE)) {
-            notes.add("The certificates were checked against the members of the current cluster (%s). For other members, add --member NAME=ADDRESS."
-                    .formatted(String.join(", ", targets.keySet())));
+            notes.add(
+                    "The certificates were checked against the members of the current cluster (%s). For other members, add --member NAME=ADDRESS."
+                            .formatted(String.join(", ", targets.keySet())));
         }
         if (targets.isEmpty()) {
             findings.note(

@@ -64,7 +64,8 @@ final class UndoOffers {
         } else if (response.deleted() > 0
                 && atTerminal(line)
                 && (!shownForDelete.getAndSet(true) || response.deleted() > 1)) {
-            line.note("deleted %d %s; to undo this, run kv revert --last".formatted(response.deleted(), response.deleted() == 1 ? "key" : "keys"));
+            line.note("deleted %d %s; to undo this, run kv revert --last"
+                    .formatted(response.deleted(), response.deleted() == 1 ? "key" : "keys"));
         }
     }
 

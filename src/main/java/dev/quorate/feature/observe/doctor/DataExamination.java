@@ -1,6 +1,5 @@
 package dev.quorate.feature.observe.doctor;
 
-import java.util.function.BiFunction;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.backup.destination.ContinuousBackups;
@@ -19,7 +18,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
 /**
  * Collects what the checks need to know about the data of the session's cluster. Changes nothing.
@@ -49,7 +48,10 @@ record DataExamination(
                 hashes,
                 leases,
                 sizes.of(state.clusterId()),
-                sessions.current().cluster().flatMap(name -> snapshots.apply(name, state.clusterId())).map(LastSnapshot::saved),
+                sessions.current()
+                        .cluster()
+                        .flatMap(name -> snapshots.apply(name, state.clusterId()))
+                        .map(LastSnapshot::saved),
                 backups.progress(state.clusterId(), clock),
                 V2Keys.of(client, state, deadline));
     }

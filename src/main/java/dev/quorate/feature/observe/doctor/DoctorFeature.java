@@ -1,6 +1,5 @@
 package dev.quorate.feature.observe.doctor;
 
-import java.util.function.BiFunction;
 import dev.quorate.backup.snapshot.LastSnapshot;
 import dev.quorate.base.time.Sleeper;
 import dev.quorate.cluster.home.ClusterChoice;
@@ -11,7 +10,7 @@ import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.session.Sessions;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
 /**
  * The command that finds problems of a running cluster.

@@ -1,6 +1,5 @@
 package dev.quorate.feature.observe.status;
 
-import java.util.function.BiFunction;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdSettings.Timeouts;
@@ -11,6 +10,7 @@ import dev.quorate.diagnosis.rules.EndpointDiagnosis;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.session.Connections;
 import dev.quorate.session.EndpointQuery;
+import dev.quorate.session.OwnCertificate;
 import dev.quorate.session.Reply;
 import dev.quorate.session.Sessions;
 import dev.quorate.session.health.ClusterProbe;
@@ -30,7 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -110,7 +110,8 @@ public final class ClusterStatus {
         requireTold(look);
         return switch (look) {
             case ProbeResult.Nothing nothing ->
-                new UnreachableReport(cluster, nothing.replies(), diagnosis.of(nothing, Map.of()));
+                new UnreachableReport(
+                        cluster, nothing.replies(), diagnosis.of(nothing, Map.of()), ownCertificateExpiry());
             case ClusterState state -> {
                 sizes.add(state);
                 Duration deadline = timeForDetails(timeouts, taken);
@@ -221,5 +222,13 @@ public final class ClusterStatus {
         metrics.forEach((endpoint, found) -> found.value(START_TIME)
                 .ifPresent(start -> uptimes.put(endpoint, Duration.ofSeconds(Math.max(0, now - start.longValue())))));
         return uptimes;
+    }
+
+    private Optional<Instant> ownCertificateExpiry() {
+        OwnCertificate own = new OwnCertificate();
+        own.refresh(sessions.current());
+        return own.of(sessions.current())
+                .map(certificate -> certificate.validity().notAfter())
+                .filter(clock.instant()::isAfter);
     }
 }

@@ -1,6 +1,5 @@
 package dev.quorate.feature.observe.status;
 
-import java.util.function.BiFunction;
 import dev.quorate.backup.schedule.SeenSchedule;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.records.RecordWarnings;
@@ -12,14 +11,15 @@ import dev.quorate.kernel.output.View;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
 /**
  * The state of a cluster at a glance.
  *
  * @param lastSaved when the newest snapshot of a cluster on this machine was saved
  */
-public record StatusFeature(SharedServices shared, BiFunction<String, Long, Optional<Instant>> lastSaved) implements Feature {
+public record StatusFeature(SharedServices shared, BiFunction<String, Long, Optional<Instant>> lastSaved)
+        implements Feature {
 
     @Override
     public List<CommandGroup> commands() {

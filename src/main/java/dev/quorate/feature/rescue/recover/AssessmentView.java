@@ -5,6 +5,7 @@ import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.HostEvidence;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.result.Cause;
+import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.diagnosis.result.Diagnosis;
 import dev.quorate.diagnosis.result.Observation;
 import dev.quorate.diagnosis.rules.Assessment;
@@ -18,6 +19,7 @@ import dev.quorate.session.health.MemberState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /** The members of a cluster in a table, and below it what is wrong and what to do. */
@@ -104,6 +106,11 @@ public record AssessmentView(Assessment assessment) implements View {
                         .toList());
     }
 
+    @Override
+    public Table forPerson(Table table) {
+        return table.withCells("condition", text -> text.replaceFirst("^serves", "serving"));
+    }
+
     private List<String> row(MemberEvidence member) {
         return List.of(
                 member.name(),
@@ -146,13 +153,22 @@ public record AssessmentView(Assessment assessment) implements View {
         List<String> lines = new ArrayList<>();
         lines.add(evidence().cluster() + ": " + diagnosis().condition().text());
         diagnosis().reasons().forEach(reason -> lines.add("  " + reason));
-        Observation.notChecked(diagnosis().unchecked()).forEach(text -> lines.add("  " + text));
+        Observation.notChecked(worthMentioning(diagnosis().unchecked())).forEach(text -> lines.add("  " + text));
         if (evidence().members().stream().anyMatch(AssessmentView::hasRevisionRange)) {
             lines.add("  (a revision is shown as a range if the exact one is known only after etcd has started)");
         }
         lines.addAll(AdviceLines.of(diagnosis().advice()));
         Runbook.named(diagnosis().condition().runbook()).ifPresent(book -> lines.add("more: runbook " + book.name()));
         return lines;
+    }
+
+    /** Whether keys were deleted is not the question while the database is too full. */
+    private List<Observation> worthMentioning(List<Observation> unchecked) {
+        boolean full = Set.of(ClusterCondition.NO_SPACE, ClusterCondition.ALMOST_FULL)
+                .contains(diagnosis().condition());
+        return unchecked.stream()
+                .filter(each -> !full || each.subject() != Observation.Subject.DELETIONS)
+                .toList();
     }
 
     @Override

@@ -137,8 +137,8 @@ public record SnapshotFeature(SharedServices shared) implements Feature {
 
     /** When the newest snapshot of {@code cluster} on this machine was saved. It is not verified; empty if none can be read. */
     public Optional<Instant> lastSaved(String cluster, long id) {
- try {
- return backups(cluster, id).findFirst().map(StoredSnapshot::saved);
+        try {
+            return backups(cluster, id).findFirst().map(StoredSnapshot::saved);
         } catch (OperatorException _) {
             return Optional.empty();
         }

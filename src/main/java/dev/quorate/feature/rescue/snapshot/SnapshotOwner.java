@@ -1,10 +1,10 @@
 package dev.quorate.feature.rescue.snapshot;
 
-import dev.quorate.cluster.identity.ClusterRecord;
+import dev.quorate.backup.snapshot.SnapshotManifest;
 import dev.quorate.backup.snapshot.StoredSnapshot;
+import dev.quorate.cluster.identity.ClusterRecord;
 import java.util.List;
 import java.util.Optional;
-import dev.quorate.backup.snapshot.SnapshotManifest;
 import java.util.stream.Stream;
 
 /**
@@ -21,8 +21,12 @@ record SnapshotOwner(long clusterId, Optional<ClusterRecord> record) {
         List<Long> earlier = own.map(ClusterRecord::retired).orElse(List.of());
         String id = snapshot.manifest().map(SnapshotManifest::clusterId).orElse("");
         if (id.isEmpty()) {
-            return own.isEmpty() || !earlier.isEmpty() || !snapshot.saved().isBefore(own.get().since());
+            return own.isEmpty()
+                    || !earlier.isEmpty()
+                    || !snapshot.saved().isBefore(own.get().since());
         }
-        return Stream.concat(Stream.of(clusterId), earlier.stream()).map(Long::toHexString).anyMatch(id::equals);
+        return Stream.concat(Stream.of(clusterId), earlier.stream())
+                .map(Long::toHexString)
+                .anyMatch(id::equals);
     }
 }

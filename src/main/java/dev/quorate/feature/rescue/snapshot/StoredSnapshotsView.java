@@ -51,8 +51,8 @@ record StoredSnapshotsView(List<Entry> entries, List<Span> spans, List<String> c
     /** The names of the snapshots that are saved before an upgrade, a removal, a drill or a repair. */
     private static final Pattern SAFETY_SNAPSHOT = Pattern.compile("(before-.+|full|survivor)-\\d{8}T\\d{6}Z\\.db");
 
-    private static final DateTimeFormatter SAVED =
-            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
+    private static final DateTimeFormatter SAVED = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss 'UTC'", Locale.ROOT)
+            .withZone(ZoneOffset.UTC);
 
     private static final List<String> COLUMNS =
             List.of("name", "saved", "cluster", "member", "revision", "size", "remarks");
@@ -164,6 +164,8 @@ record StoredSnapshotsView(List<Entry> entries, List<Span> spans, List<String> c
     @Override
     public Table forPerson(Table table) {
         return table.withCells("saved", time -> SAVED.format(Instant.parse(time)))
-                .withCells("remarks", text -> text.equals("no manifest") ? "origin unknown (no matching .json file)" : text);
+                .withCells(
+                        "remarks",
+                        text -> text.equals("no manifest") ? "origin unknown (no matching .json file)" : text);
     }
 }

@@ -1,6 +1,5 @@
 package dev.quorate.feature.admin.member;
 
-import java.util.Map;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.etcd.MemberList;
 import dev.quorate.adapter.etcd.Membership.Added;
@@ -8,6 +7,7 @@ import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.kernel.output.View;
 import dev.quorate.testing.ViewGolden;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -44,7 +44,8 @@ class MemberViewsTest {
         REMOVED(MembershipChangeView.removed(0x12, MemberViewsTest.LIST)),
         UPDATED(MembershipChangeView.updated(0xf4a457008d1441f2L, MemberViewsTest.LIST)),
         PROMOTED(MembershipChangeView.promoted(0xf4a457008d1441f2L, MemberViewsTest.LIST)),
-        LEADER_MOVED(new LeaderMovedView(0x12, 0xf4a457008d1441f2L, new ResponseHeader(0, 0, 0, 0), Map.of(0x12L, "etcd1")));
+        LEADER_MOVED(
+                new LeaderMovedView(0x12, 0xf4a457008d1441f2L, new ResponseHeader(0, 0, 0, 0), Map.of(0x12L, "etcd1")));
 
         private final View view;
 

@@ -43,7 +43,8 @@ class VoteGuardTest {
         guard().beforeRemoving(line, 2);
 
         assertThat(line.notes())
-                .containsExactly("etcd2 will be permanently removed from the cluster. Afterwards, 1 of 2 voting members will be healthy (2 needed), so the cluster will have NO QUORUM.");
+                .containsExactly(
+                        "etcd2 will be permanently removed from the cluster. Afterwards, 1 of 2 voting members will be healthy (2 needed), so the cluster will have NO QUORUM.");
     }
 
     @Test
@@ -90,7 +91,8 @@ class VoteGuardTest {
         guard().beforeRemoving(line, 3);
 
         assertThat(line.notes().getFirst())
-                .endsWith("2 of 2 voting members will be healthy (2 needed), so another failure would stop the cluster.");
+                .endsWith(
+                        "2 of 2 voting members will be healthy (2 needed), so another failure would stop the cluster.");
     }
 
     @Test
@@ -100,7 +102,8 @@ class VoteGuardTest {
         guard().beforeRemoving(line, 4);
 
         assertThat(line.notes().getFirst())
-                .endsWith("2 of 3 voting members will be healthy (2 needed), so another failure would stop the cluster.");
+                .endsWith(
+                        "2 of 3 voting members will be healthy (2 needed), so another failure would stop the cluster.");
     }
 
     @Test
@@ -143,7 +146,8 @@ class VoteGuardTest {
         guard().beforeUpdating(line, 2, ELSEWHERE);
 
         assertThat(line.notes())
-                .containsExactly("The other members will connect to etcd2 at http://elsewhere:2380. Until it responds at that address, 1 of 3 voting members will be healthy (2 needed), so the cluster will have NO QUORUM.");
+                .containsExactly(
+                        "The other members will connect to etcd2 at http://elsewhere:2380. Until it responds at that address, 1 of 3 voting members will be healthy (2 needed), so the cluster will have NO QUORUM.");
     }
 
     @Test

@@ -1,10 +1,12 @@
 package dev.quorate.feature.observe.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EndpointStatus.DowngradeInfo;
 import dev.quorate.adapter.etcd.EndpointStatus.Storage;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.LocalRecords;
 import dev.quorate.diagnosis.evidence.MassDeletion;
@@ -18,6 +20,7 @@ import dev.quorate.session.health.ProbeResult;
 import dev.quorate.testing.FakeCluster;
 import dev.quorate.testing.ViewGolden;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -123,7 +126,8 @@ class StatusViewsTest {
             throws InterruptedException {
         StatusReport report = switch (ClusterProbe.look(cluster, Duration.ofSeconds(2))) {
             case ProbeResult.Nothing nothing ->
-                new UnreachableReport(Optional.of("prod"), nothing.replies(), DiagnosisRules.diagnose(nothing));
+                new UnreachableReport(
+                        Optional.of("prod"), nothing.replies(), DiagnosisRules.diagnose(nothing), Optional.empty());
             case ClusterState state ->
                 new MembersReport(
                         Optional.of("prod"),
@@ -155,5 +159,17 @@ class StatusViewsTest {
                         seen.member(), seen.endpoint(), seen.status(), seen.failure(), Duration.ofNanos(1_234_567)))
                 .toList();
         return new ClusterState(state.clusterId(), members, state.decides());
+    }
+
+    @Test
+    void namesAnExpiredClientCertificateIfNoEndpointResponds() {
+        var nothing = new ProbeResult.Nothing(List.of());
+        var report = new UnreachableReport(
+                Optional.empty(), List.of(), DiagnosisRules.diagnose(nothing), Optional.of(Instant.EPOCH));
+
+        assertThat(catchThrowableOfType(OperatorException.class, report::requireWorking)
+                        .failure()
+                        .hint())
+                .isEqualTo("your client certificate expired at 1970-01-01 00:00 UTC; run recover");
     }
 }

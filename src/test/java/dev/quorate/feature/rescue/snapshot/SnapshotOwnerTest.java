@@ -1,16 +1,16 @@
 package dev.quorate.feature.rescue.snapshot;
 
-import dev.quorate.cluster.identity.ClusterRecord;
-import dev.quorate.backup.snapshot.StoredSnapshot;
-import java.util.List;
-import java.util.Optional;
-import java.nio.file.Path;
-import dev.quorate.backup.snapshot.SnapshotManifest;
-import java.time.Instant;
-import org.junit.jupiter.api.Test;
-import java.util.Map;
-
 import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.backup.snapshot.SnapshotManifest;
+import dev.quorate.backup.snapshot.StoredSnapshot;
+import dev.quorate.cluster.identity.ClusterRecord;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
 
 class SnapshotOwnerTest {
     private static final Instant CREATED = Instant.parse("2026-01-02T00:00:00Z");
@@ -28,8 +28,10 @@ class SnapshotOwnerTest {
 
     @Test
     void aSnapshotFromBeforeARecoveryIsABackup() {
-        assertThat(new SnapshotOwner(0xb, record(List.of(0xaL))).owns(snapshot("a"))).isTrue();
-        assertThat(new SnapshotOwner(0xc, record(List.of(0xaL))).owns(snapshot("a"))).isFalse();
+        assertThat(new SnapshotOwner(0xb, record(List.of(0xaL))).owns(snapshot("a")))
+                .isTrue();
+        assertThat(new SnapshotOwner(0xc, record(List.of(0xaL))).owns(snapshot("a")))
+                .isFalse();
     }
 
     private static Optional<ClusterRecord> record(List<Long> retired) {
@@ -41,7 +43,10 @@ class SnapshotOwnerTest {
     }
 
     private static StoredSnapshot snapshot(String clusterId) {
-        return new StoredSnapshot(Path.of("a.db"), CREATED, 1,
+        return new StoredSnapshot(
+                Path.of("a.db"),
+                CREATED,
+                1,
                 SnapshotManifest.parse("{\"saved\":\"%s\",\"clusterId\":\"%s\"}".formatted(CREATED, clusterId)));
     }
 }

@@ -19,9 +19,10 @@ import dev.quorate.feature.admin.cluster.upgrade.VersionHop.Direction;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.CompletionKind;
 import dev.quorate.kernel.command.Effect;
 import dev.quorate.kernel.command.Invocation;
-import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.kernel.command.ValueType;
 import dev.quorate.session.passphrase.SudoFlags;
 import java.util.List;
 import java.util.function.Supplier;
@@ -33,7 +34,7 @@ public record UpgradeCommands(
 
     private static final Argument<String> VERSION = Argument.required(
             "version",
-            ValueTypes.TEXT.named("version"),
+            new ValueType<>("version", List.of("3.5", "3.6", "3.7"), CompletionKind.CHOICE, word -> word),
             "etcd version, such as 3.6.16, or 3.6 for the recommended 3.6 release");
 
     @Override

@@ -163,7 +163,8 @@ record RecoverCertificates(
             line.note("to stop trusting the old CA later, run: pki rotate-ca "
                     + cluster.spec().name());
         } else {
-            line.note("no data was lost, and the CA is unchanged (" + store.authorityFile() + "); if a client's own certificate has expired, renew it too");
+            line.note("no data was lost, and the CA is unchanged (" + store.authorityFile()
+                    + "); if a client's own certificate has expired, renew it too");
         }
 
         if (report.outcomes().stream()
