@@ -1,5 +1,6 @@
 package dev.quorate.adoption;
 
+import dev.quorate.cluster.container.ContainerInspector;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.remote.ContainerName;
 import dev.quorate.adapter.remote.ServiceStatus;
@@ -171,26 +172,20 @@ record FoundContainer(NodeSpec reached, MemberContainer container, boolean besid
     }
 
     /** A user name means nothing outside of the image, and an entry point may drop privileges, so the data directory tells then. */
-    private Ownership owner() throws InterruptedException {
-        String user = container.definition().traits().user();
-        String numbers = user.matches("\\d+(:\\d+)?")
-                ? user
-                : container
-                        .host()
-                        .run(ShellCommand.reads(
-                                "stat",
-                                "-c",
-                                "%u:%g",
-                                "--",
-                                container
-                                        .directory(Setting.DATA_DIR)
-                                        .orElseThrow()
-                                        .resolve("member")))
-                        .text()
-                        .strip();
-        String[] parts = (numbers.isEmpty() ? "0:0" : numbers + ":0").split(":", 3);
-        return new Ownership(parts[0], parts[1]);
-    }
+private Ownership owner() throws InterruptedException {
+String user = container.definition().traits().user();
+boolean numeric = user.matches("\\d{1,10}(:\\d{1,10})?");
+if (!numeric) {
+Path data = container.directory(Setting.DATA_DIR).orElseThrow().resolve("member");
+String[] found = container.host().run(ShellCommand.reads("stat", "-c", "%u:%g", "--", data)).text().strip().split(":", 2);
+if (found.length == 2) {
+return new Ownership(found[0], found[1]);
+}
+}
+String[] inside = (numeric ? user + ":0" : "0:0").split(":", 3);
+ContainerInspector.IdOffset offset = new ContainerInspector(container.host()).idOffset(container.definition());
+return new Ownership(String.valueOf(offset.user() + Long.parseLong(inside[0])), String.valueOf(offset.group() + Long.parseLong(inside[1])));
+}
 
     /** The first URL that other machines may reach, with TLS if there is one. */
     private FoundUrl url(Setting setting) {

@@ -1,5 +1,7 @@
 package dev.quorate.cluster.container;
 
+import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import dev.quorate.adapter.remote.ContainerName;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -33,8 +35,27 @@ public record ContainerDefinition(
     /**
      * @param source the directory or file on the host
      * @param volume what {@code --volume} takes before the first colon: the name of a volume, or {@code source}
+     * @param relabel {@code z} or {@code Z} if the engine gives the files an SELinux label, or empty text
+     * @param onDemand whether the host has the files at {@code source} only while a container uses the volume
      */
-    public record Mount(Path source, Path target, String volume, boolean writable) {}
+    public record Mount(Path source, Path target, String volume, boolean writable, String relabel, boolean onDemand) {
+
+        /** @param modes as after the second colon of {@code --volume} */
+        static Mount of(String volume, Path source, Path target, boolean writable, String modes) {
+            String relabel = Stream.of(modes.split(",")).filter(mode -> mode.equalsIgnoreCase("z")).findFirst().orElse("");
+            return new Mount(source, target, volume, writable, relabel, false);
+        }
+
+        boolean isNamed() {
+            return !volume.startsWith("/");
+        }
+
+        /** The option that gives another container this mount. */
+        String option() {
+            String modes = Stream.of(writable ? "" : "ro", relabel).filter(mode -> !mode.isEmpty()).collect(Collectors.joining(","));
+            return "--volume=" + volume + ":" + target + (modes.isEmpty() ? "" : ":" + modes);
+        }
+    }
 
     /** @param address its fixed address, or empty text */
     public record Network(String name, List<String> aliases, String address) {}
@@ -44,21 +65,28 @@ public record ContainerDefinition(
      * @param layer the directory of the host with the files that are on no volume, if there is one
      * @param project of Compose, or empty text
      * @param disposable whether the container is removed when it stops, or belongs to a unit
+     * @param swarmTask whether Docker Swarm replaces the container when it stops
      */
     public record Traits(
-            String user, Path workingDirectory, Optional<Path> layer, String project, boolean disposable) {}
+            String user, Path workingDirectory, Optional<Path> layer, String project, boolean disposable, boolean swarmTask) {}
 
     /** The words of an entry point that runs the command after it. */
-    private static final String WRAPPER = "(.*/)?((ba|da|a)?sh|.*\\.sh|.*entrypoint.*|tini|dumb-init|env|nice|--)";
+    private static final String WRAPPER = "(.*/)?((ba|da|a)?sh|.*\\.sh|.*entrypoint.*|tini|(dumb-|podman-|docker-)?init|catatonit|env|nice|--)";
 
     /** The path on the host of {@code path} in the container; empty if it is on no volume. */
     public Optional<Path> onHost(Path path) {
-        Path absolute = inside(path);
-        return mounts.stream()
-                .filter(mount -> absolute.startsWith(mount.target()))
-                .max(Comparator.comparingInt(mount -> mount.target().getNameCount()))
-                .map(mount -> mount.source().resolve(mount.target().relativize(absolute)));
-    }
+        return mountOf(path).map(mount -> mount.source().resolve(mount.target().relativize(inside(path))));
+}
+
+/** The innermost mount that has {@code path}. */
+Optional<Mount> mountOf(Path path) {
+Path absolute = inside(path);
+return mounts.stream().filter(mount -> absolute.startsWith(mount.target())).max(Comparator.comparingInt(mount -> mount.target().getNameCount()));
+}
+
+ContainerDefinition withMounts(List<Mount> newMounts) {
+return new ContainerDefinition(id, image, imageId, command, variables, newMounts, networks, ports, options, traits);
+}
 
     /** {@code path} as an absolute path in the container. */
     public Path inside(Path path) {

@@ -37,8 +37,7 @@ public record TemporaryContainer(MemberContainer member, String initialCluster) 
         List<String> options = new ArrayList<>(definition.options());
         definition
                 .mounts()
-                .forEach(mount -> options.add(
-                        "--volume=" + mount.volume() + ":" + mount.target() + (mount.writable() ? "" : ":ro")));
+                .forEach(mount -> options.add(mount.option()));
         definition.ports().forEach(port -> options.add("--publish=" + port));
         if (definition.usesHostNetwork()) {
             options.add("--network=host");

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /**
  * The {@code docker run} or {@code podman run} command of a systemd unit.
  *
- * @param options the values of the options that take one, by the name of the option
+ * @param options the values of the options by their names; {@code true} for one that takes no value
  * @param command the words after the image
  * @param variables those of {@code --env} and {@code --env-file}
  */
@@ -42,10 +42,9 @@ public record ContainerRun(
         Map<String, List<String>> options = new LinkedHashMap<>();
         while (index < words.size() - 1 && words.get(index).startsWith("-")) {
             ContainerCommand.Option option = ContainerCommand.Option.of(words.get(index++));
-            if (!ContainerCommand.ALONE.contains(option.name())) {
-                String value = option.value().isPresent() ? option.value().get() : words.get(index++);
-                options.computeIfAbsent(option.name(), _ -> new ArrayList<>()).add(value);
-            }
+            boolean takesNext = option.value().isEmpty() && !ContainerCommand.ALONE.contains(option.name());
+String value = takesNext ? words.get(index++) : option.value().orElse("true");
+options.computeIfAbsent(option.name(), _ -> new ArrayList<>()).add(value);
         }
         if (index >= words.size()) {
             return Optional.empty();
