@@ -55,7 +55,7 @@ record EtcdProcess(String unit, Path program, List<String> arguments, Map<String
     Optional<Path> configurationFile() {
         return FoundUnit.flag(arguments, "config-file")
                 .or(() -> Optional.ofNullable(variables.get("ETCD_CONFIG_FILE")))
-                .filter(file -> file.startsWith("/"))
-                .map(Path::of);
+                .filter(file -> !file.isEmpty())
+                .map(file -> Path.of(file).normalize());
     }
 }

@@ -1,6 +1,5 @@
 package dev.quorate.adoption;
 
-import dev.quorate.cluster.container.ContainerInspector;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.remote.ContainerName;
 import dev.quorate.adapter.remote.ServiceStatus;
@@ -8,6 +7,7 @@ import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.adapter.x509.MemberCertificate;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.cluster.container.ContainerInspector;
 import dev.quorate.cluster.container.MemberContainer;
 import dev.quorate.format.datadir.DataDirectories;
 import dev.quorate.format.datadir.DataDirectory;
@@ -172,20 +172,27 @@ record FoundContainer(NodeSpec reached, MemberContainer container, boolean besid
     }
 
     /** A user name means nothing outside of the image, and an entry point may drop privileges, so the data directory tells then. */
-private Ownership owner() throws InterruptedException {
-String user = container.definition().traits().user();
-boolean numeric = user.matches("\\d{1,10}(:\\d{1,10})?");
-if (!numeric) {
-Path data = container.directory(Setting.DATA_DIR).orElseThrow().resolve("member");
-String[] found = container.host().run(ShellCommand.reads("stat", "-c", "%u:%g", "--", data)).text().strip().split(":", 2);
-if (found.length == 2) {
-return new Ownership(found[0], found[1]);
-}
-}
-String[] inside = (numeric ? user + ":0" : "0:0").split(":", 3);
-ContainerInspector.IdOffset offset = new ContainerInspector(container.host()).idOffset(container.definition());
-return new Ownership(String.valueOf(offset.user() + Long.parseLong(inside[0])), String.valueOf(offset.group() + Long.parseLong(inside[1])));
-}
+    private Ownership owner() throws InterruptedException {
+        String user = container.definition().traits().user();
+        boolean numeric = user.matches("\\d{1,10}(:\\d{1,10})?");
+        if (!numeric) {
+            Path data = container.directory(Setting.DATA_DIR).orElseThrow().resolve("member");
+            String[] found = container
+                    .host()
+                    .run(ShellCommand.reads("stat", "-c", "%u:%g", "--", data))
+                    .text()
+                    .strip()
+                    .split(":", 2);
+            if (found.length == 2) {
+                return new Ownership(found[0], found[1]);
+            }
+        }
+        String[] inside = (numeric ? user + ":0" : "0:0").split(":", 3);
+        ContainerInspector.IdOffset offset = new ContainerInspector(container.host()).idOffset(container.definition());
+        return new Ownership(
+                String.valueOf(offset.user() + Long.parseLong(inside[0])),
+                String.valueOf(offset.group() + Long.parseLong(inside[1])));
+    }
 
     /** The first URL that other machines may reach, with TLS if there is one. */
     private FoundUrl url(Setting setting) {

@@ -78,7 +78,8 @@ record FoundUnit(
     Optional<Path> yamlFile() {
         return flag("config-file")
                 .or(() -> Optional.ofNullable(parsed().environment().get("ETCD_CONFIG_FILE")))
-                .map(Path::of);
+                .filter(file -> !file.isEmpty())
+                .map(file -> parsed().workingDirectory().resolve(file).normalize());
     }
 
     /** The file of variables with the most options of etcd; empty if no file that was read has any. */
@@ -124,8 +125,7 @@ record FoundUnit(
     }
 
     private Path workingDirectory() {
-        return directory.orElseGet(() ->
-                Path.of("/").resolve(service("WorkingDirectory").orElse("/").replaceFirst("^-", "")));
+        return directory.orElseGet(() -> parsed().workingDirectory());
     }
 
     /** The user it runs as. */

@@ -98,7 +98,14 @@ final class MemberInspector {
     private FoundSettings settings(EtcdProcess process) throws InterruptedException {
         Map<Path, String> files = new LinkedHashMap<>();
         if (process.configurationFile().isPresent()) {
-            read(process.configurationFile().get(), files);
+            Path file = process.configurationFile().get();
+            Path onHost = file.isAbsolute()
+                    ? file
+                    : WorkingDirectory.of(host, process.unit() + ".service")
+                            .orElse(Path.of("/"))
+                            .resolve(file);
+            read(onHost, files);
+            Optional.ofNullable(files.get(onHost)).ifPresent(text -> files.put(file, text));
         }
         return reader(files).ofProcess(process.arguments(), process.variables());
     }

@@ -229,6 +229,29 @@ class RoundTripTest {
                 .isTrue();
     }
 
+    @Test
+    void findsAConfigurationFileWithARelativeName() throws Exception {
+        String yaml = """
+        name: etcd1
+        wal-dir: ""
+        listen-client-urls: http://10.0.0.1:2379
+        advertise-client-urls: http://10.0.0.1:2379
+        listen-peer-urls: http://10.0.0.1:2380
+        initial-advertise-peer-urls: http://10.0.0.1:2380
+        """;
+        started(host(1, "server", ""), "WorkingDirectory=/srv/store", "--config-file ./etcd.yml")
+                .withFile(Path.of("/srv/store/etcd.yml"), yaml, FileAccess.PUBLIC)
+                .answeringBeginning(WORKING_DIRECTORY, "/srv/store\n")
+                .answeringBeginning(
+                        PROCESSES, "unit etcd\nprogram /opt/etcd/etcd\nargument --config-file=./etcd.yml\n");
+
+        ClusterSpec spec = written(adopt());
+
+        assertThat(spec.configuration().file()).isEqualTo(Path.of("/srv/store/etcd.yml"));
+        assertThat(spec.members().getFirst().overrides().managed()).isTrue();
+        assertThat(layout(spec, 1).node().logDirectory()).isEqualTo(Path.of("/srv/store/etcd1.etcd/member/wal"));
+    }
+
     /** Gives the host another unit, which is not running. */
     private static FakeHost started(FakeHost host, String setting, String flags) {
         return host.answering(

@@ -1,13 +1,13 @@
 package dev.quorate.cluster.container;
 
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
 import dev.quorate.adapter.remote.ContainerName;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * How a container is made, according to its engine or to the unit that creates it.
@@ -42,7 +42,10 @@ public record ContainerDefinition(
 
         /** @param modes as after the second colon of {@code --volume} */
         static Mount of(String volume, Path source, Path target, boolean writable, String modes) {
-            String relabel = Stream.of(modes.split(",")).filter(mode -> mode.equalsIgnoreCase("z")).findFirst().orElse("");
+            String relabel = Stream.of(modes.split(","))
+                    .filter(mode -> mode.equalsIgnoreCase("z"))
+                    .findFirst()
+                    .orElse("");
             return new Mount(source, target, volume, writable, relabel, false);
         }
 
@@ -52,7 +55,9 @@ public record ContainerDefinition(
 
         /** The option that gives another container this mount. */
         String option() {
-            String modes = Stream.of(writable ? "" : "ro", relabel).filter(mode -> !mode.isEmpty()).collect(Collectors.joining(","));
+            String modes = Stream.of(writable ? "" : "ro", relabel)
+                    .filter(mode -> !mode.isEmpty())
+                    .collect(Collectors.joining(","));
             return "--volume=" + volume + ":" + target + (modes.isEmpty() ? "" : ":" + modes);
         }
     }
@@ -68,25 +73,34 @@ public record ContainerDefinition(
      * @param swarmTask whether Docker Swarm replaces the container when it stops
      */
     public record Traits(
-            String user, Path workingDirectory, Optional<Path> layer, String project, boolean disposable, boolean swarmTask) {}
+            String user,
+            Path workingDirectory,
+            Optional<Path> layer,
+            String project,
+            boolean disposable,
+            boolean swarmTask) {}
 
     /** The words of an entry point that runs the command after it. */
-    private static final String WRAPPER = "(.*/)?((ba|da|a)?sh|.*\\.sh|.*entrypoint.*|tini|(dumb-|podman-|docker-)?init|catatonit|env|nice|--)";
+    private static final String WRAPPER =
+            "(.*/)?((ba|da|a)?sh|.*\\.sh|.*entrypoint.*|tini|(dumb-|podman-|docker-)?init|catatonit|env|nice|--)";
 
     /** The path on the host of {@code path} in the container; empty if it is on no volume. */
     public Optional<Path> onHost(Path path) {
         return mountOf(path).map(mount -> mount.source().resolve(mount.target().relativize(inside(path))));
-}
+    }
 
-/** The innermost mount that has {@code path}. */
-Optional<Mount> mountOf(Path path) {
-Path absolute = inside(path);
-return mounts.stream().filter(mount -> absolute.startsWith(mount.target())).max(Comparator.comparingInt(mount -> mount.target().getNameCount()));
-}
+    /** The innermost mount that has {@code path}. */
+    Optional<Mount> mountOf(Path path) {
+        Path absolute = inside(path);
+        return mounts.stream()
+                .filter(mount -> absolute.startsWith(mount.target()))
+                .max(Comparator.comparingInt(mount -> mount.target().getNameCount()));
+    }
 
-ContainerDefinition withMounts(List<Mount> newMounts) {
-return new ContainerDefinition(id, image, imageId, command, variables, newMounts, networks, ports, options, traits);
-}
+    ContainerDefinition withMounts(List<Mount> newMounts) {
+        return new ContainerDefinition(
+                id, image, imageId, command, variables, newMounts, networks, ports, options, traits);
+    }
 
     /** {@code path} as an absolute path in the container. */
     public Path inside(Path path) {

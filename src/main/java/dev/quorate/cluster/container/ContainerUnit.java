@@ -60,10 +60,10 @@ record ContainerUnit(Host host, String unit) {
         run.all("--add-host").forEach(line -> options.add("--add-host=" + line));
         run.last("--hostname", "-h").ifPresent(name -> options.add("--hostname=" + name));
         run.all("--security-opt").forEach(option -> options.add("--security-opt=" + option));
-run.last("--userns").ifPresent(mode -> options.add("--userns=" + mode));
-run.last("--uidmap", "--subuidname").ifPresent(_ -> options.add("--userns=private"));
-run.last("--privileged").filter("true"::equals).ifPresent(_ -> options.add("--privileged"));
-return new ContainerDefinition(
+        run.last("--userns").ifPresent(mode -> options.add("--userns=" + mode));
+        run.last("--uidmap", "--subuidname").ifPresent(_ -> options.add("--userns=private"));
+        run.last("--privileged").filter("true"::equals).ifPresent(_ -> options.add("--privileged"));
+        return new ContainerDefinition(
                 new ContainerName(run.engine(), run.last("--name").orElseThrow(), Optional.of(unit)),
                 run.image(),
                 run.image(),
@@ -77,7 +77,9 @@ return new ContainerDefinition(
                         run.last("--user", "-u").orElse(image.one("user")),
                         Path.of("/").resolve(run.last("--workdir", "-w").orElse(image.one("directory"))),
                         Optional.empty(),
-                        "", true, false));
+                        "",
+                        true,
+                        false));
     }
 
     private static List<Network> networks(ContainerRun run) {
@@ -89,31 +91,47 @@ return new ContainerDefinition(
         }
         return (names.isEmpty() ? List.of("bridge") : names)
                 .stream()
-                        .map(name -> new Network(name.replaceFirst(":.*=.*", ""), run.all("--network-alias"),
-run.last("--ip").or(() -> ContainerInspector.fixedAddress(List.of("", "--network", name), name.replaceFirst(":.*", ""))).orElse("")))
+                        .map(name -> new Network(
+                                name.replaceFirst(":.*=.*", ""),
+                                run.all("--network-alias"),
+                                run.last("--ip")
+                                        .or(() -> ContainerInspector.fixedAddress(
+                                                List.of("", "--network", name), name.replaceFirst(":.*", "")))
+                                        .orElse("")))
                         .toList();
     }
 
-/** The source of a named volume is not known yet. */
-private static List<Mount> mounts(ContainerRun run) {
-List<Mount> mounts = new ArrayList<>();
-for (String volume : run.all("--volume", "-v")) {
-String[] parts = volume.split(":", 3);
-if (parts.length > 1) {
-String modes = parts.length > 2 ? parts[2] : "";
-mounts.add(Mount.of(parts[0], Path.of(parts[0]), Path.of(parts[1]), !List.of(modes.split(",")).contains("ro"), modes));
-}
-}
-for (String mount : run.all("--mount")) {
-Items fields = new Items(List.of(mount.replaceAll("\\b(source)=", "src=").replaceAll("\\b(destination|target)=", "dst=").split(",")));
-String source = fields.one("src");
-if (!source.isEmpty()) {
-mounts.add(Mount.of(source, Path.of(source), Path.of(fields.one("dst")), !mount.matches(".*,(ro|readonly)(=true)?(,.*)?"),
-fields.one("relabel").replace("private", "Z").replace("shared", "z")));
-}
-}
-return mounts;
-}
+    /** The source of a named volume is not known yet. */
+    private static List<Mount> mounts(ContainerRun run) {
+        List<Mount> mounts = new ArrayList<>();
+        for (String volume : run.all("--volume", "-v")) {
+            String[] parts = volume.split(":", 3);
+            if (parts.length > 1) {
+                String modes = parts.length > 2 ? parts[2] : "";
+                mounts.add(Mount.of(
+                        parts[0],
+                        Path.of(parts[0]),
+                        Path.of(parts[1]),
+                        !List.of(modes.split(",")).contains("ro"),
+                        modes));
+            }
+        }
+        for (String mount : run.all("--mount")) {
+            Items fields = new Items(List.of(mount.replaceAll("\\b(source)=", "src=")
+                    .replaceAll("\\b(destination|target)=", "dst=")
+                    .split(",")));
+            String source = fields.one("src");
+            if (!source.isEmpty()) {
+                mounts.add(Mount.of(
+                        source,
+                        Path.of(source),
+                        Path.of(fields.one("dst")),
+                        !mount.matches(".*,(ro|readonly)(=true)?(,.*)?"),
+                        fields.one("relabel").replace("private", "Z").replace("shared", "z")));
+            }
+        }
+        return mounts;
+    }
 
     private Optional<String> output(String program, Object... arguments) throws InterruptedException {
         CommandResult result = host.run(ShellCommand.reads(program, arguments));

@@ -145,37 +145,46 @@ public record MemberContainer(Host host, ContainerDefinition definition, NodeSet
                     "run the etcd project's image with the same volume, user and data directory, then adopt the cluster again");
         }
         return swarmLimitation(name).or(() -> storageLimitation(name)).or(() -> joinLimitation(name));
-}
+    }
 
-private Optional<StepState.Blocked> swarmLimitation(String name) {
-return definition.traits().swarmTask() ? blocked(name + " is a task of Docker Swarm, which starts another container on the same volume when it stops",
-"run the member as an ordinary container with the same volume, then adopt the cluster again") : Optional.empty();
-}
+    private Optional<StepState.Blocked> swarmLimitation(String name) {
+        return definition.traits().swarmTask()
+                ? blocked(
+                        name
+                                + " is a task of Docker Swarm, which starts another container on the same volume when it stops",
+                        "run the member as an ordinary container with the same volume, then adopt the cluster again")
+                : Optional.empty();
+    }
 
-private Optional<StepState.Blocked> storageLimitation(String name) {
-Optional<ContainerDefinition.Mount> onDemand = Stream.of(Setting.DATA_DIR, Setting.WAL_DIR)
-.flatMap(setting -> settings.path(setting).flatMap(definition::mountOf).stream())
-.filter(ContainerDefinition.Mount::onDemand).findFirst();
-if (onDemand.isPresent()) {
-return blocked("the volume %s is mounted only while %s runs, so its data cannot be seen or replaced while it is stopped".formatted(onDemand.get().volume(), name),
-"mount that storage on the host, give the container that directory instead of the volume, then adopt the cluster again");
-}
-if (!withoutVolume().isEmpty()) {
+    private Optional<StepState.Blocked> storageLimitation(String name) {
+        Optional<ContainerDefinition.Mount> onDemand = Stream.of(Setting.DATA_DIR, Setting.WAL_DIR)
+                .flatMap(setting -> settings.path(setting).flatMap(definition::mountOf).stream())
+                .filter(ContainerDefinition.Mount::onDemand)
+                .findFirst();
+        if (onDemand.isPresent()) {
+            return blocked(
+                    "the volume %s is mounted only while %s runs, so its data cannot be seen or replaced while it is stopped"
+                            .formatted(onDemand.get().volume(), name),
+                    "mount that storage on the host, give the container that directory instead of the volume, then adopt the cluster again");
+        }
+        if (!withoutVolume().isEmpty()) {
             return blocked(
                     "%s does not keep %s on a volume, so the data will be lost when the container is removed"
                             .formatted(name, withoutVolume().getFirst()),
                     "save a snapshot, give the container a volume for that directory, adopt the cluster again and restore the snapshot");
         }
         return Optional.empty();
-}
+    }
 
-/** Why the container cannot be stopped, or a temporary one cannot take its place. */
-private Optional<StepState.Blocked> joinLimitation(String name) {
-if (definition.options().stream().anyMatch(option -> option.matches("--userns=(private|auto|container|ns).*"))) {
-return blocked(name + " has a user namespace of its own, so another container could not use its files",
-"run it without --userns and --uidmap, change the owner of its data to match, then adopt the cluster again");
-}
-if (definition.traits().disposable() && definition.id().unit().isEmpty()) {
+    /** Why the container cannot be stopped, or a temporary one cannot take its place. */
+    private Optional<StepState.Blocked> joinLimitation(String name) {
+        if (definition.options().stream()
+                .anyMatch(option -> option.matches("--userns=(private|auto|container|ns).*"))) {
+            return blocked(
+                    name + " has a user namespace of its own, so another container could not use its files",
+                    "run it without --userns and --uidmap, change the owner of its data to match, then adopt the cluster again");
+        }
+        if (definition.traits().disposable() && definition.id().unit().isEmpty()) {
             return blocked(
                     name
                             + " is removed or replaced when it stops, and no unit was found that starts a container of that name",

@@ -35,9 +35,7 @@ public record TemporaryContainer(MemberContainer member, String initialCluster) 
     List<String> options() {
         ContainerDefinition definition = member.definition();
         List<String> options = new ArrayList<>(definition.options());
-        definition
-                .mounts()
-                .forEach(mount -> options.add(mount.option()));
+        definition.mounts().forEach(mount -> options.add(mount.option()));
         definition.ports().forEach(port -> options.add("--publish=" + port));
         if (definition.usesHostNetwork()) {
             options.add("--network=host");

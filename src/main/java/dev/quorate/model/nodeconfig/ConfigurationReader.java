@@ -129,7 +129,9 @@ public final class ConfigurationReader {
                             source + " is a unit that does not start etcd",
                             "specify the unit whose ExecStart= starts etcd"));
         }
-        return started(launch).withFaults(unit.faults()).withFaults(unfilled(launch));
+        return started(launch, unit.workingDirectory())
+                .withFaults(unit.faults())
+                .withFaults(unfilled(launch));
     }
 
     private static List<String> unfilled(EtcdCommandLine launch) {
@@ -174,12 +176,18 @@ public final class ConfigurationReader {
         return launch.after(List.of(), launch.keeper().isPresent() ? List.of() : variables.faults());
     }
 
+    /** A relative name of a configuration file is looked up as it is written. */
     private FoundSettings started(EtcdCommandLine launch) {
+        return started(launch, Path.of(""));
+    }
+
+    private FoundSettings started(EtcdCommandLine launch, Path workingDirectory) {
         Map<String, String> variables = launch.variables().values();
         FoundSettings environment = new EnvironmentReader(known).read(launch.variables());
         FoundSettings flags = new FlagReader(known)
                 .read(launch.command().subList(1, launch.command().size()));
-        Optional<Path> yaml = configFile(flags, variables);
+        Optional<Path> yaml = configFile(flags, variables)
+                .map(file -> workingDirectory.resolve(file).normalize());
         FoundSettings found = yaml.isPresent()
                 ? files.apply(yaml.get())
                         .map(text -> YamlReader.read(yaml.get().toString(), text, known))

@@ -43,8 +43,8 @@ public record ContainerRun(
         while (index < words.size() - 1 && words.get(index).startsWith("-")) {
             ContainerCommand.Option option = ContainerCommand.Option.of(words.get(index++));
             boolean takesNext = option.value().isEmpty() && !ContainerCommand.ALONE.contains(option.name());
-String value = takesNext ? words.get(index++) : option.value().orElse("true");
-options.computeIfAbsent(option.name(), _ -> new ArrayList<>()).add(value);
+            String value = takesNext ? words.get(index++) : option.value().orElse("true");
+            options.computeIfAbsent(option.name(), _ -> new ArrayList<>()).add(value);
         }
         if (index >= words.size()) {
             return Optional.empty();

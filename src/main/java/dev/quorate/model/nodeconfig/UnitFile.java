@@ -148,4 +148,10 @@ public record UnitFile(
     ConfigurationVariables variables() {
         return new ConfigurationVariables(new LinkedHashMap<>(environment), List.of());
     }
+
+    /** The directory in {@code WorkingDirectory=} as it is written, or systemd's default. */
+    public Path workingDirectory() {
+        String written = options().getOrDefault("WorkingDirectory", "").replaceFirst("^-", "");
+        return Path.of("/").resolve(LaunchReader.path(written).orElse(Path.of("")));
+    }
 }

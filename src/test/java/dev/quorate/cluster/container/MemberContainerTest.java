@@ -2,16 +2,16 @@ package dev.quorate.cluster.container;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import dev.quorate.adapter.remote.ContainerName;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.testing.FakeHost;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class MemberContainerTest {
 
@@ -94,53 +94,84 @@ class MemberContainerTest {
                 .endsWith("sha256:1");
     }
 
-@Test
-void refusesATaskOfSwarmAndAPrivateUserNamespace() {
-    assertThat(limitation("word=etcd", "word=--data-dir=/etcd", VOLUME, "label com.docker.swarm.service.id=k2")).contains("Docker Swarm");
-    assertThat(limitation("word=etcd", "word=--data-dir=/etcd", VOLUME, "userns=private")).contains("user namespace");
-}
-
-@Test
-void joinsWithTheLabelsTheSecurityOptionsAndTheFixedAddressOfPodman() {
-    MemberContainer member = inspected("word=/run/podman-init", "word=--", "word=etcd", "mount=/srv/etcd\n/etcd\ntrue\n\nZ", "mount=/pki\n/pki\nfalse\n\nro,z",
-        "security=label=level:s0:c1,c2", "security=seccomp={\"defaultAction\":1}", "privileged=true", "userns=host",
-        "created=podman", "created=run", "created=--ip", "created=10.89.0.7").orElseThrow();
-
-    assertThat(new TemporaryContainer(member, "default=http://etcd:2380").options())
-        .contains("--volume=/srv/etcd:/etcd:Z", "--volume=/pki:/pki:ro,z", "--security-opt=label=level:s0:c1,c2", "--privileged", "--userns=host", "--ip=10.89.0.7")
-        .noneMatch(option -> option.contains("seccomp"));
-}
-
-@Test
-void findsTheFilesOfAVolumeOnlyWhereTheyAreWhileTheContainerIsStopped() throws Exception {
-    MemberContainer bound = onVolume("driver=local\0option type=none\0option o=bind\0option device=/srv/etcd");
-
-    assertThat(bound.onHost(Setting.DATA_DIR)).contains(Path.of("/srv/etcd"));
-    assertThat(bound.limitation()).isEmpty();
-    assertThat(onVolume("driver=local").onHost(Setting.DATA_DIR)).contains(Path.of("/volumes/data"));
-    for (String other : List.of("driver=rexray", "driver=local\0option type=ext4\0option device=/dev/sdb")) {
-        assertThat(onVolume(other).limitation().orElseThrow().reason()).contains("data is mounted only while");
+    @Test
+    void refusesATaskOfSwarmAndAPrivateUserNamespace() {
+        assertThat(limitation("word=etcd", "word=--data-dir=/etcd", VOLUME, "label com.docker.swarm.service.id=k2"))
+                .contains("Docker Swarm");
+        assertThat(limitation("word=etcd", "word=--data-dir=/etcd", VOLUME, "userns=private"))
+                .contains("user namespace");
     }
-}
 
-private static MemberContainer onVolume(String volume) throws InterruptedException {
-    FakeHost host = new FakeHost("host")
-        .answeringBeginning("sh -c", "word=etcd\0word=--data-dir=/etcd\0mode=host\0mount=/volumes/data\n/etcd\ntrue\ndata\nz\0")
-        .answeringBeginning("docker volume inspect", "path=/volumes/data\0" + volume + "\0\n");
-    return MemberContainer.require(host, ID);
-}
+    @Test
+    void joinsWithTheLabelsTheSecurityOptionsAndTheFixedAddressOfPodman() {
+        MemberContainer member = inspected(
+                        "word=/run/podman-init",
+                        "word=--",
+                        "word=etcd",
+                        "mount=/srv/etcd\n/etcd\ntrue\n\nZ",
+                        "mount=/pki\n/pki\nfalse\n\nro,z",
+                        "security=label=level:s0:c1,c2",
+                        "security=seccomp={\"defaultAction\":1}",
+                        "privileged=true",
+                        "userns=host",
+                        "created=podman",
+                        "created=run",
+                        "created=--ip",
+                        "created=10.89.0.7")
+                .orElseThrow();
 
-@ParameterizedTest
-@CsvSource({"true invalid IP, 127.0.0.1", "true, 127.0.0.1", "true invalid IP 172.18.0.2, 172.18.0.2"})
-void reachesAContainerOnTheNetworkOfTheHostAtLoopback(String printed, String address) throws Exception {
-    assertThat(new ContainerInspector(new FakeHost("host").answeringBeginning("sh -c", printed)).address(ID)).contains(address);
-}
+        assertThat(new TemporaryContainer(member, "default=http://etcd:2380").options())
+                .contains(
+                        "--volume=/srv/etcd:/etcd:Z",
+                        "--volume=/pki:/pki:ro,z",
+                        "--security-opt=label=level:s0:c1,c2",
+                        "--privileged",
+                        "--userns=host",
+                        "--ip=10.89.0.7")
+                .noneMatch(option -> option.contains("seccomp"));
+    }
 
-@Test
-void knowsTheIdsOnTheHostWhenDockerRemapsUsers() throws Exception {
-    FakeHost host = new FakeHost("host").answeringBeginning("docker info", "[name=seccomp,profile=default name=userns] /var/lib/docker/100000.200000\n");
+    @Test
+    void findsTheFilesOfAVolumeOnlyWhereTheyAreWhileTheContainerIsStopped() throws Exception {
+        MemberContainer bound = onVolume("driver=local\0option type=none\0option o=bind\0option device=/srv/etcd");
 
-    assertThat(new ContainerInspector(host).idOffset(inspected("word=etcd").orElseThrow().definition())).isEqualTo(new ContainerInspector.IdOffset(100_000, 200_000));
-    assertThat(new ContainerInspector(host).idOffset(inspected("word=etcd", "userns=host").orElseThrow().definition())).isEqualTo(new ContainerInspector.IdOffset(0, 0));
-}
+        assertThat(bound.onHost(Setting.DATA_DIR)).contains(Path.of("/srv/etcd"));
+        assertThat(bound.limitation()).isEmpty();
+        assertThat(onVolume("driver=local").onHost(Setting.DATA_DIR)).contains(Path.of("/volumes/data"));
+        for (String other : List.of("driver=rexray", "driver=local\0option type=ext4\0option device=/dev/sdb")) {
+            assertThat(onVolume(other).limitation().orElseThrow().reason()).contains("data is mounted only while");
+        }
+    }
+
+    private static MemberContainer onVolume(String volume) throws InterruptedException {
+        FakeHost host = new FakeHost("host")
+                .answeringBeginning(
+                        "sh -c",
+                        "word=etcd\0word=--data-dir=/etcd\0mode=host\0mount=/volumes/data\n/etcd\ntrue\ndata\nz\0")
+                .answeringBeginning("docker volume inspect", "path=/volumes/data\0" + volume + "\0\n");
+        return MemberContainer.require(host, ID);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true invalid IP, 127.0.0.1", "true, 127.0.0.1", "true invalid IP 172.18.0.2, 172.18.0.2"})
+    void reachesAContainerOnTheNetworkOfTheHostAtLoopback(String printed, String address) throws Exception {
+        assertThat(new ContainerInspector(new FakeHost("host").answeringBeginning("sh -c", printed)).address(ID))
+                .contains(address);
+    }
+
+    @Test
+    void knowsTheIdsOnTheHostWhenDockerRemapsUsers() throws Exception {
+        FakeHost host = new FakeHost("host")
+                .answeringBeginning(
+                        "docker info", "[name=seccomp,profile=default name=userns] /var/lib/docker/100000.200000\n");
+
+        assertThat(new ContainerInspector(host)
+                        .idOffset(inspected("word=etcd").orElseThrow().definition()))
+                .isEqualTo(new ContainerInspector.IdOffset(100_000, 200_000));
+        assertThat(new ContainerInspector(host)
+                        .idOffset(inspected("word=etcd", "userns=host")
+                                .orElseThrow()
+                                .definition()))
+                .isEqualTo(new ContainerInspector.IdOffset(0, 0));
+    }
 }
