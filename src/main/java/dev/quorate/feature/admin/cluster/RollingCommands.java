@@ -80,7 +80,7 @@ record RollingCommands(
 
     private void abort(Invocation line) throws InterruptedException {
         ChangeOrder order = set(line, choice.cluster(line), ChangeRecord.State.ABORTED);
-        line.note("%s %s before the next member".formatted(order.title(), line.dryRun() ? "would stop" : "will stop"));
+        line.note(order.title() + (line.dryRun() ? " would" : " will") + " stop before the next member");
         line.note(
                 switch (order.kind()) {
                     case RESTART -> "the next 'cluster restart' will restart all members again";

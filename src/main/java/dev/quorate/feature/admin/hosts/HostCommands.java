@@ -1,5 +1,6 @@
 package dev.quorate.feature.admin.hosts;
 
+import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ssh.SshHosts;
 import dev.quorate.adapter.remote.ssh.SshSettings;
@@ -159,18 +160,16 @@ public final class HostCommands implements CommandGroup {
     }
 
     private void logs(Invocation line) throws InterruptedException {
-        Journals.Request request = new Journals.Request(
-                line.get(UNIT),
-                line.get(LINES),
-                line.get(SINCE),
-                line.get(FOLLOW),
-                line.get(UNIT).equals("etcd") ? choice.ownLogs(line) : Map.of());
+        String unit = line.get(UNIT);
+        Map<String, MemberRuntime.ServiceLog> logs = unit.equals("etcd") ? choice.ownLogs(line) : Map.of();
+        var request = new Journals.Request(unit, line.get(LINES), line.get(SINCE), line.get(FOLLOW), logs);
         List<SshSettings> hosts = withSudo(line);
         Journals journals = new Journals(connections.get(), line, hosts);
+        var width = line.get(HostFlags.WIDTH);
         if (request.follow()) {
-            journals.follow(request, line.get(HostFlags.WIDTH));
+            journals.follow(request, width);
         } else {
-            journals.show(request, line.get(HostFlags.WIDTH), line.get(EXPLAIN) ? ExplainedLogs::of : journals::plain);
+            journals.show(request, width, line.get(EXPLAIN) ? ExplainedLogs::of : journals::plain);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.quorate.feature.data.kube;
 
+import dev.quorate.base.time.PointInTime;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.backup.history.ClusterPast;
 import dev.quorate.base.failure.ExitCode;
@@ -104,12 +105,12 @@ final class KubeRepairCommands implements CommandGroup {
 
     private static ObjectRestore read(Invocation line, ObjectSources sources) throws InterruptedException {
         boolean overwrite = line.get(OVERWRITE) || !sources.wanted().isNamespace();
+        Optional<PointInTime> time = line.get(ClusterPast.AT);
         if (line.get(SNAPSHOT).isPresent()) {
-            return sources.inSnapshot(
-                    line.get(SNAPSHOT).get(), line.get(ClusterPast.AT), line.get(REVISION), overwrite);
+            return sources.inSnapshot(line.get(SNAPSHOT).get(), time, line.get(REVISION), overwrite);
         }
-        if (line.get(ClusterPast.AT).isPresent()) {
-            return sources.atTime(line.get(ClusterPast.AT).get(), overwrite);
+        if (time.isPresent()) {
+            return sources.atTime(time.get(), overwrite);
         }
         return line.get(REVISION).isPresent()
                 ? sources.atRevision(line.get(REVISION).get(), overwrite)

@@ -2,7 +2,6 @@ package dev.quorate.feature.data.mirror;
 
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdClientFactory;
-import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.base.time.Sleeper;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
@@ -39,8 +38,7 @@ public final class MirrorCommands implements CommandGroup {
 
     private void mirror(Invocation line) throws InterruptedException {
         MirrorRequest request = MirrorArguments.request(line);
-        EtcdSettings settings =
-                MirrorArguments.destination(line, sessions.current().etcd());
+        var settings = MirrorArguments.destination(line, sessions.current().etcd());
         EtcdClient source = connections.client();
         try (EtcdClient client = clients.connect(settings)) {
             new SelfCheck(request, source, client).requireAnotherCluster();

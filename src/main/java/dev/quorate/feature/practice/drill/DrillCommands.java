@@ -121,7 +121,7 @@ record DrillCommands(ClusterChoice choice, Supplier<DrillRunner> drills, Functio
     private void check(Invocation line) throws InterruptedException {
         PassphraseSource passphrases = tools.apply(line).passphrases();
         Duration wait = line.get(WAIT).orElse(Duration.ZERO);
-        DrillOutcomeView outcome = drills.get().check(() -> choice.cluster(line), passphrases, wait, line.dryRun());
+        var outcome = drills.get().check(() -> choice.cluster(line), passphrases, wait, line.dryRun());
         line.print(outcome);
         String drill = "the drill " + outcome.name();
         if (!outcome.passed()) {

@@ -190,7 +190,8 @@ final class RecoveryCommands implements CommandGroup {
             }
         }
         boolean approved = line.given(PlanHash.APPROVE); // the hash was that of the first plan
-        run(line, cluster, new RejoinMembers(survivor, recovery, resumed || (line.assumeYes() && !approved)));
+        var rejoin = new RejoinMembers(survivor, recovery, resumed || (line.assumeYes() && !approved));
+        run(line, cluster, rejoin);
     }
 
     private boolean isHealthy(KnownCluster cluster) throws InterruptedException {
