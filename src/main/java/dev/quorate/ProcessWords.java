@@ -13,17 +13,12 @@ import java.util.Optional;
 /**
  * The arguments and the environment of the process, byte for byte as the kernel has them. Java replaces bytes that are not
  * UTF-8 with U+FFFD, which would make a different key.
+ *
+ * @param process the directory of this process in {@code /proc}
  */
-final class ProcessWords {
+record ProcessWords(Path process) {
 
     private static final char REPLACED = '\ufffd';
-
-    private final Path process;
-
-    /** @param process the directory of this process in {@code /proc} */
-    ProcessWords(Path process) {
-        this.process = process;
-    }
 
     static ProcessWords ofThisProcess() {
         return new ProcessWords(Path.of("/proc/self"));

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * The saved contexts and the name of the one in use. Each context is a small file next to the other files of its
  * cluster. It contains plain {@code word: value} lines, because reading it must not slow down the start of the program.
  */
-public final class ContextStore {
+public record ContextStore(StateDirectory home) {
 
     private static final String FILE = "context";
 
@@ -28,12 +28,6 @@ public final class ContextStore {
      * protection.
      */
     private static final String PROTECTED = "protected";
-
-    private final StateDirectory home;
-
-    public ContextStore(StateDirectory home) {
-        this.home = home;
-    }
 
     /** The names, sorted. */
     public List<String> names() {

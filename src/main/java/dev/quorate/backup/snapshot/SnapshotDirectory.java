@@ -21,20 +21,10 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** The directory with the snapshots of the cluster in use. Commands accept the file name alone for a snapshot in it. */
-public final class SnapshotDirectory {
+public record SnapshotDirectory(StateDirectory home, Sessions sessions, Clock clock) {
 
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
-
-    private final StateDirectory home;
-    private final Sessions sessions;
-    private final Clock clock;
-
-    public SnapshotDirectory(StateDirectory home, Sessions sessions, Clock clock) {
-        this.home = home;
-        this.sessions = sessions;
-        this.clock = clock;
-    }
 
     public static Path manifest(Path file) {
         return file.resolveSibling(file.getFileName() + ".json");
@@ -43,10 +33,6 @@ public final class SnapshotDirectory {
     /** Empty if no context is in use. */
     public Optional<Path> directory() {
         return sessions.current().cluster().map(name -> home.cluster(name).resolve("snapshots"));
-    }
-
-    public StateDirectory home() {
-        return home;
     }
 
     /** When the cluster in use got its present data, if this machine knows. */

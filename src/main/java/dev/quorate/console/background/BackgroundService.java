@@ -9,22 +9,14 @@ import java.nio.file.InvalidPathException;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Runs the lines that launchers offer, or refuses them before anything has happened. */
-final class BackgroundService implements Slot.Service {
-
-    private final PreparedCommand.Factory program;
-    private final ClientPool clients;
-    private final IdleTimer timer;
-    private final Predicate<ProcessTraits> serves;
-
-    /** @param serves whether this process is the right one for a launcher */
-    BackgroundService(
-            PreparedCommand.Factory program, ClientPool clients, IdleTimer timer, Predicate<ProcessTraits> serves) {
-        this.program = program;
-        this.clients = clients;
-        this.timer = timer;
-        this.serves = serves;
-    }
+/**
+ * Runs the lines that launchers offer, or refuses them before anything has happened.
+ *
+ * @param serves whether this process is the right one for a launcher
+ */
+record BackgroundService(
+        PreparedCommand.Factory program, ClientPool clients, IdleTimer timer, Predicate<ProcessTraits> serves)
+        implements Slot.Service {
 
     @Override
     public void serve(Offer offer, SlotFiles slot, LauncherLink link) {

@@ -17,15 +17,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Hints for a line while it is typed, without a query to the cluster: what is missing, and which word is wrong. */
-public final class LineHints {
+public record LineHints(Binder binder) {
 
     private static final int LONGEST = 200;
-
-    private final Binder binder;
-
-    public LineHints(Binder binder) {
-        this.binder = binder;
-    }
 
     /** The value or arguments that follow {@code line}, as a synopsis: {@code <value>}. Empty inside a word. */
     public String missing(String line) {

@@ -15,8 +15,10 @@ import java.util.concurrent.Callable;
 /**
  * The command {@code version}, which prints the same as etcdctl, because scripts read it. {@code quorate --version} prints
  * the version of Quorate.
+ *
+ * @param versionsOfCluster asks the members for their versions
  */
-public final class VersionCommands implements CommandGroup {
+public record VersionCommands(Callable<View> versionsOfCluster) implements CommandGroup {
 
     /** The release of etcdctl that commands, flags and output are compatible with. */
     static final String ETCDCTL = "3.5.30";
@@ -25,13 +27,6 @@ public final class VersionCommands implements CommandGroup {
 
     private static final Flag<Boolean> CLUSTER =
             Flag.bool("cluster", "shows the etcd version of each member and its known problems");
-
-    private final Callable<View> versionsOfCluster;
-
-    /** @param versionsOfCluster asks the members for their versions */
-    public VersionCommands(Callable<View> versionsOfCluster) {
-        this.versionsOfCluster = versionsOfCluster;
-    }
 
     @Override
     public List<CommandSpec> commands() {

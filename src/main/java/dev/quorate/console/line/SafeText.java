@@ -8,15 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Removes secrets from lines before they are shown or stored. Each secret is replaced by {@code ***}. */
-public final class SafeText {
-
-    private final CommandCatalog catalog;
-
-    /** @param catalog declares which words of a command are secret */
-    public SafeText(CommandCatalog catalog) {
-        this.catalog = catalog;
-    }
+/**
+ * Removes secrets from lines before they are shown or stored. Each secret is replaced by {@code ***}.
+ *
+ * @param catalog declares which words of a command are secret
+ */
+public record SafeText(CommandCatalog catalog) {
 
     /**
      * {@code text} as it was typed, without secrets.

@@ -13,17 +13,7 @@ import java.util.concurrent.Callable;
 /**
  * Creates the session that a line runs in: the current one, with the options of the line, limited to the members it names.
  */
-public final class CommandSessions {
-
-    private final Sessions sessions;
-    private final SessionResolver resolver;
-    private final MemberEndpoints members;
-
-    public CommandSessions(Sessions sessions, SessionResolver resolver, MemberEndpoints members) {
-        this.sessions = sessions;
-        this.resolver = resolver;
-        this.members = members;
-    }
+public record CommandSessions(Sessions sessions, SessionResolver resolver, MemberEndpoints members) {
 
     Session current() {
         return sessions.current();

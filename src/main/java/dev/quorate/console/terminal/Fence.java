@@ -4,13 +4,7 @@ import dev.quorate.console.run.DebugLog;
 import java.util.function.Supplier;
 
 /** Protects the line being typed from errors in completion, hints and highlighting. Errors go to the debug log. */
-public final class Fence {
-
-    private final DebugLog log;
-
-    public Fence(DebugLog log) {
-        this.log = log;
-    }
+public record Fence(DebugLog log) {
 
     /** Returns the result of {@code help}, or {@code otherwise} if it fails. */
     <T> T guard(Supplier<T> help, T otherwise) {

@@ -19,15 +19,9 @@ import org.jspecify.annotations.Nullable;
  * Asks the operator to confirm a change. {@code --yes} confirms without a question. Without a terminal to ask on, the
  * change is refused. A dry run only shows the question.
  */
-public final class Confirmation {
+public record Confirmation(Invocation line) {
 
     private static final Duration TO_RELEASE_TERMINAL = Duration.ofMillis(500);
-
-    private final Invocation line;
-
-    public Confirmation(Invocation line) {
-        this.line = line;
-    }
 
     /**
      * Returns when the operator agrees.

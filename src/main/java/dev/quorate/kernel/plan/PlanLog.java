@@ -6,15 +6,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Reports a plan with one line for each stage that changed something. */
-public final class PlanLog implements PlanListener {
-
-    private final Consumer<String> lines;
-    private final PlanDetail detail;
-
-    public PlanLog(Consumer<String> lines, PlanDetail detail) {
-        this.lines = lines;
-        this.detail = detail;
-    }
+public record PlanLog(Consumer<String> lines, PlanDetail detail) implements PlanListener {
 
     @Override
     public void warned(String warning) {

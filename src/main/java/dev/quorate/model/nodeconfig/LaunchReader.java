@@ -10,8 +10,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-/** Finds the etcd that a command line starts: directly, through another program, through a shell or in a container. */
-final class LaunchReader {
+/**
+ * Finds the etcd that a command line starts: directly, through another program, through a shell or in a container.
+ *
+ * @param files reads the files from which a shell or a container takes variables
+ */
+record LaunchReader(VariableFiles files) {
 
     private static final int DEEPEST = 4;
     private static final Set<String> SHELLS = Set.of("sh", "bash", "dash", "ash", "zsh", "ksh");
@@ -43,13 +47,6 @@ final class LaunchReader {
             "cgexec",
             "unshare",
             "chpst");
-
-    private final VariableFiles files;
-
-    /** @param files reads the files from which a shell or a container takes variables */
-    LaunchReader(VariableFiles files) {
-        this.files = files;
-    }
 
     /** Reads files of variables. */
     interface VariableFiles {

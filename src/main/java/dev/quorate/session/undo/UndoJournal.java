@@ -39,25 +39,15 @@ import java.util.stream.Stream;
 /**
  * Records which revisions the operator's own commands wrote, and in which key ranges. There is one file for each cluster,
  * and each write adds a line to it. The journal is kept when the console ends, and groups the writes of the same command.
+ *
+ * @param clock the real time, as jobs have it
  */
-public final class UndoJournal {
+public record UndoJournal(StateDirectory home, Sessions sessions, Clock clock) {
 
     private static final String FILE = "undo";
 
     /** Enough for about ten thousand writes. A larger file is renamed, which replaces the one that was renamed before. */
     private static final long LARGEST_FILE = 1 << 20;
-
-    private final StateDirectory home;
-    private final Sessions sessions;
-
-    private final Clock clock;
-
-    /** @param clock the real time, as jobs have it */
-    public UndoJournal(StateDirectory home, Sessions sessions, Clock clock) {
-        this.clock = clock;
-        this.home = home;
-        this.sessions = sessions;
-    }
 
     /**
      * A single write. The previous state of {@code range} is in etcd's history, at the revision before.

@@ -9,24 +9,18 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.function.Function;
 
-/** Reads a range in pages, all at the revision of the first. */
-final class Paging {
+/**
+ * Reads a range in pages, all at the revision of the first.
+ *
+ * @param large reads the rest of a range that turns out to be large
+ */
+record Paging(
+        Function<RangeRequest, RangeResponse> fetch, Function<RestOfRange, PageSource> large, RangeRequest request) {
 
     static final int FIRST_LIMIT = 64;
 
     /** From this size on a stream is worthwhile. */
     private static final int LARGE_BYTES = 4 << 20;
-
-    private final Function<RangeRequest, RangeResponse> fetch;
-    private final Function<RestOfRange, PageSource> large;
-    private final RangeRequest request;
-
-    /** @param large reads the rest of a range that turns out to be large */
-    Paging(Function<RangeRequest, RangeResponse> fetch, Function<RestOfRange, PageSource> large, RangeRequest request) {
-        this.fetch = fetch;
-        this.large = large;
-        this.request = request;
-    }
 
     RangePages open() {
         if (!divisible()) {

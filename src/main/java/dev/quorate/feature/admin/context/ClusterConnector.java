@@ -23,20 +23,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** Connects the session to another cluster, once that cluster has answered. */
-public final class ClusterConnector {
-
-    private final Sessions sessions;
-    private final SessionResolver resolver;
-    private final ContextStore contexts;
-    private final Connections connections;
-
-    public ClusterConnector(
-            Sessions sessions, SessionResolver resolver, ContextStore contexts, Connections connections) {
-        this.sessions = sessions;
-        this.resolver = resolver;
-        this.contexts = contexts;
-        this.connections = connections;
-    }
+public record ClusterConnector(
+        Sessions sessions, SessionResolver resolver, ContextStore contexts, Connections connections) {
 
     /**
      * Connects with the connection options of the command itself.

@@ -1,11 +1,11 @@
 package dev.quorate.feature.admin.hosts;
 
-import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ssh.SshHosts;
 import dev.quorate.adapter.remote.ssh.SshSettings;
 import dev.quorate.adapter.remote.ssh.Sudo;
 import dev.quorate.base.environment.UserHome;
+import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.ChangeTarget;
 import dev.quorate.kernel.command.CommandGroup;

@@ -30,19 +30,7 @@ import java.util.Set;
 import java.util.function.Function;
 
 /** Issues the requested certificates that do not exist yet. */
-final class CertificateIssue {
-
-    private final PkiStore store;
-    private final Clock clock;
-
-    CertificateIssue(PkiStore store, Clock clock) {
-        this.store = store;
-        this.clock = clock;
-    }
-
-    PkiStore store() {
-        return store;
-    }
+record CertificateIssue(PkiStore store, Clock clock) {
 
     /** The certificates to issue: one by its name, or those of the members and clients in the command or the cluster file. */
     List<CertificateRequest> requests(CertificateRequests wanted, Values line) {

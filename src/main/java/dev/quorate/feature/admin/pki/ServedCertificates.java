@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The certificates that members actually serve, read by TLS handshakes. Needs no quorum and no client certificate. */
-final class ServedCertificates {
+record ServedCertificates(KnownMembers members, Clock clock) {
 
     private static final Duration PATIENCE = Duration.ofSeconds(3);
 
@@ -24,18 +24,6 @@ final class ServedCertificates {
     private static final Duration FOR_ALL = PATIENCE.plus(PATIENCE).plusSeconds(1);
 
     private static final String FOREIGN = "of another CA";
-
-    private final KnownMembers members;
-    private final Clock clock;
-
-    ServedCertificates(KnownMembers members, Clock clock) {
-        this.members = members;
-        this.clock = clock;
-    }
-
-    KnownMembers members() {
-        return members;
-    }
 
     /** @param remarks a note for each port that served no certificate, or one of another CA */
     record Result(CertificateListView view, List<String> remarks) {}

@@ -24,17 +24,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds the PKI that a command uses: the one in {@code --directory}, else that of the current cluster. */
-final class Stores {
-
-    private final Sessions sessions;
-    private final StateDirectory home;
-    private final Clock clock;
-
-    Stores(Sessions sessions, StateDirectory home, Clock clock) {
-        this.sessions = sessions;
-        this.home = home;
-        this.clock = clock;
-    }
+record Stores(Sessions sessions, StateDirectory home, Clock clock) {
 
     /** @throws OperatorException if it is that of a cluster that has none and needs none */
     PkiStore of(Values line) {
@@ -172,9 +162,5 @@ final class Stores {
         return line.given(PkiFlags.DIRECTORY)
                 ? Optional.empty()
                 : sessions.current().cluster().map(home::cluster);
-    }
-
-    Clock clock() {
-        return clock;
     }
 }

@@ -1,10 +1,10 @@
 package dev.quorate.feature.data.kube;
 
-import dev.quorate.base.time.PointInTime;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.backup.history.ClusterPast;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.time.PointInTime;
 import dev.quorate.change.kubernetes.ApiServers;
 import dev.quorate.change.view.PlanHash;
 import dev.quorate.cluster.home.ClusterChoice;

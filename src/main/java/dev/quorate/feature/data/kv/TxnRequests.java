@@ -10,24 +10,17 @@ import dev.quorate.kernel.command.RequestWords;
 import dev.quorate.kernel.command.Values;
 import java.util.List;
 
-/** Parses the requests of a transaction. */
-final class TxnRequests {
+/**
+ * Parses the requests of a transaction.
+ *
+ * @param line that of the {@code txn} command
+ * @param strict whether deleting a range requires {@code --range}, which input for etcdctl does not have
+ */
+record TxnRequests(CheckedCommand line, boolean strict) {
 
     private static final CommandSpec PUT = PutArguments.declaration().runs(line -> {});
     private static final CommandSpec GET = GetArguments.declaration().runs(line -> {});
     private static final CommandSpec DELETE = DeleteArguments.declaration().runs(line -> {});
-
-    private final CheckedCommand line;
-    private final boolean strict;
-
-    /**
-     * @param line that of the {@code txn} command
-     * @param strict whether deleting a range requires {@code --range}, which input for etcdctl does not have
-     */
-    TxnRequests(CheckedCommand line, boolean strict) {
-        this.line = line;
-        this.strict = strict;
-    }
 
     Operation of(String text) {
         List<String> words = RequestWords.split(text);

@@ -13,19 +13,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Follows an election: reports the leader, the values it proclaims, and its successors. */
-final class ElectionObserver {
-
-    private final Queue queue;
-    private final EtcdClient client;
-    private final Consumer<RangeResponse> listener;
-
-    /** @param listener receives the leader's key whenever it changes, in the form that etcd's client returns it */
-    ElectionObserver(Queue queue, EtcdClient client, Consumer<RangeResponse> listener) {
-        this.queue = queue;
-        this.client = client;
-        this.listener = listener;
-    }
+/**
+ * Follows an election: reports the leader, the values it proclaims, and its successors.
+ *
+ * @param listener receives the leader's key whenever it changes, in the form that etcd's client returns it
+ */
+record ElectionObserver(Queue queue, EtcdClient client, Consumer<RangeResponse> listener) {
 
     /** Runs until the operator interrupts it, which is the normal end. */
     void run() {

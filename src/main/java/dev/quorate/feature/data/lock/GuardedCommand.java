@@ -7,19 +7,12 @@ import dev.quorate.kernel.command.Subprocess;
 import java.util.List;
 import java.util.Map;
 
-/** Runs a command while a lock is held. */
-final class GuardedCommand {
-
-    private final List<String> words;
-    private final Invocation line;
-    private final boolean asEtcdctl;
-
-    /** @param asEtcdctl whether the command outlasts a signal and its failure is worded as by etcdctl */
-    GuardedCommand(List<String> words, Invocation line, boolean asEtcdctl) {
-        this.asEtcdctl = asEtcdctl;
-        this.words = words;
-        this.line = line;
-    }
+/**
+ * Runs a command while a lock is held.
+ *
+ * @param asEtcdctl whether the command outlasts a signal and its failure is worded as by etcdctl
+ */
+record GuardedCommand(List<String> words, Invocation line, boolean asEtcdctl) {
 
     /**
      * Runs the command, and releases the lock when it ends, even if processes it started in the background still run.

@@ -11,19 +11,13 @@ import dev.quorate.session.Connections;
 import dev.quorate.session.Sessions;
 import java.util.List;
 
-/** The command {@code make-mirror}. */
-public final class MirrorCommands implements CommandGroup {
-
-    private final Sessions sessions;
-    private final Connections connections;
-    private final EtcdClientFactory clients;
-
-    /** @param clients connects to the destination */
-    public MirrorCommands(Sessions sessions, Connections connections, EtcdClientFactory clients) {
-        this.sessions = sessions;
-        this.connections = connections;
-        this.clients = clients;
-    }
+/**
+ * The command {@code make-mirror}.
+ *
+ * @param clients connects to the destination
+ */
+public record MirrorCommands(Sessions sessions, Connections connections, EtcdClientFactory clients)
+        implements CommandGroup {
 
     @Override
     public List<CommandSpec> commands() {

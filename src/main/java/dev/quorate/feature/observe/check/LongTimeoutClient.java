@@ -9,17 +9,9 @@ import dev.quorate.session.Sessions;
 import java.time.Duration;
 
 /** Connects with a longer command timeout, so that no request of a check fails because responses are slow under load. */
-public final class LongTimeoutClient {
+public record LongTimeoutClient(Sessions sessions, Connections connections) {
 
     private static final Duration LEAST = Duration.ofSeconds(30);
-
-    private final Sessions sessions;
-    private final Connections connections;
-
-    public LongTimeoutClient(Sessions sessions, Connections connections) {
-        this.sessions = sessions;
-        this.connections = connections;
-    }
 
     /** The client of the current session, with a command timeout of at least 30 s, as etcdctl has for checks. */
     EtcdClient get() throws Exception {

@@ -26,15 +26,7 @@ import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
 /** The version of etcd that each member runs, and its known problems: {@code version --cluster}. */
-public final class ClusterVersions {
-
-    private final Sessions sessions;
-    private final Connections connections;
-
-    public ClusterVersions(Sessions sessions, Connections connections) {
-        this.sessions = sessions;
-        this.connections = connections;
-    }
+public record ClusterVersions(Sessions sessions, Connections connections) {
 
     public View look() throws InterruptedException {
         ProbeTimeouts time = ProbeTimeouts.within(sessions.current().etcd().timeouts());

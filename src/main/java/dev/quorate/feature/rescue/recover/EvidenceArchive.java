@@ -38,21 +38,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Saves what is known about a broken cluster in one file, before anything is repaired. */
-final class EvidenceArchive {
+/**
+ * Saves what is known about a broken cluster in one file, before anything is repaired.
+ *
+ * @param working stops while the operator answers a question
+ */
+record EvidenceArchive(ClusterHosts hosts, Clock clock, Clock working) {
 
     private static final Duration LONGEST = Duration.ofSeconds(60);
-
-    private final ClusterHosts hosts;
-    private final Clock clock;
-    private final Clock working;
-
-    /** @param working stops while the operator answers a question */
-    EvidenceArchive(ClusterHosts hosts, Clock clock, Clock working) {
-        this.hosts = hosts;
-        this.clock = clock;
-        this.working = working;
-    }
 
     /** Fails if {@code file} exists: the evidence in it may be all that is left. */
     static void requireNew(Path file) {

@@ -27,19 +27,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Writes the manifest of a snapshot that was just saved. */
-public final class ManifestWriter {
-
-    private final Sessions sessions;
-    private final Connections connections;
-    private final Clock clock;
-    private final RecordWarnings records;
-
-    public ManifestWriter(Sessions sessions, Connections connections, Clock clock, RecordWarnings records) {
-        this.records = records;
-        this.sessions = sessions;
-        this.connections = connections;
-        this.clock = clock;
-    }
+public record ManifestWriter(Sessions sessions, Connections connections, Clock clock, RecordWarnings records) {
 
     /** What the snapshot itself contains about its cluster, and its newest revision. */
     private record Facts(StoredCluster cluster, long revision) {

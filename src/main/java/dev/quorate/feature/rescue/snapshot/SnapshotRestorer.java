@@ -19,15 +19,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Restores snapshots on this machine. */
-public final class SnapshotRestorer {
-
-    private final Host host;
-    private final EtcdBinaries binaries;
-
-    public SnapshotRestorer(Host host, EtcdBinaries binaries) {
-        this.host = host;
-        this.binaries = binaries;
-    }
+public record SnapshotRestorer(Host host, EtcdBinaries binaries) {
 
     /** A restore that is ready to run: the file is complete, the directories are free, and {@code tool} can restore it. */
     record Prepared(RestoreRequest request, RestorePaths paths, RestoreTool tool, SnapshotStatus snapshot) {

@@ -23,17 +23,9 @@ import java.util.function.Consumer;
  * Saves snapshots. If there are several endpoints, the best member is used, and the next one if its connection fails. There
  * is no time limit, unless the command line itself has {@code --command-timeout}.
  */
-public final class SnapshotSaver {
+public record SnapshotSaver(Sessions sessions, Connections connections) {
 
     private static final String TAKES_LONGER = "omit --command-timeout, because a snapshot can take a long time";
-
-    private final Sessions sessions;
-    private final Connections connections;
-
-    public SnapshotSaver(Sessions sessions, Connections connections) {
-        this.sessions = sessions;
-        this.connections = connections;
-    }
 
     /**
      * Saves a snapshot to {@code file}. An existing file is replaced only if everything succeeds.

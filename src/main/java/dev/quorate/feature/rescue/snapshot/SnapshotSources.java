@@ -25,23 +25,16 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Finds the best members to take a snapshot from. */
-final class SnapshotSources {
+/**
+ * Finds the best members to take a snapshot from.
+ *
+ * @param timeouts the dial timeout limits the first query of all members; if none responds, they are queried again until
+ *     the command timeout
+ */
+record SnapshotSources(EtcdClient client, Timeouts timeouts) {
 
     /** Extra time after the dial timeout, in which the reason arrives why a member cannot be reached. */
     private static final Duration TO_SAY_WHY = Duration.ofSeconds(1);
-
-    private final EtcdClient client;
-    private final Timeouts timeouts;
-
-    /**
-     * @param timeouts the dial timeout limits the first query of all members; if none responds, they are queried again until
-     *     the command timeout
-     */
-    SnapshotSources(EtcdClient client, Timeouts timeouts) {
-        this.client = client;
-        this.timeouts = timeouts;
-    }
 
     /**
      * The members that respond, best first.

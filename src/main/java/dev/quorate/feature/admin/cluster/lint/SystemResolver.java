@@ -20,13 +20,7 @@ import java.util.concurrent.TimeUnit;
  * Looks up all names at once with the system's resolver. A name without an answer in time counts as one that does not
  * resolve.
  */
-public final class SystemResolver implements NameResolver {
-
-    private final Duration patience;
-
-    public SystemResolver(Duration patience) {
-        this.patience = patience;
-    }
+public record SystemResolver(Duration patience) implements NameResolver {
 
     @Override
     public Map<String, List<String>> resolve(Set<String> names) throws InterruptedException {
