@@ -18,6 +18,7 @@ import dev.quorate.base.time.WorkingClock;
 import dev.quorate.change.operation.OperationTools;
 import dev.quorate.change.operation.SnapshotTaker;
 import dev.quorate.change.runner.ApiOperationRunner;
+import dev.quorate.change.runner.BackupReinstaller;
 import dev.quorate.change.runner.MemberChanges;
 import dev.quorate.change.runner.OperationRunner;
 import dev.quorate.change.runtime.container.ContainerTunnels;
@@ -264,7 +265,8 @@ public final class SharedServices implements AutoCloseable {
                 this::operations,
                 this::passphrases,
                 this::clusterContexts,
-                snapshots);
+                snapshots,
+                () -> new BackupReinstaller(clusterHosts(), operations(), home()));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.quorate.backup.destination;
 
+import dev.quorate.backup.schedule.InstalledServices;
 import dev.quorate.backup.schedule.ScheduleLayout;
 import dev.quorate.backup.schedule.ScheduleStatus;
 import dev.quorate.backup.snapshot.HostStorage;
@@ -34,11 +35,20 @@ public record ScheduledSnapshots(List<SnapshotLocations.Found> found, List<Strin
     }
 
     static ScheduledSnapshots of(
-            ClusterSpec cluster, Function<String, NodeLayout> members, Function<String, SnapshotStorage> rclone)
+            ClusterSpec cluster,
+            InstalledServices installed,
+            Function<String, NodeLayout> members,
+            Function<String, SnapshotStorage> rclone)
             throws InterruptedException {
         Set<String> uploads = new ConcurrentSkipListSet<>();
         List<ScheduledSnapshots> parts =
                 new ArrayList<>(new ParallelWork(HOSTS_AT_ONCE).all(cluster.members(), member -> {
+                    // A host that is lost can no longer say where it has uploaded its snapshots.
+                    installed
+                            .of(InstalledServices.Kind.TIMER, member.name())
+                            .map(InstalledServices.Service::upload)
+                            .filter(upload -> !upload.isEmpty())
+                            .ifPresent(uploads::add);
                     try {
                         NodeLayout layout = members.apply(member.name());
                         Optional<ScheduleStatus> status = ScheduleStatus.of(layout);

@@ -2,6 +2,7 @@ package dev.quorate.backup.destination;
 
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ssh.SshSettings;
+import dev.quorate.backup.schedule.InstalledServices;
 import dev.quorate.backup.schedule.ScheduleLayout;
 import dev.quorate.backup.schedule.ScheduleStatus;
 import dev.quorate.backup.snapshot.DataLoss;
@@ -15,6 +16,7 @@ import dev.quorate.backup.snapshot.StoredSnapshot;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.home.ClusterChoice;
+import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.node.HostSettings;
 import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.NodeLayout;
@@ -237,6 +239,11 @@ public record SnapshotLocations(
         if (cluster.isEmpty() || clusters.hasOtherEndpoints()) {
             return new ScheduledSnapshots(List.of(), List.of());
         }
-        return ScheduledSnapshots.of(cluster.get(), name -> member(cluster.get(), name), rclone);
+        return ScheduledSnapshots.of(
+                cluster.get(),
+                new InstalledServices(
+                        new ClusterDirectory(folder.home().cluster(cluster.get().name()))),
+                name -> member(cluster.get(), name),
+                rclone);
     }
 }

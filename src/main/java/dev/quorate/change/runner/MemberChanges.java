@@ -23,7 +23,8 @@ public record MemberChanges(
         Supplier<OperationRunner> operations,
         Supplier<Passphrases> passphrases,
         Supplier<ClusterContexts> contexts,
-        SnapshotTaker snapshots) {
+        SnapshotTaker snapshots,
+        Supplier<BackupReinstaller> backups) {
 
     public static final Argument<String> MEMBER = Argument.required(
             "member",

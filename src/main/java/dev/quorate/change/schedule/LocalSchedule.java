@@ -20,8 +20,6 @@ import java.util.stream.Stream;
  */
 public record LocalSchedule(Path root, ClusterSpec cluster) {
 
-    private static final String DIRECTORY = "directory=";
-
     /** The snapshots that it has saved. Empty if no member has a schedule here, or if this user may not read it. */
     public List<StoredSnapshot> snapshots() {
         String settings;
@@ -39,10 +37,7 @@ public record LocalSchedule(Path root, ClusterSpec cluster) {
     }
 
     private static Stream<Path> directory(String settings) {
-        return settings.lines()
-                .filter(line -> line.startsWith(DIRECTORY))
-                .map(line -> line.substring(DIRECTORY.length()))
-                .map(word -> word.replaceFirst("^'(.*)'$", "$1").replace("'\\''", "'"))
+        return Stream.ofNullable(ScheduleReader.variables(settings).get("directory"))
                 .map(Path::of)
                 .filter(directory -> Files.isDirectory(directory) && Files.isReadable(directory));
     }

@@ -15,8 +15,10 @@ import dev.quorate.model.spec.NodeSpec;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.stream.Collectors;
 
 /**
@@ -73,6 +75,20 @@ public record SnapshotSchedule(
                 .filter(_ -> minutes % 60 == 0 && 24 % hours == 0);
     }
 
+    /** Everything but the logins, by the names of the variables on a host. */
+    public SequencedMap<String, String> values() {
+        SequencedMap<String, String> values = new LinkedHashMap<>();
+        values.put("every", Long.toString(every.toSeconds()));
+        values.put("directory", directory.toString());
+        values.put("keep", Integer.toString(keep));
+        values.put("within", Long.toString(within.toSeconds()));
+        values.put("upload", upload.location());
+        values.put("keep_uploaded", upload.keep().map(String::valueOf).orElse("all"));
+        values.put("every_member", Boolean.toString(everyMember));
+        values.put("compress", Boolean.toString(compress));
+        return values;
+    }
+
     /** The files that a host needs for it. */
     List<RenderedFile> files(ScheduleLayout layout) {
         List<RenderedFile> files = new ArrayList<>();
@@ -92,14 +108,9 @@ public record SnapshotSchedule(
         ClusterSpec spec = layout.spec();
         String flags = new ClusterCertificates(spec)
                 .etcdctlFlags(layout.member()).stream().map(ShellCommand::quote).collect(Collectors.joining(" "));
-        return variable("every", every.toSeconds())
-                + variable("directory", directory)
-                + variable("keep", keep)
-                + variable("within", within.toSeconds())
-                + variable("upload", upload.location())
-                + variable("keep_uploaded", upload.keep().map(String::valueOf).orElse("all"))
-                + variable("every_member", everyMember)
-                + variable("compress", compress)
+        return values().entrySet().stream()
+                        .map(value -> variable(value.getKey(), value.getValue()))
+                        .collect(Collectors.joining())
                 + identity(spec, layout.member())
                 + variable("programs", spec.etcd().directory())
                 + endpoint(spec, layout.member())

@@ -87,6 +87,11 @@ public record ClusterDirectory(Path directory) {
         return directory.resolve("journal").resolve("schedule");
     }
 
+    /** Records the {@code InstalledServices}. */
+    public Path backupServices() {
+        return directory.resolve("journal").resolve("backup-services");
+    }
+
     /** The cluster file that the hosts matched last: where members were before the file was changed. */
     public Path applied() {
         return directory.resolve("journal").resolve("applied.yaml");

@@ -24,9 +24,9 @@ public record SnapshotStatus(
         long totalSize,
         Optional<EtcdVersion> storageVersion) {
 
-    /** The number of keys, as the etcdutl of the snapshot's own version counts them. */
+    /** The number of keys since etcd 3.6, and of entries before that, as with etcdutl. */
     public long totalKeys() {
-        return storageVersion.isPresent() ? countedKeys() : entries;
+        return storageVersion.isPresent() ? liveKeys : entries;
     }
 
     /** The number of keys, as etcdutl counts them since 3.6. It takes the marker of a raised revision for a key. */

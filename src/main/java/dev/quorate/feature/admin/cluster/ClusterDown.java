@@ -79,6 +79,7 @@ record ClusterDown(
     private static Stage deleteRecords(OperationContext cluster) {
         List<Path> records = Stream.of(
                         cluster.home().schedule(),
+                        cluster.home().backupServices(),
                         cluster.home().recovery(),
                         cluster.home().identity())
                 .filter(Files::exists)

@@ -103,5 +103,6 @@ final class MigrateCommands implements CommandGroup {
                 new ReplaceMember("cluster migrate", before.member(member), wanted, options, changes.snapshots());
         changes.operations().get().run(line, moved, replacement);
         changes.updateConnection(line, moved);
+        changes.backups().get().run(line, moved, member);
     }
 }

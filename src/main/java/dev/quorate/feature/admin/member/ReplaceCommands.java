@@ -29,7 +29,7 @@ record ReplaceCommands(MemberChanges changes, EndpointReplacement withoutHosts) 
         return List.of(
                 changes.command("member replace", "Replaces a member whose disk or host is lost", Effect.DESTROYS)
                         .details("""
-                            Saves a snapshot, removes the member from the cluster, and moves its remaining data aside. The member then rejoins as a learner, copies the data from the other members, and is promoted to a voting member. With --host, the member joins on another host and the cluster file is updated. This works even if the old host is permanently lost. If the command is interrupted, run it again.
+                            Saves a snapshot, removes the member from the cluster, and moves its remaining data aside. The member then rejoins as a learner, copies the data from the other members, and is promoted to a voting member. With --host, the member joins on another host and the cluster file is updated. This works even if the old host is permanently lost. If the host has lost its snapshot timer or its backup agent, they are installed again. If the command is interrupted, run it again.
                             For a cluster without a cluster file, the command changes only the membership. It then prints how to start the member, waits for you to do that, and promotes the member.
 
                               member replace etcd2
@@ -57,12 +57,12 @@ record ReplaceCommands(MemberChanges changes, EndpointReplacement withoutHosts) 
         KnownCluster changed = line.get(HOST)
                 .map(host -> cluster.with(text -> text.withAddress(old.name(), host)))
                 .orElse(cluster);
-
         ReplaceMember replacement = new ReplaceMember(
                 "member replace", old, changed.member(old.name()), changes.options(line), changes.snapshots());
         changes.operations().get().run(line, changed, replacement);
         if (line.given(HOST) || changed.home().isAdopted()) {
             changes.updateConnection(line, changed);
         }
+        changes.backups().get().run(line, changed, old.name());
     }
 }

@@ -1,16 +1,15 @@
 package dev.quorate.feature.rescue.snapshot;
 
+import dev.quorate.backup.schedule.InstalledServices;
 import dev.quorate.backup.schedule.ScheduleLayout;
 import dev.quorate.backup.snapshot.RcloneStorage;
-import dev.quorate.base.environment.SmallFile;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.base.files.TextFile;
 import dev.quorate.change.schedule.BackupAgentService;
 import dev.quorate.change.schedule.QuoratePackage;
+import dev.quorate.change.schedule.ScheduleReader;
 import dev.quorate.change.schedule.SnapshotSchedule;
 import dev.quorate.cluster.home.KnownCluster;
-import dev.quorate.format.snapshot.SnapshotFaults;
 import dev.quorate.kernel.command.BadValueException;
 import dev.quorate.kernel.command.CompletionKind;
 import dev.quorate.kernel.command.Flag;
@@ -18,8 +17,6 @@ import dev.quorate.kernel.command.ValueType;
 import dev.quorate.kernel.command.ValueTypes;
 import dev.quorate.kernel.command.Values;
 import dev.quorate.session.StateDirectory;
-import dev.quorate.session.passphrase.SecretFile;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -120,9 +117,7 @@ final class ScheduleArguments {
                 line.get(SnapshotDirectoryCommands.WITHIN),
                 new SnapshotSchedule.Upload(line.get(UPLOAD).orElse(""), line.get(KEEP_UPLOADED)),
                 everyMember,
-                new SnapshotSchedule.Logins(
-                        line.get(LOGIN).map(ScheduleArguments::login),
-                        line.get(RCLONE).map(ScheduleArguments::configuration)),
+                ScheduleReader.logins(line.get(LOGIN), line.get(RCLONE)),
                 line.get(SnapshotCommands.COMPRESS));
     }
 
@@ -148,26 +143,8 @@ final class ScheduleArguments {
                 .orElseThrow(() -> new BadValueException("must be rclone:REMOTE:PATH, such as rclone:s3:bucket/etcd"));
     }
 
-    private static String login(Path file) {
-        String login = new String(SecretFile.firstLine("login", file));
-        if (!login.matches("[^:]+:.+")) {
-            throw OperatorException.of(
-                    ExitCode.INVALID_INPUT,
-                    file + " does not contain a login",
-                    "put USER:PASSWORD on the first line of the file");
-        }
-        return login;
-    }
-
-    private static String configuration(Path file) {
-        try {
-            return TextFile.decode(SmallFile.read(file));
-        } catch (IOException e) {
-            throw new OperatorException(
-                    SnapshotFaults.unreadable(file, e)
-                            .failure()
-                            .withHint("run 'rclone config file' to find rclone's configuration file"),
-                    e);
-        }
+    /** The files that the settings come from. */
+    static InstalledServices.Sources sources(Values line) {
+        return new InstalledServices.Sources(line.get(LOGIN), line.get(RCLONE), line.get(PACKAGE));
     }
 }

@@ -1,6 +1,7 @@
 package dev.quorate.feature.rescue.snapshot;
 
 import dev.quorate.backup.destination.ContinuousBackups;
+import dev.quorate.backup.schedule.InstalledServices;
 import dev.quorate.backup.schedule.ScheduleStatus;
 import dev.quorate.backup.schedule.SeenSchedule;
 import dev.quorate.base.failure.ExitCode;
@@ -24,6 +25,7 @@ import dev.quorate.session.passphrase.SudoFlags;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** {@code snapshot schedule}, with {@code status} and {@code remove}. */
@@ -43,7 +45,7 @@ record ScheduleCommands(
     private static final String INSTALL = """
             Each host saves a snapshot of its member, verifies it and deletes old snapshots. The first snapshot
             is saved immediately, as a test. To change the schedule, run the command again with all flags. Also
-            run it again after adding or moving members; doctor reminds you. --upload requires rclone on the
+            run it again after adding members; doctor reminds you. --upload requires rclone on the
             hosts. Uploaded snapshots are deleted only with --keep-uploaded, and never while the host still
             has them.
 
@@ -95,8 +97,7 @@ record ScheduleCommands(
     private void install(Invocation line) throws Exception {
         KnownCluster cluster = cluster(line);
         if (line.get(ScheduleArguments.CONTINUOUS)) {
-            BackupAgentChange follower = ScheduleArguments.follower(line, cluster, line.get(MEMBERS), backups.home());
-            followers(cluster).around(line, () -> operations.get().run(line, cluster, follower));
+            installAgent(line, cluster);
             return;
         }
         change(
@@ -104,6 +105,19 @@ record ScheduleCommands(
                 cluster,
                 Optional.of(ScheduleArguments.schedule(
                         line, cluster.spec().name(), line.get(MEMBERS).isEmpty())));
+    }
+
+    private void installAgent(Invocation line, KnownCluster cluster) throws Exception {
+        BackupAgentChange agent = ScheduleArguments.follower(line, cluster, line.get(MEMBERS), backups.home());
+        followers(cluster).around(line, () -> operations.get().run(line, cluster, agent));
+        if (!line.dryRun()) {
+            new InstalledServices(cluster.home())
+                    .record(
+                            InstalledServices.Kind.AGENT,
+                            Set.of(agent.member()),
+                            agent.service().settings().values(),
+                            ScheduleArguments.sources(line));
+        }
     }
 
     private void remove(Invocation line) throws Exception {
@@ -117,8 +131,14 @@ record ScheduleCommands(
 
     private void change(Invocation line, KnownCluster cluster, Optional<SnapshotSchedule> schedule) throws Exception {
         schedule.flatMap(_ -> ScheduleChange.warning(cluster.spec())).ifPresent(line::note);
-        operations.get().run(line, cluster, new ScheduleChange(cluster.members(line.get(MEMBERS)), schedule));
+        Set<String> members = cluster.members(line.get(MEMBERS));
+        operations.get().run(line, cluster, new ScheduleChange(members, schedule));
         if (!line.dryRun()) {
+            var installed = new InstalledServices(cluster.home());
+            schedule.ifPresentOrElse(
+                    wanted -> installed.record(
+                            InstalledServices.Kind.TIMER, members, wanted.values(), ScheduleArguments.sources(line)),
+                    () -> installed.forget(members));
             askAndRecord(cluster);
         }
     }

@@ -5,6 +5,7 @@ import dev.quorate.backup.destination.ContinuousBackups;
 import dev.quorate.backup.destination.DestinationSurvey;
 import dev.quorate.backup.destination.ScheduledSnapshots;
 import dev.quorate.backup.destination.SnapshotLocations;
+import dev.quorate.backup.destination.SnapshotName;
 import dev.quorate.backup.destination.Span;
 import dev.quorate.backup.snapshot.DataLoss;
 import dev.quorate.backup.snapshot.SnapshotStorage;
@@ -13,11 +14,13 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.records.RevisionRecord;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.output.OutputFormat;
+import dev.quorate.kernel.output.Quoting;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Lists the snapshots of a directory, with the spans of its continuous backup. */
 record SnapshotListing(ContinuousBackups backups) {
@@ -34,6 +37,7 @@ record SnapshotListing(ContinuousBackups backups) {
                 DestinationSurvey survey = place.survey();
                 spans = survey.spans();
                 caption.addAll(new SpansView(survey).lines(place.location()));
+                caption.addAll(doubts(place, snapshots));
             }
         }
         if (directory.isEmpty()) {
@@ -47,6 +51,22 @@ record SnapshotListing(ContinuousBackups backups) {
         }
         line.print(new StoredSnapshotsView(
                 entries(line, storage, snapshots), spans, caption, line.format() == OutputFormat.AUTO));
+    }
+
+    /** The periods are found by the names of the files. A truncated snapshot has its name, but no longer matches its manifest. */
+    private static List<String> doubts(BackupDestination place, List<SnapshotLocations.Found> listed) {
+        Set<String> whole = listed.stream()
+                .map(SnapshotLocations.Found::snapshot)
+                .filter(snapshot -> snapshot.manifest().isPresent())
+                .map(StoredSnapshot::name)
+                .collect(Collectors.toSet());
+        return place.series().stream()
+                .flatMap(series -> series.snapshots().stream())
+                .map(SnapshotName::text)
+                .filter(name -> !whole.contains(name))
+                .map(name -> "warning: %s has no matching manifest, and may be damaged; check with: snapshot verify %s"
+                        .formatted(name, Quoting.of(place.location())))
+                .toList();
     }
 
     /** A snapshot outside {@code listed} gets its whole location as its name. */

@@ -231,6 +231,11 @@ class BackupsAndDoctorIT {
         Files.move(home.resolve("clusters/prod/snapshots"), home.resolve("elsewhere"));
 
         assertThat(prod().run("recover").output()).contains("data lost", "do: snapshot copy etcd2:");
+        String listed = prod().succeeds("snapshot", "list").output().split(",", 2)[0];
+        assertThat(listed).startsWith("etcd2:/var/backups/etcd/prod/prod-etcd2-");
+        assertThat(prod().succeeds("snapshot", "verify", listed.replaceFirst(".*/", ""))
+                        .output())
+                .contains("is intact");
         prod().succeeds("snapshot", "copy", "etcd2:");
         assertThat(prod().run("recover").output()).contains("do: recover restore prod-etcd2-");
     }

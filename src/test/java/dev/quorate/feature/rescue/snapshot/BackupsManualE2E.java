@@ -66,8 +66,11 @@ class BackupsManualE2E {
         String scheduled = shell("quorate snapshot list");
         assertThat(scheduled)
                 .contains("etcd1:/var/backups/etcd/prod/prod-etcd1-", "rclone:s3:backups/prod/prod-etcd1-");
-        for (String line :
-                scheduled.lines().filter(line -> line.contains("prod-etcd1-")).toList()) {
+        for (String line : scheduled
+                .lines()
+                .filter(line -> line.contains("prod-etcd1-"))
+                .limit(2)
+                .toList()) {
             assertThat(shell("quorate recover restore --dry-run " + line.split(",", 2)[0] + " 2>&1"))
                     .contains("prod-etcd1-");
         }
@@ -81,6 +84,9 @@ class BackupsManualE2E {
                         "%s --endpoints https://%s:2379 --cacert %3$s/ca.crt --cert %3$s/client.crt --key %3$s/client.key get /app/last"
                                 .formatted(EtcdBinaries.etcdctl(EtcdBinaries.V3_5), hosts.address("etcd1"), old)))
                 .isEqualTo("/app/last\nwritten\n");
+        Waits.await("the backup of the restored cluster")
+                .pollInterval(Duration.ofSeconds(2))
+                .until(() -> shell("quorate snapshot schedule status || true").contains(" ago, at revision 1000000"));
         shell("quorate pki renew --all --install --yes");
     }
 

@@ -101,7 +101,7 @@ class RcloneStorageIT {
                 .contains("an older snapshot is used");
         assertThat(new SnapshotFile(copy).currentRevision()).isEqualTo(9);
         assertThat(program.succeeds("snapshot", "list", "rclone:secret:").output())
-                .contains("warning: rclone:secret:" + changes);
+                .contains("warning: rclone:secret:" + changes, snapshot + " has no matching manifest");
     }
 
     private String rclone(String... words) {

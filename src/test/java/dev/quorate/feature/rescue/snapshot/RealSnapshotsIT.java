@@ -19,6 +19,7 @@ import dev.quorate.backup.snapshot.VerifiedSnapshot;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.Sleeper;
 import dev.quorate.format.snapshot.SnapshotFile;
+import dev.quorate.format.snapshot.SnapshotStatus;
 import dev.quorate.format.snapshot.TrailingDigest;
 import dev.quorate.kernel.output.OutputFormat;
 import dev.quorate.kernel.output.Surface;
@@ -98,6 +99,7 @@ class RealSnapshotsIT {
                 client.keys().compact(change(client.keys()) - 3, true);
                 SnapshotFile file = save(client);
 
+                SnapshotStatus status = file.inspect().status();
                 assertHashes(file, 0);
                 assertDrillPasses(file);
 
@@ -110,7 +112,8 @@ class RealSnapshotsIT {
                                         "saved.db",
                                         "-w",
                                         "json")))
-                        .contains("\"totalKey\":" + file.inspect().status().totalKeys() + ",");
+                        .contains("\"totalKey\":"
+                                + (version.equals(EtcdBinaries.V3_5) ? status.entries() : status.countedKeys()) + ",");
             }
         }
     }

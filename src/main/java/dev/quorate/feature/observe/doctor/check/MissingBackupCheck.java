@@ -8,7 +8,8 @@ final class MissingBackupCheck implements DoctorCheck {
 
     @Override
     public void check(ExaminedCluster cluster, Findings findings) {
-        if (cluster.backups().isEmpty()) {
+        // A continuous backup that cannot be read is unknown, and has a finding of its own.
+        if (cluster.backups().isEmpty() && cluster.data().continuous().isEmpty()) {
             findings.warning(
                     "no snapshot or continuous backup of this cluster was found",
                     "run 'snapshot save' or 'snapshot schedule'; if another tool creates the backups, add"

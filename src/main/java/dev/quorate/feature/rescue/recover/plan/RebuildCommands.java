@@ -51,5 +51,6 @@ public record RebuildCommands(MemberChanges changes) implements CommandGroup {
         NodeSpec member = cluster.member(line.get(MEMBER));
         var replacement = new ReplaceMember(NAME, member, member, changes.options(line), changes.snapshots());
         changes.operations().get().run(line, cluster, new RebuildMember(replacement, new ApiServers()));
+        changes.backups().get().run(line, cluster, member.name());
     }
 }

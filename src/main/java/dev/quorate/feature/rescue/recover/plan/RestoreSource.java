@@ -71,10 +71,12 @@ record RestoreSource(KnownCluster cluster, VerifiedSnapshot snapshot, Optional<S
         if (opened.copy().isEmpty()) {
             return new RestoreSource(cluster, snapshot, Optional.empty());
         }
-        Path file = folder(cluster).resolve("unpacked-" + snapshot.sha256().substring(0, 16) + ".db");
+        Path shown = opened.file().shown();
+        String name = Files.exists(shown) ? "unpacked" : shown.toString().replaceAll(".*[/:]|\\.db.*", "");
+        Path file = folder(cluster).resolve(name + "-" + snapshot.sha256().substring(0, 16) + ".db");
         keep(snapshot.file(), file);
         String origin = "the data in %s (revision %d, saved %s)"
-                .formatted(opened.file().shown(), snapshot.revision(), PointInTime.text(snapshot.saved()));
+                .formatted(shown, snapshot.revision(), PointInTime.text(snapshot.saved()));
         return new RestoreSource(cluster, snapshot.movedTo(file), Optional.of(origin));
     }
 

@@ -57,6 +57,11 @@ class BackupAgentIT {
         assertThat(program().run("status").status()).isEqualTo(1);
         assertThat(program().run("doctor", "--period=1ms").output())
                 .contains("blocker: continuous backup in " + place + ": the backup agent was stopped");
+        Path away = Files.move(place, place.resolveSibling("away"));
+        assertThat(program().run("doctor", "--period=1ms").output())
+                .contains("cannot be checked")
+                .doesNotContain("no-backup");
+        Files.move(away, place);
         program().run("snapshot", "follow", "--forget", place.toString());
         program().succeeds("status");
         put("b", "2");
