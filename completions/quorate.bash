@@ -468,8 +468,8 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--sudo-password-file=file' '--sudo-password-env=' '1=directory')
         ;;
     'snapshot copy')
-        flags=(--sudo-password-file --sudo-password-env --at --rev)
-        kinds=('--sudo-password-file=file' '--sudo-password-env=' '--at=' '--rev=' '1=live' '2=file')
+        flags=(--sudo-password-file --sudo-password-env --at --rev --wal-dir)
+        kinds=('--sudo-password-file=file' '--sudo-password-env=' '--at=' '--rev=' '--wal-dir=directory' '1=live' '2=file' '*=file')
         ;;
     'snapshot prune')
         flags=(--sudo-password-file --sudo-password-env --keep --within)

@@ -468,8 +468,8 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--sudo-password-file=file' '--sudo-password-env=' '1=directory')
         ;;
     'snapshot copy')
-        flags=('--sudo-password-file:read the sudo password for the hosts from the first line of this file' '--sudo-password-env:read the sudo password for the hosts from this environment variable' '--at:time to restore from a continuous backup, such as 10:42 or '\''20m ago'\'' (default: the latest)' '--rev:revision to restore from a continuous backup')
-        kinds=('--sudo-password-file=file' '--sudo-password-env=' '--at=' '--rev=' '1=live' '2=file')
+        flags=('--sudo-password-file:read the sudo password for the hosts from the first line of this file' '--sudo-password-env:read the sudo password for the hosts from this environment variable' '--at:time to restore from a continuous backup, such as 10:42 or '\''20m ago'\'' (default: the latest)' '--rev:revision to restore from a continuous backup' '--wal-dir:the WAL directory of a data directory, if it is separate, or an archive of it')
+        kinds=('--sudo-password-file=file' '--sudo-password-env=' '--at=' '--rev=' '--wal-dir=directory' '1=live' '2=file' '*=file')
         ;;
     'snapshot prune')
         flags=('--sudo-password-file:read the sudo password for the hosts from the first line of this file' '--sudo-password-env:read the sudo password for the hosts from this environment variable' '--keep:number of snapshots to keep for each cluster' '--within:also keep snapshots newer than this, such as 7d')

@@ -295,7 +295,7 @@ class ArchitectureTest {
                         LeaseSession LeaveGuard LoadChecks Lookups MemberIdReplacer OperationRunner PasteGuard
                         PresentedKey PrivateKeys QuorateApplication RepeatedCommand ReplRunner RunningWatch ScriptRun
                         SelfCheck ShellOutput SigningRequest SnapshotChoice SnapshotCopier SnapshotKeys SnapshotRestorer
-                        OpenedSnapshot SeriesSnapshots SnapshotUnpacker
+                        OpenedSnapshot SeriesSnapshots PackedFile
                         SnapshotTimer SshConnector SshHandshake StepRun SystemShell Writers
                         """.split("\\s+"));
     }

@@ -5,12 +5,15 @@ import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.base.concurrent.Daemons;
 import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.files.AtomicFile;
 import dev.quorate.format.snapshot.SnapshotFaults;
 import dev.quorate.format.snapshot.SnapshotFile;
 import dev.quorate.format.snapshot.SnapshotSummary;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -64,6 +67,34 @@ public record VerifiedSnapshot(
 
     public static VerifiedSnapshot ofSnapshotOrDatabase(SnapshotFile snapshot) {
         return of(snapshot, snapshot.isDatabaseCopy() ? snapshot::sha256 : snapshot::checkedDigest);
+    }
+
+    /**
+     * Writes the manifest of a snapshot that was made from older data. Without one, the file's time would make it look like the newest.
+     *
+     * @param clusterId 0 if it is not known
+     */
+    public StoredSnapshot withManifest(Instant time, String cluster, long clusterId, long currentRevision) {
+        try {
+            var manifest = new SnapshotManifest(
+                    time.truncatedTo(ChronoUnit.SECONDS),
+                    cluster,
+                    clusterId == 0 ? "" : Long.toHexString(clusterId),
+                    "",
+                    "",
+                    "",
+                    version.map(EtcdVersion::toString).orElse(""),
+                    "",
+                    currentRevision,
+                    Files.size(file),
+                    sha256,
+                    authentication,
+                    List.of());
+            AtomicFile.write(SnapshotDirectory.manifest(file), manifest.json());
+            return StoredSnapshot.of(file);
+        } catch (IOException e) {
+            throw SnapshotFaults.unwritable(file, e);
+        }
     }
 
     public VerifiedSnapshot movedTo(Path moved) {

@@ -146,6 +146,13 @@ public final class EtcdBinaries {
         }
     }
 
+    /** The newest release of the minor version of {@code version} that can be downloaded. */
+    public static Optional<EtcdVersion> releaseOf(EtcdVersion version) {
+        return BundledFetch.VERSIONS.stream()
+                .filter(release -> release.minorVersion().equals(version.minorVersion()))
+                .findFirst();
+    }
+
     /** Says what would be downloaded, from where and to where; empty if this machine has the etcd that is wanted. */
     public Optional<String> download(Optional<EtcdVersion> wanted) throws InterruptedException {
         if (find(wanted).isPresent()) {

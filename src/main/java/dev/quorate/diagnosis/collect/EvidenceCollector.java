@@ -7,6 +7,9 @@ import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.adapter.remote.ReadOnlyHost;
 import dev.quorate.adapter.x509.CertificateChain;
 import dev.quorate.adapter.x509.PemFiles;
+import dev.quorate.backup.salvage.BaseSnapshots;
+import dev.quorate.backup.salvage.CombinedData;
+import dev.quorate.backup.salvage.SalvageSource;
 import dev.quorate.backup.snapshot.LastSnapshot;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.KnownCluster;
@@ -20,7 +23,6 @@ import dev.quorate.diagnosis.evidence.ClientEvidence;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.ClusterHistory;
 import dev.quorate.diagnosis.evidence.CollectionMode;
-import dev.quorate.diagnosis.evidence.CombinedData;
 import dev.quorate.diagnosis.evidence.ExpiredCertificate;
 import dev.quorate.diagnosis.evidence.HostEvidence;
 import dev.quorate.diagnosis.evidence.LocalRecords;
@@ -42,7 +44,6 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -124,7 +125,7 @@ public record EvidenceCollector(
                                 Optional.ofNullable(findings.get(name))))
                         .toList();
                 List<MemberEvidence> all = Stream.concat(
-                                (endpoints.quorum() ? members : combined(members, cluster.home())).stream(),
+                                (endpoints.quorum() ? members : combined(members, cluster.home(), answering)).stream(),
                                 others(endpoints, layouts))
                         .toList();
                 return evidence(assessed, endpoints, all, onHosts(assessed, layouts, answering));
@@ -133,19 +134,25 @@ public record EvidenceCollector(
     }
 
     /** Each of {@code members} with the database on which its log keeps most. */
-    private static List<MemberEvidence> combined(List<MemberEvidence> members, ClusterDirectory home)
+    private static List<MemberEvidence> combined(
+            List<MemberEvidence> members, ClusterDirectory home, List<NodeLayout> answering)
             throws InterruptedException {
-        Map<String, DataDirectory> all = new HashMap<>();
-        members.forEach(member -> member.data().ifPresent(data -> all.put(member.name(), data)));
-        var combined = new CombinedData(all, CombinedData.snapshotsOf(home));
-        List<MemberEvidence> best = new ArrayList<>();
-        for (MemberEvidence member : members) {
-            best.add(
-                    member.data().isEmpty()
-                            ? member
-                            : member.with(combined.bestFor(member.data().get())));
-        }
-        return best;
+        Map<String, DataDirectory> data = new HashMap<>();
+        members.forEach(member -> member.data().ifPresent(found -> data.put(member.name(), found)));
+        List<SalvageSource> files = answering.stream()
+                .filter(layout -> data.containsKey(layout.member().name()))
+                .map(layout -> SalvageSource.of(
+                        layout.node(),
+                        Objects.requireNonNull(data.get(layout.member().name()))))
+                .toList();
+        new CombinedData(files, BaseSnapshots.of(home, answering))
+                .best()
+                .forEach(best -> data.put(best.name(), best.data()));
+        return members.stream()
+                .map(member -> Optional.ofNullable(data.get(member.name()))
+                        .map(member::with)
+                        .orElse(member))
+                .toList();
     }
 
     private SiteEvidence onHosts(AssessedCluster assessed, List<NodeLayout> layouts, List<NodeLayout> answering)

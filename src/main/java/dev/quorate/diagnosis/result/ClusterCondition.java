@@ -170,7 +170,7 @@ public enum ClusterCondition {
     DATA_LOST(
             "data-lost",
             BLOCKER,
-            "data lost: no reachable member has any data",
+            "data lost: no reachable member has usable data",
             "all-lost",
             "",
             Outage.NO_QUORUM,

@@ -96,6 +96,12 @@ final class MemberCauses {
         found.data()
                 .flatMap(DataDirectory::damage)
                 .ifPresent(damage -> causes.add(Cause.fact(Kind.DATA_DAMAGED, name, damage)));
+        found.data()
+                .flatMap(DataDirectory::unusedLog)
+                .map(
+                        text -> text
+                                + "; if you keep another snapshot elsewhere, fetch it with snapshot copy, then run recover again")
+                .ifPresent(text -> causes.add(Cause.fact(Kind.DATA_DAMAGED, name, text)));
         for (String holder : found.installation().portHolders()) {
             causes.add(Cause.fact(
                     Kind.PORT_IN_USE, name, "its port is in use by " + holder + "; stop that process first"));

@@ -97,7 +97,12 @@ public final class BoltDatabase implements AutoCloseable {
      * @param large the name of that bucket
      */
     public void skim(String large, Visitor visitor) throws IOException, DamagedException {
-        new Walk(file, visitor).skim(large);
+        skim(large, 1, visitor);
+    }
+
+    /** Like {@link #skim(String, Visitor)}, with the last {@code count} entries. */
+    public void skim(String large, int count, Visitor visitor) throws IOException, DamagedException {
+        new Walk(file, visitor).skim(large, count);
     }
 
     @Override

@@ -3,8 +3,10 @@ package dev.quorate.format.bolt;
 import dev.quorate.base.job.ByteProgress;
 import dev.quorate.format.bolt.BoltDatabase.Visitor;
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -42,11 +44,11 @@ final class Walk {
     }
 
     /** See {@link BoltDatabase#skim}. */
-    void skim(String large) throws IOException, DamagedException {
+    void skim(String large, int count) throws IOException, DamagedException {
         try (progress) {
             buckets(bucket -> {
                 if (bucket.key().is(large)) {
-                    last(root(bucket.value()));
+                    last(root(bucket.value()), count);
                 } else {
                     new Bucket(this::entry).page(root(bucket.value()));
                 }
@@ -77,14 +79,24 @@ final class Walk {
         return new Page(header.page(), header.offset() + BUCKET_HEADER);
     }
 
-    private void last(Page root) throws IOException, DamagedException {
-        Page page = root;
-        while (page.kind() == Page.BRANCH && page.count() > 0) {
-            page = use(page.child(page.count() - 1));
+    private void last(Page root, int count) throws IOException, DamagedException {
+        Deque<Page.Entry> found = new ArrayDeque<>();
+        collectLast(root, count, found);
+        for (Page.Entry each : found) {
+            entry(each);
         }
-        if (page.kind() == Page.LEAF && page.count() > 0) {
-            entry(page.entry(page.count() - 1));
+    }
+
+    private void collectLast(Page page, int count, Deque<Page.Entry> found) throws IOException, DamagedException {
+        limits.enter(page);
+        for (int i = page.count() - 1; i >= 0 && found.size() < count; i--) {
+            if (page.kind() == Page.BRANCH) {
+                collectLast(use(page.child(i)), count, found);
+            } else if (page.kind() == Page.LEAF) {
+                found.addFirst(page.entry(i));
+            }
         }
+        limits.leave(page);
     }
 
     /** Visits an entry. A nested bucket is visited as an entry without a value, as in bbolt; etcd has no nested buckets. */

@@ -1,5 +1,6 @@
 package dev.quorate.format.datadir;
 
+import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
@@ -12,7 +13,10 @@ import java.nio.channels.SeekableByteChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Reads data directories of members. */
 public final class DataDirectories {
@@ -67,6 +71,11 @@ public final class DataDirectories {
         return settled(dataDirectory, () -> new StartCheck(files, snap(dataDirectory), logDirectory).run(largest));
     }
 
+    /** Like {@link #examine}, with all pages, for a copy whose {@code member} directory may have another name. */
+    public Optional<DataDirectory> examineCopy(Path member, Path logDirectory) throws InterruptedException {
+        return reading(member, () -> new StartCheck(files, member.resolve("snap"), logDirectory).run(Long.MAX_VALUE));
+    }
+
     /** The revision in the database alone; 0 if that is missing or damaged. */
     public long revision(Path dataDirectory) throws InterruptedException {
         return database(snap(dataDirectory).resolve("db"))
@@ -83,6 +92,55 @@ public final class DataDirectories {
                 return Optional.empty();
             }
         });
+    }
+
+    /** The last revisions of a database or a snapshot; empty if it is missing or damaged. */
+    public Optional<NewestChanges> newestChanges(Path file) throws InterruptedException {
+        Optional<MemberDatabase> database = database(file);
+        if (database.isEmpty()) {
+            return Optional.empty();
+        }
+        return reading(file, () -> {
+            try (SeekableByteChannel channel = files.open(file)) {
+                return Optional.of(NewestChanges.read(channel, database.get()));
+            } catch (DamagedException | NoSuchFileException _) {
+                return Optional.empty();
+            }
+        });
+    }
+
+    /**
+     * Counts the write requests with which a log continues {@code base}.
+     *
+     * @return empty unless the earlier requests in the log have led to {@code base}
+     */
+    public OptionalLong writesAfter(NewestChanges base, Path logDirectory, LogEntries entries)
+            throws InterruptedException {
+        return reading(logDirectory, () -> {
+            var comparison = new LogComparison(base, entries);
+            LogReader.readAll(files, logDirectory, comparison);
+            return comparison.laterWrites();
+        });
+    }
+
+    /** The version that the log last gives its cluster; empty if that entry is gone. */
+    public Optional<EtcdVersion> clusterVersion(Path logDirectory) throws InterruptedException {
+        List<EtcdVersion> versions = new ArrayList<>();
+        reading(
+                logDirectory,
+                () -> LogReader.readAll(files, logDirectory, record -> {
+                    Optional<LoggedRequest> request =
+                            record.kind() == LogFile.ENTRY ? LoggedRequest.of(record.content()) : Optional.empty();
+                    if (request.isPresent()) {
+                        request.get().clusterVersion().ifPresent(versions::add);
+                    }
+                }));
+        return versions.reversed().stream().findFirst();
+    }
+
+    /** Whether {@code name} is that of a file of a write-ahead log. */
+    public static boolean isLogFile(String name) {
+        return LogReader.isLogFile(name);
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.quorate.format.datadir;
 
+import dev.quorate.format.store.StoredCluster;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -14,13 +15,15 @@ import java.util.function.Predicate;
  *     start with the directory
  * @param part what can be saved in spite of the damage; only {@link DataDirectories#examine} looks for it
  * @param entries the undamaged entries of its log; known only where {@code part} was looked for
+ * @param unusedLog why the end of its log cannot be saved, once another database for it was looked for
  */
 public record DataDirectory(
         MemberLog log,
         Optional<MemberDatabase> database,
         Optional<String> damage,
         Optional<UsablePart> part,
-        LogEntries entries) {
+        LogEntries entries,
+        Optional<String> unusedLog) {
 
     /**
      * The directory to recover a cluster from first: one that etcd can start with, and of those the one with the highest last
@@ -38,7 +41,7 @@ public record DataDirectory(
 
     public DataDirectory(
             MemberLog log, Optional<MemberDatabase> database, Optional<String> damage, Optional<UsablePart> part) {
-        this(log, database, damage, part, new LogEntries(List.of()));
+        this(log, database, damage, part, new LogEntries(List.of()), Optional.empty());
     }
 
     /** Whether its log has entries that cannot be applied to its own database. */
@@ -50,12 +53,39 @@ public record DataDirectory(
         return part.map(usable -> usable.last().index()).orElse(0L);
     }
 
-    /** It with {@code other} as its database; empty unless its log continues that, and more is kept so. */
-    public Optional<DataDirectory> continuing(OtherDatabase other) {
-        return UsablePart.on(other, entries, log.commitIndex())
-                .filter(found -> found.last().index() > usableIndex())
-                .map(found ->
-                        new DataDirectory(log, Optional.of(other.database()), damage, Optional.of(found), entries));
+    /** Why the positions in its log show that it cannot continue {@code other}; empty if it may. */
+    public Optional<String> gapTo(MemberDatabase other) {
+        StoredCluster stored = other.cluster();
+        long applied = stored.consistentIndex();
+        if (entries.runs().stream().noneMatch(run -> run.last() > Math.max(applied, usableIndex()))) {
+            return Optional.of("the log has no entries after its index " + applied);
+        }
+        long reached = entries.endAfter(applied).map(LogPosition::index).orElse(applied);
+        if (applied == 0 || reached <= Math.max(applied, usableIndex())) {
+            return Optional.of(
+                    "it ends at index %d, and entry %d is missing from the log".formatted(applied, reached + 1));
+        }
+        // Without the term, or the entry that it is of, only a committed entry is sure to be the same in all logs.
+        boolean same = stored.term() > 0 && entries.hasIndex(applied)
+                ? entries.has(new LogPosition(stored.term(), applied))
+                : commitIndex() >= applied;
+        return same ? Optional.empty() : Optional.of("its last entry is not in the log");
+    }
+
+    /** It with {@code other} as its database, to which it must have no {@linkplain #gapTo gap}. */
+    public DataDirectory continuing(OtherDatabase other) {
+        long applied = other.database().cluster().consistentIndex();
+        var found = new UsablePart(applied, entries.endAfter(applied).orElseThrow(), entries, Optional.of(other));
+        return new DataDirectory(
+                log, Optional.of(other.database()), damage, Optional.of(found), entries, Optional.empty());
+    }
+
+    /** @param reason why no database was found that the rest of its log continues */
+    public DataDirectory withUnusedLog(String reason) {
+        long first = Math.max(entries.runs().getFirst().first(), usableIndex() + 1);
+        String text = "log entries %d to %d cannot be replayed: %s"
+                .formatted(first, entries.runs().getLast().last(), reason);
+        return new DataDirectory(log, database, damage, part, entries, Optional.of(text));
     }
 
     /**
@@ -184,11 +214,22 @@ public record DataDirectory(
         return database.map(MemberDatabase::revision).orElse(0L);
     }
 
+    /** Without a usable database, the log does not tell at which revision it begins: a restore may have raised that. */
+    public boolean knowsRevision() {
+        return startable() || part.isPresent();
+    }
+
     /**
      * The highest revision that etcd can reach by applying the rest of the log: each entry adds at most one. It is the exact
-     * one where all of them are writes.
+     * one where all of them are writes. It is 0 unless {@link #knowsRevision}.
      */
     public long highestRevision() {
-        return revision() + Math.max(0, kept().index() - consistentIndex());
+        if (!knowsRevision()) {
+            return 0;
+        }
+        long later = part.flatMap(UsablePart::other)
+                .map(OtherDatabase::laterWrites)
+                .orElse(kept().index() - consistentIndex());
+        return revision() + Math.max(0, later);
     }
 }

@@ -25,6 +25,10 @@ public record LogEntries(List<Run> runs) {
                         run.term() == entry.term() && run.first() <= entry.index() && entry.index() <= run.last());
     }
 
+    public boolean hasIndex(long index) {
+        return endAfter(index - 1).isPresent();
+    }
+
     /** The last of the entries that follow {@code index} without a gap; empty if the next one is missing. */
     Optional<LogPosition> endAfter(long index) {
         Optional<LogPosition> end = Optional.empty();

@@ -6,9 +6,12 @@ import java.nio.channels.SeekableByteChannel;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Reads the files of a write-ahead log in order. One checksum runs through all of them, so a missing file is damage, too. */
 final class LogReader {
+
+    private static final Pattern NAME = Pattern.compile("\\p{XDigit}{16}-\\p{XDigit}{16}\\.wal");
 
     private final DirectoryFiles files;
     private final Path directory;
@@ -62,9 +65,12 @@ final class LogReader {
     }
 
     private static List<String> names(DirectoryFiles files, Path directory) throws IOException, InterruptedException {
-        return files.names(directory).stream()
-                .filter(name -> name.endsWith(".wal"))
-                .toList();
+        return files.names(directory).stream().filter(name -> isLogFile(name)).toList();
+    }
+
+    /** etcd ignores other names, such as the {@code ._} files that macOS adds to a copy. */
+    static boolean isLogFile(String name) {
+        return NAME.matcher(name).matches();
     }
 
     LogContents contents() {

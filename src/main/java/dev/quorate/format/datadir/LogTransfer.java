@@ -6,8 +6,6 @@ import dev.quorate.format.store.StoredMessage;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Arrays;
-import java.util.List;
-import java.util.Set;
 
 /**
  * Writes the requests in the log of a damaged member as records that continue the log of a new one. etcd then applies them as
@@ -16,12 +14,6 @@ import java.util.Set;
 final class LogTransfer implements LogReader.Listener {
 
     private static final int NORMAL = 0;
-
-    /** The field of {@code InternalRaftRequest} that every request of the v3 API has. */
-    private static final int HEADER = 100;
-
-    /** From here on, its fields set the version of the cluster and the attributes of members. */
-    private static final int FIRST_ABOUT_CLUSTER = 1300;
 
     private final UsablePart part;
     private final MemberLog onto;
@@ -49,19 +41,13 @@ final class LogTransfer implements LogReader.Listener {
         if (position.index() != taken + 1 || !part.entries().has(position)) {
             return;
         }
-        if (entry.number(1) == NORMAL && isRequest(entry.all(4))) {
+        if (LoggedRequest.of(entry).filter(LoggedRequest::isFromClient).isPresent()) {
             Slice data = entry.all(4).getLast();
             byte[] request = Arrays.copyOfRange(data.page(), data.offset(), data.offset() + data.length());
             written++;
             out.write(LogEnd.frame(LogFile.ENTRY, LogEnd.message(request, NORMAL, onto.term(), written), checksum));
         }
         taken++;
-    }
-
-    private static boolean isRequest(List<Slice> data) throws DamagedException {
-        Set<Integer> fields =
-                data.isEmpty() ? Set.of() : StoredMessage.of(data.getLast()).fields();
-        return fields.contains(HEADER) && fields.stream().allMatch(field -> field < FIRST_ABOUT_CLUSTER);
     }
 
     /** Commits all entries, and returns the index of the last in the new log. */

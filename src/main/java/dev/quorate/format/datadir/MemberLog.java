@@ -40,7 +40,7 @@ public record MemberLog(
      * message.
      */
     public byte[] commitOfAll() {
-        return end.record(term, vote, last.index());
+        return end.record(highestTerm(), vote, last.index());
     }
 
     /**
@@ -48,6 +48,11 @@ public record MemberLog(
      * members, and etcd panics if only a learner is left.
      */
     public byte[] commitOfAllAndPromotion() {
-        return end.promotion(memberId, term, vote, last.index() + 1);
+        return end.promotion(memberId, highestTerm(), vote, last.index() + 1);
+    }
+
+    /** etcd writes entries before the state, so a power cut can leave an entry of a term that no state has. */
+    private long highestTerm() {
+        return Math.max(term, last.term());
     }
 }

@@ -40,7 +40,7 @@ record StartCheck(DirectoryFiles files, Path snap, Path logDirectory) {
                         || (part.isPresent()
                                 && database.filter(StartCheck::wasUsed).isPresent())
                 ? Optional.of(new DataDirectory(
-                        log, database, damage, part, reader.contents().entries()))
+                        log, database, damage, part, reader.contents().entries(), Optional.empty()))
                 : Optional.empty();
     }
 

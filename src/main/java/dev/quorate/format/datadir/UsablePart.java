@@ -35,19 +35,6 @@ public record UsablePart(long applied, LogPosition last, LogEntries entries, Opt
                 () -> entries.endAfter(0).filter(_ -> !log.isRestored()).map(last -> new UsablePart(0, last, entries)));
     }
 
-    /** Empty unless {@code entries} continue the history that {@code other} has. */
-    static Optional<UsablePart> on(OtherDatabase other, LogEntries entries, long commitIndex) {
-        StoredCluster stored = other.database().cluster();
-        long applied = stored.consistentIndex();
-        // Without the term, or the entry that it is of, only a committed entry is sure to be the same in all logs.
-        boolean same = stored.term() > 0 && entries.endAfter(applied - 1).isPresent()
-                ? entries.has(new LogPosition(stored.term(), applied))
-                : commitIndex >= applied;
-        return entries.endAfter(applied)
-                .filter(_ -> applied > 0 && same)
-                .map(last -> new UsablePart(applied, last, entries, Optional.of(other)));
-    }
-
     /** Before 3.5, the database does not have the term. */
     private static LogPosition end(StoredCluster stored, LogContents log) {
         long term = log.entries().runs().stream()
@@ -68,8 +55,8 @@ public record UsablePart(long applied, LogPosition last, LogEntries entries, Opt
     /** {@code its database and its log up to index 812}. */
     public String text() {
         if (other.isPresent()) {
-            return "its log up to index %d on top of %s"
-                    .formatted(last.index(), other.get().text());
+            return "its log up to index %d on top of %s, which regains %s"
+                    .formatted(last.index(), other.get().text(), other.get().gain());
         }
         if (!usesDatabase()) {
             return "its log up to index " + last.index();

@@ -138,12 +138,15 @@ public record AssessmentView(Assessment assessment) implements View {
     private static boolean hasRevisionRange(MemberEvidence member) {
         return member.state().flatMap(MemberState::status).isEmpty()
                 && member.data()
-                        .filter(data -> data.highestRevision() != data.revision())
+                        .filter(data -> data.highestRevision() > data.revision())
                         .isPresent();
     }
 
     /** A range if the log has entries that the database does not have yet, because not every entry is a write. */
     private static String revision(DataDirectory data) {
+        if (!data.knowsRevision()) {
+            return "unknown";
+        }
         return data.highestRevision() == data.revision()
                 ? Long.toString(data.revision())
                 : data.revision() + "–" + data.highestRevision();

@@ -1,6 +1,5 @@
 package dev.quorate.feature.rescue.snapshot;
 
-import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.backup.destination.BackupDestination;
 import dev.quorate.backup.destination.ContinuousBackups;
 import dev.quorate.backup.destination.PointFlags;
@@ -8,13 +7,11 @@ import dev.quorate.backup.destination.RestorePoint;
 import dev.quorate.backup.destination.SnapshotLocations;
 import dev.quorate.backup.destination.SnapshotName;
 import dev.quorate.backup.snapshot.LocalStorage;
-import dev.quorate.backup.snapshot.SnapshotDirectory;
 import dev.quorate.backup.snapshot.SnapshotManifest;
 import dev.quorate.backup.snapshot.StoredSnapshot;
 import dev.quorate.backup.snapshot.VerifiedSnapshot;
 import dev.quorate.backup.snapshot.WorkDirectory;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.base.files.AtomicFile;
 import dev.quorate.base.time.PointInTime;
 import dev.quorate.format.snapshot.SnapshotFaults;
 import dev.quorate.format.snapshot.SnapshotFile;
@@ -24,7 +21,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 
 /** Writes a point of a continuous backup as an ordinary snapshot with a manifest. It needs neither a cluster nor a context. */
@@ -84,29 +80,14 @@ record PointExport(ContinuousBackups backups, SnapshotCopier copier, Clock clock
         }
     }
 
-    /** Without a manifest, the file's time would make old data look like the newest snapshot. */
     private static StoredSnapshot withManifest(SnapshotFile rebuilt, RestorePoint point, Path file) {
         VerifiedSnapshot verified = VerifiedSnapshot.of(rebuilt);
         try {
             Files.move(rebuilt.path(), file);
-            var manifest = new SnapshotManifest(
-                    point.moment().truncatedTo(ChronoUnit.SECONDS),
-                    point.cluster(),
-                    point.clusterId() == 0 ? "" : Long.toHexString(point.clusterId()),
-                    "",
-                    "",
-                    "",
-                    verified.version().map(EtcdVersion::toString).orElse(""),
-                    "",
-                    point.revision(),
-                    Files.size(file),
-                    verified.sha256(),
-                    verified.authentication(),
-                    List.of());
-            AtomicFile.write(SnapshotDirectory.manifest(file), manifest.json());
-            return StoredSnapshot.of(file);
         } catch (IOException e) {
             throw SnapshotFaults.unwritable(file, e);
         }
+        return verified.movedTo(file)
+                .withManifest(point.moment(), point.cluster(), point.clusterId(), point.revision());
     }
 }

@@ -20,6 +20,7 @@ import dev.quorate.kernel.guard.Risk;
 import dev.quorate.session.passphrase.SudoFlags;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -42,8 +43,10 @@ public final class SnapshotDirectoryCommands implements CommandGroup {
     private static final Argument<String> SOURCE = Argument.required(
             "snapshot",
             ValueTypes.FILE.completing(CompletionKind.SNAPSHOT),
-            "FILE, HOST:FILE, rclone:REMOTE:FILE or a continuous backup; a directory that ends with /"
+            "FILE, HOST:FILE, rclone:REMOTE:FILE, a continuous backup or a data directory; a directory that ends with /"
                     + " or : means its newest snapshot");
+    private static final Argument<List<String>> MORE = Argument.rest(
+            "more", ValueTypes.FILE, "with several data directories, the destination is the last argument");
     private static final Flag<Long> KEEP =
             Flag.value("keep", ValueTypes.DECIMAL, 10L, "number of snapshots to keep for each cluster");
     static final Flag<Duration> WITHIN =
@@ -53,9 +56,12 @@ public final class SnapshotDirectoryCommands implements CommandGroup {
     private final SnapshotListing listing;
     private final SnapshotCopier copier;
     private final PointExport points;
+    private final DirectoryExport directories;
     private final Clock clock;
 
-    SnapshotDirectoryCommands(ContinuousBackups backups, SnapshotCopier copier, Clock clock) {
+    SnapshotDirectoryCommands(
+            ContinuousBackups backups, SnapshotCopier copier, DirectoryExport directories, Clock clock) {
+        this.directories = directories;
         this.locations = backups.locations();
         this.listing = new SnapshotListing(backups);
         this.copier = copier;
@@ -74,15 +80,19 @@ public final class SnapshotDirectoryCommands implements CommandGroup {
                                 an ordinary snapshot of the latest or the selected point. "Newest" skips the snapshots of a cluster
                                 that had lost its data.
 
+                                From copies of data directories, or archives of them, it makes the best possible snapshot and says
+                                what is lost. If a database is damaged, add an older snapshot for the WAL to be replayed onto.
+
                                   snapshot copy etcd1:
                                   snapshot copy backup.db ops@vault:/srv/etcd/
                                   snapshot copy rclone:s3:backups/prod/ .
                                   snapshot copy rclone:s3:backups/prod before.db --at 10:42
+                                  snapshot copy etcd1.tar.gz /mnt/disk/var/lib/etcd rescued.db
                                 """)
                         .effect(Effect.WRITES)
                         .onProtected(OnProtected.RUNS)
-                        .arguments(SOURCE, DESTINATION)
-                        .flags(PointFlags.AT, PointFlags.REVISION)
+                        .arguments(SOURCE, DESTINATION, MORE)
+                        .flags(PointFlags.AT, PointFlags.REVISION, DirectoryExport.WAL)
                         .longRunning()
                         .runs(this::copyFileOrPoint),
                 command("snapshot prune", "Deletes old snapshots, keeping the newest")
@@ -123,9 +133,15 @@ public final class SnapshotDirectoryCommands implements CommandGroup {
     }
 
     private void copyFileOrPoint(Invocation line) throws InterruptedException {
-        SnapshotLocations.Target target = locations.target(line.get(DESTINATION));
+        List<String> sources = new ArrayList<>(List.of(line.get(SOURCE)));
+        line.get(DESTINATION).ifPresent(sources::add);
+        sources.addAll(line.get(MORE));
+        SnapshotLocations.Target target =
+                locations.target(sources.size() > 1 ? Optional.of(sources.removeLast()) : Optional.empty());
 
-        if (points.isRequested(line, line.get(SOURCE))) {
+        if (DirectoryExport.isRequested(line, sources)) {
+            directories.run(line, sources, target);
+        } else if (points.isRequested(line, line.get(SOURCE))) {
             points.run(line, line.get(SOURCE), target);
         } else {
             copy(line, locations.snapshot(line.get(SOURCE), line::note), target);

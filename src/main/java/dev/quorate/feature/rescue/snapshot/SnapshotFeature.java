@@ -59,7 +59,11 @@ public record SnapshotFeature(SharedServices shared) implements Feature {
                 new SnapshotContentCommands(folder(), shared::past),
                 new SnapshotChangeCommands(
                         shared.connections(), new KeyRestore(shared.connections(), journal), folder(), shared::past),
-                new SnapshotDirectoryCommands(shared.backups(), new SnapshotCopier(shared.home()), shared.clock()),
+                new SnapshotDirectoryCommands(
+                        shared.backups(),
+                        new SnapshotCopier(shared.home()),
+                        new DirectoryExport(shared),
+                        shared.clock()),
                 new ScheduleCommands(
                         choice, shared::operations, shared::clusterHosts, shared.backups(), shared.clock()));
     }

@@ -16,3 +16,5 @@ mkdir -p -- "$3"
 mkdir -p -- "$3/data/member"
 cp -aL --reflink=auto -- "$1/snap" "$3/data/member/snap"
 cp -aL --reflink=auto -- "$2" "$3/data/member/wal"
+# The original may be a copy that was made read-only.
+chmod -R u+rwX -- "$3/data"

@@ -43,12 +43,19 @@ class CombinedDataIT {
     @ValueSource(strings = {EtcdBinaries.V3_4, EtcdBinaries.V3_7})
     void appliesALogToABackupIn(String version) throws Exception {
         startRestored(1, version);
-        program().scriptSucceeds("snapshot save");
+        program().scriptSucceeds("snapshot save --compress");
         long before = write("after-backup");
         cluster.close();
         Files.write(member("etcd1", "snap/db"), new byte[20_000]);
 
-        followAdvice("on top of the snapshot 20");
+        Path snapshots = home.resolve("clusters/lab/snapshots");
+        Files.move(snapshots, home.resolve("aside"));
+        assertThat(program().runScript("recover").output())
+                .contains("cannot be replayed: no snapshot was found to apply them to", "unknown")
+                .doesNotContain("0–");
+        Files.move(home.resolve("aside"), snapshots);
+
+        followAdvice("which regains 20 write requests after revision " + (before - 20));
 
         if (!version.equals(EtcdBinaries.V3_4)) {
             assertThat(write("afterwards") - 20).isBetween(before + 1_000_000_000, before + 1_000_000_100);

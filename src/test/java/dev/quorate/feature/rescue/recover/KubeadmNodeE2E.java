@@ -143,4 +143,20 @@ class KubeadmNodeE2E {
         KubernetesNodes.await("the kubelet's login")
                 .until(() -> nodes.kubectl("get nodes").contains(NODE));
     }
+
+    /** After a restore, the log alone is of no use. */
+    @Test
+    @Order(6)
+    void replaysTheLogOntoTheScheduledSnapshot() {
+        shell("systemctl start quorate-snapshot-etcd.service");
+        nodes.kubectl("create namespace newest");
+        shell("kill -STOP $(pidof etcd); shred /var/lib/etcd/member/snap/db; kill -KILL $(pidof etcd)");
+
+        String diagnosis = refused("recover");
+        String repair = shell("quorate " + advice(diagnosis, "do: ") + " --yes");
+
+        assertThat(diagnosis).contains("on top of the snapshot one-etcd1-", "which regains");
+        assertThat(repair).contains("the log regained revisions");
+        assertThat(nodes.kubectl("get namespaces -o name")).contains("saved", "newest");
+    }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.feature.rescue.recover.plan;
 
+import dev.quorate.backup.salvage.BaseSnapshots;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.MemberAccess;
@@ -7,7 +8,6 @@ import dev.quorate.change.operation.OperationContext;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.cluster.home.KnownCluster;
-import dev.quorate.diagnosis.evidence.CombinedData;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
@@ -70,8 +70,8 @@ final class ForceNewCluster implements RecoveryOperation {
         RestoreStages stages = new RestoreStages(context, recovery);
         Path file = context.home().directory().resolve("snapshots").resolve("survivor-" + record.mark() + ".db");
         int voters = voters(context.home(), context.spec());
-        SurvivorChoice choice =
-                new SurvivorChoice(cluster, stages.nodes(), voters, from, CombinedData.snapshotsOf(context.home()));
+        SurvivorChoice choice = new SurvivorChoice(
+                cluster, stages.nodes(), voters, from, BaseSnapshots.of(context.home(), context.reached()));
         SalvageData step = new SalvageData(
                 choice, file, new HostRestoreTools(context.tools().binaries()), this::found);
         salvage = Optional.of(step);

@@ -1,5 +1,6 @@
 package dev.quorate.feature.rescue.recover.plan;
 
+import dev.quorate.backup.salvage.LogReplay;
 import dev.quorate.backup.snapshot.VerifiedSnapshot;
 import dev.quorate.format.datadir.UsablePart;
 import dev.quorate.kernel.plan.InformedStep;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Makes a snapshot of the data of the member that has most, without changing its data directory. */
 final class SalvageData extends InformedStep<Survivors> {
@@ -22,6 +24,7 @@ final class SalvageData extends InformedStep<Survivors> {
     private final HostRestoreTools tools;
     private final Consumer<Survivors> seen;
     private Optional<VerifiedSnapshot> salvaged = Optional.empty();
+    private Optional<String> regained = Optional.empty();
 
     /**
      * @param file the snapshot to write on the operator's machine
@@ -73,11 +76,8 @@ final class SalvageData extends InformedStep<Survivors> {
     protected void change(Survivors survivors) throws InterruptedException {
         Survivor best = survivors.found().getFirst();
         SalvagedLog.of(best.data()).keepWith(file);
-        Optional<UsablePart> part = best.data().part();
-        salvaged = Optional.of(
-                part.isPresent()
-                        ? new PartialSalvage(best.node(), part.get(), tools, choice.nodes()).saveTo(file)
-                        : new DataSalvage(best, tools).saveTo(file));
+        salvaged = Optional.of(new DataSalvage(best, tools).replay().saveTo(file, choice.baseOf(best)));
+        regained = LogReplay.regained(best.data(), file);
     }
 
     /** The snapshot, which an interrupted recovery may have made. */
@@ -87,6 +87,7 @@ final class SalvageData extends InformedStep<Survivors> {
 
     @Override
     public List<String> notes() {
-        return List.of("the surviving data was saved in " + file);
+        return Stream.concat(regained.stream(), Stream.of("the surviving data was saved in " + file))
+                .toList();
     }
 }

@@ -1,14 +1,23 @@
 package dev.quorate.feature.rescue.recover.plan;
 
+import dev.quorate.backup.salvage.SalvageSource;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.format.datadir.UsablePart;
 import java.util.Optional;
 
 /** A member whose data can still be read. */
 record Survivor(Node node, DataDirectory data) {
 
+    SalvageSource files() {
+        return SalvageSource.of(node, data);
+    }
+
     /** For example, {@code etcd1 has the data up to revision 795 (log index 812, term 4)}. */
     String described() {
+        if (data.part().flatMap(UsablePart::other).isPresent()) {
+            return node.name() + " has " + data.part().orElseThrow().text();
+        }
         if (data.part().isPresent()) {
             return "%s has %s%s"
                     .formatted(

@@ -1,13 +1,16 @@
 package dev.quorate.feature.rescue.recover.plan;
 
+import dev.quorate.backup.salvage.BaseSnapshots;
+import dev.quorate.backup.salvage.CombinedData;
+import dev.quorate.backup.salvage.SalvageSource;
 import dev.quorate.cluster.node.Node;
-import dev.quorate.diagnosis.evidence.CombinedData;
+import dev.quorate.format.datadir.OtherDatabase;
+import dev.quorate.format.datadir.UsablePart;
 import dev.quorate.kernel.plan.StepState;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * The members whose data a new cluster may be made from.
@@ -15,9 +18,9 @@ import java.util.stream.Collectors;
  * @param cluster its name
  * @param voters number of members that the cluster had
  * @param from the member that the operator has chosen, whatever the others have
- * @param snapshots files on this machine that a member's log may continue
+ * @param snapshots those that a member's log may continue
  */
-record SurvivorChoice(String cluster, List<Node> nodes, int voters, Optional<String> from, List<Path> snapshots) {
+record SurvivorChoice(String cluster, List<Node> nodes, int voters, Optional<String> from, BaseSnapshots snapshots) {
 
     SurvivorChoice {
         nodes = List.copyOf(nodes);
@@ -31,15 +34,28 @@ record SurvivorChoice(String cluster, List<Node> nodes, int voters, Optional<Str
                         .toList());
         boolean needsOthers =
                 from.isPresent() && chosen.stream().anyMatch(each -> each.data().mayGainByOtherDatabase());
-        var combined = new CombinedData(
-                (needsOthers ? Survivors.look(nodes) : chosen)
-                        .stream().collect(Collectors.toMap(each -> each.node().name(), Survivor::data)),
-                snapshots);
-        List<Survivor> best = new ArrayList<>();
-        for (Survivor each : chosen) {
-            best.add(new Survivor(each.node(), combined.bestFor(each.data())));
-        }
-        return Survivors.ranked(best, voters);
+        CombinedData combined = combined(needsOthers ? Survivors.look(nodes) : chosen);
+        List<SalvageSource> best =
+                needsOthers ? List.of(combined.bestFor(chosen.getFirst().files())) : combined.best();
+        return Survivors.ranked(
+                IntStream.range(0, chosen.size())
+                        .mapToObj(i ->
+                                new Survivor(chosen.get(i).node(), best.get(i).data()))
+                        .toList(),
+                voters);
+    }
+
+    /** What has the database that the log of {@code survivor} continues, if that is not its own. */
+    CombinedData baseOf(Survivor survivor) throws InterruptedException {
+        Optional<String> owner =
+                survivor.data().part().flatMap(UsablePart::other).map(OtherDatabase::name);
+        return combined(Survivors.look(nodes.stream()
+                .filter(node -> owner.equals(Optional.of(node.name())))
+                .toList()));
+    }
+
+    private CombinedData combined(List<Survivor> members) {
+        return new CombinedData(members.stream().map(Survivor::files).toList(), snapshots);
     }
 
     /** Why no new cluster may be made from {@code found}; empty if one may. */

@@ -110,7 +110,11 @@ record Survivors(List<Survivor> found, List<Survivor> damaged, int voters) {
                         .formatted(
                                 survivor.node().name(),
                                 survivor.data().lastIndex(),
-                                survivor.data().damage().orElse("")));
+                                survivor.data().damage().orElse("")
+                                        + survivor.data()
+                                                .unusedLog()
+                                                .map("; "::concat)
+                                                .orElse("")));
     }
 
     /** Why no new cluster may be made from them; empty if one may. */

@@ -2,11 +2,13 @@ package dev.quorate.feature.rescue.recover.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.backup.salvage.BaseSnapshots;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.format.datadir.LogEnd;
 import dev.quorate.format.datadir.LogPosition;
 import dev.quorate.format.datadir.MemberLog;
 import dev.quorate.kernel.plan.StepState;
+import dev.quorate.session.StateDirectory;
 import dev.quorate.testing.FakeHost;
 import dev.quorate.testing.TestNode;
 import java.nio.file.Path;
@@ -16,10 +18,12 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class SurvivorsTest {
+    private static final BaseSnapshots NO_SNAPSHOTS =
+            BaseSnapshots.of(new StateDirectory(Path.of("unused")), List.of());
 
     @Test
     void aChosenMemberWithoutDataIsRefused() {
-        SurvivorChoice choice = new SurvivorChoice("prod", List.of(), 3, Optional.of("etcd1"), List.of());
+        SurvivorChoice choice = new SurvivorChoice("prod", List.of(), 3, Optional.of("etcd1"), NO_SNAPSHOTS);
 
         assertThat(choice.refusal(new Survivors(List.of(), List.of(), 3)))
                 .contains(StepState.blocked(
@@ -29,7 +33,7 @@ class SurvivorsTest {
 
     @Test
     void aChosenMemberIsUsedEvenIfItHasAQuorumOfItsOwn() {
-        SurvivorChoice choice = new SurvivorChoice("prod", List.of(), 3, Optional.of("etcd1"), List.of());
+        SurvivorChoice choice = new SurvivorChoice("prod", List.of(), 3, Optional.of("etcd1"), NO_SNAPSHOTS);
 
         assertThat(choice.refusal(new Survivors(List.of(survivor(7, 9, Optional.empty())), List.of(), 1)))
                 .isEmpty();

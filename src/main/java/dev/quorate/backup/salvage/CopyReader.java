@@ -1,0 +1,88 @@
+package dev.quorate.backup.salvage;
+
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.format.datadir.DataDirectories;
+import dev.quorate.format.datadir.DataDirectory;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Reads copies of data directories, each with its write-ahead log, which may be in a copy of its own. */
+public record CopyReader(Host here, Consumer<String> notes) {
+
+    /**
+     * @param logs those of {@code --wal-dir}, in the order of the data directories
+     * @throws OperatorException if a log does not belong to its data directory
+     */
+    public List<SalvageSource> read(List<DataCopy> copies, List<DataCopy> logs) throws InterruptedException {
+        List<DataCopy> databases = copies.stream().filter(DataCopy::hasDatabase).toList();
+        boolean forAll = logs.size() == databases.size();
+        List<DataCopy> wanting =
+                databases.stream().filter(copy -> forAll || !copy.hasLog()).toList();
+        if (!logs.isEmpty() && logs.size() != wanting.size()) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "the number of WAL directories (%d) differs from the number of data directories that need one (%d)"
+                            .formatted(logs.size(), wanting.size()),
+                    "specify --wal-dir once for each data directory, in the same order");
+        }
+        Deque<DataCopy> given = new ArrayDeque<>(logs);
+        List<DataCopy> loose = new ArrayList<>(
+                copies.stream().filter(copy -> !copy.hasDatabase()).toList());
+        List<SalvageSource> members = new ArrayList<>();
+        for (DataCopy copy : databases) {
+            DataCopy whole = wanting.contains(copy) && !given.isEmpty()
+                    ? copy.withLogOf(given.pop())
+                    : withLooseLog(copy, loose);
+            examine(whole).ifPresentOrElse(members::add, () -> notes.accept(copy.name() + " has no data"));
+        }
+        for (DataCopy log : loose) {
+            files(log).ifPresent(members::add);
+        }
+        return members;
+    }
+
+    /** An archive of a whole host has the WAL directory somewhere else. Takes it out of {@code loose}. */
+    private DataCopy withLooseLog(DataCopy copy, List<DataCopy> loose) throws InterruptedException {
+        for (DataCopy log : copy.hasLog() ? List.<DataCopy>of() : List.copyOf(loose)) {
+            Optional<SalvageSource> both = files(copy.withLogOf(log));
+            if (both.isPresent() && belongTogether(both.get())) {
+                loose.remove(log);
+                return copy.withLogOf(log);
+            }
+        }
+        return copy;
+    }
+
+    private Optional<SalvageSource> examine(DataCopy copy) throws InterruptedException {
+        Optional<SalvageSource> found = files(copy);
+        if (found.isPresent() && copy.hasSeparateLog() && !belongTogether(found.get())) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "the write-ahead log does not match the database of " + copy.name(),
+                    "specify the WAL directory of the same member with --wal-dir");
+        }
+        return found;
+    }
+
+    private Optional<SalvageSource> files(DataCopy copy) throws InterruptedException {
+        return DataDirectories.local()
+                .examineCopy(copy.member(), copy.logDirectory())
+                .map(data -> new SalvageSource(copy.name(), here, copy.member(), copy.logDirectory(), data));
+    }
+
+    private static boolean belongTogether(SalvageSource member) throws InterruptedException {
+        DataDirectory data = member.data();
+        if (data.consistentIndex() == 0 || !data.log().exists()) {
+            return true;
+        }
+
+        return data.database().orElseThrow().cluster().members().stream().anyMatch(each -> each.id() == data.memberId())
+                && !member.contradicts(member);
+    }
+}

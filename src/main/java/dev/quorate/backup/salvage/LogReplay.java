@@ -1,0 +1,112 @@
+package dev.quorate.backup.salvage;
+
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.backup.snapshot.DownloadedSnapshot;
+import dev.quorate.backup.snapshot.VerifiedSnapshot;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.format.datadir.LogEnd;
+import dev.quorate.format.datadir.MemberLog;
+import dev.quorate.format.datadir.UsablePart;
+import dev.quorate.format.snapshot.SnapshotFile;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Turns the files of a stopped member into a snapshot that has everything in its write-ahead log. All work is done on a copy on the
+ * same host.
+ *
+ * <p>A member does not know of its last entries whether they are committed, and {@code --force-new-cluster} drops those,
+ * although clients may have been told that they were written. So the copy's log gets a record that all of it is committed.
+ *
+ * @param directory for the copy; it is created, and deleted after a success
+ */
+public record LogReplay(SalvageSource member, Path directory, SalvageTools tools) {
+
+    public static final Duration TIMEOUT = Duration.ofMinutes(30);
+
+    public static final ShellScript COPY = ShellScript.file("copy-data", "copy the data directory");
+
+    private static final ShellScript APPEND =
+            new ShellScript("complete the log", "truncate -s \"$2\" -- \"$1\" && cat >>\"$1\"");
+
+    private static final ShellScript APPLY = ShellScript.file("apply-log", "apply the log to the copied data");
+
+    /**
+     * Saves as much as can be saved, also of damaged files.
+     *
+     * @param others has the database that the log continues, if that is not its own
+     * @throws OperatorException if etcd does not start with the copy, or does not apply all entries
+     */
+    public VerifiedSnapshot saveTo(Path file, CombinedData others) throws InterruptedException {
+        Optional<UsablePart> part = member.data().part();
+        return part.isPresent() ? new PartialSalvage(this, part.get(), others).saveTo(file) : saveUndamagedTo(file);
+    }
+
+    /** Like {@link #saveTo}, for files that etcd can start with. */
+    public VerifiedSnapshot saveUndamagedTo(Path file) throws InterruptedException {
+        member.host()
+                .run(COPY.changes(member.directory(), member.logDirectory(), directory)
+                        .within(TIMEOUT))
+                .orThrow();
+        commit(member.host(), member.data(), copy().resolve("wal"));
+        applyLog();
+        return download(file, member.data().lastIndex());
+    }
+
+    /** What the log of {@code data} has added to another database, now that the result is in {@code file}. */
+    public static Optional<String> regained(DataDirectory data, Path file) {
+        return data.part().flatMap(UsablePart::other).map(other -> {
+            long before = other.database().revision();
+            long after = new SnapshotFile(file).currentRevision();
+            return after == before
+                    ? "the log changed no keys after " + other.text()
+                    : "the log regained revisions %d to %d, which %s lacks".formatted(before + 1, after, other.text());
+        });
+    }
+
+    /** Records in the log of {@code data}, or in a copy of it at {@code log}, that all entries are committed and that the member votes. */
+    public static void commit(Host host, DataDirectory data, Path log) throws InterruptedException {
+        MemberLog found = data.log();
+        LogEnd end = found.end();
+        host.run(APPEND.changes(log.resolve(end.file().getFileName()), end.position())
+                        .withInput(data.isLearner() ? found.commitOfAllAndPromotion() : found.commitOfAll()))
+                .orThrow();
+    }
+
+    /** Runs {@code etcd} alone on the data in {@code directory} until it has applied its log. */
+    public static void applyLog(Host host, Path etcd, Path directory) throws InterruptedException {
+        host.run(APPLY.changes(etcd, directory, TIMEOUT.toSeconds()).within(TIMEOUT.plusMinutes(1)))
+                .orThrow();
+    }
+
+    void applyLog() throws InterruptedException {
+        applyLog(member.host(), tools.etcd(directory), directory);
+    }
+
+    /** Saves the database of the copy, which must have the entry {@code last}, and deletes the copy. */
+    VerifiedSnapshot download(Path file, long last) throws InterruptedException {
+        VerifiedSnapshot snapshot = DownloadedSnapshot.save(
+                member.host(), SalvageSource.databaseIn(copy()), file, saved -> requireAll(saved, last));
+        member.host().files().delete(directory);
+        return snapshot;
+    }
+
+    private Path copy() {
+        return directory.resolve("data").resolve("member");
+    }
+
+    /** Before 3.5, the database records only the index of the last write, and a log can end with other entries. */
+    private void requireAll(VerifiedSnapshot snapshot, long wanted) {
+        if (snapshot.lastIndex() < wanted && tools.version().atLeast(new EtcdVersion(3, 5, 0))) {
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    "etcd applied the log only up to index %d of %d".formatted(snapshot.lastIndex(), wanted),
+                    "run the command again; the data of %s was not changed".formatted(member.name()));
+        }
+    }
+}

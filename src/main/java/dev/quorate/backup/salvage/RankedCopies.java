@@ -1,0 +1,173 @@
+package dev.quorate.backup.salvage;
+
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.adapter.etcd.Quorum;
+import dev.quorate.backup.destination.SnapshotLocations;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.format.datadir.DataDirectories;
+import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.format.datadir.MemberDatabase;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Copies of the data directories of one cluster, ranked as {@code recover force-new-cluster} ranks members.
+ *
+ * @param usable the one that keeps most comes first
+ */
+public record RankedCopies(List<SalvageSource> usable, List<SalvageSource> unusable, CombinedData others) {
+
+    /** @throws OperatorException if nothing can be saved, or the copies cannot be compared */
+    public static RankedCopies of(List<SalvageSource> members, BaseSnapshots snapshots) throws InterruptedException {
+        var others = new CombinedData(members, snapshots);
+        List<SalvageSource> all = others.best();
+        List<SalvageSource> usable = DataDirectory.byKeptData(all, SalvageSource::data);
+        var ranked = new RankedCopies(
+                usable, all.stream().filter(member -> !usable.contains(member)).toList(), others);
+        ranked.requireAny();
+        ranked.requireOneHistory();
+        return ranked;
+    }
+
+    private void requireAny() {
+        if (!usable.isEmpty()) {
+            return;
+        }
+        throw OperatorException.of(
+                ExitCode.ERROR,
+                String.join(
+                        "; ",
+                        Stream.concat(
+                                        Stream.of("no snapshot can be made"),
+                                        unusable.stream().map(RankedCopies::unused))
+                                .toList()),
+                "add the data directory of another member, or a snapshot of this cluster that the log continues: snapshot copy DIRECTORY backup.db FILE");
+    }
+
+    /** A restore starts the log again, so the positions in logs from before and after it say nothing about their order. */
+    private void requireOneHistory() throws InterruptedException {
+        DataDirectory first = best().data();
+        for (SalvageSource other : usable.subList(1, usable.size())) {
+            long cluster = other.data().clusterId();
+            if ((cluster != 0 && first.clusterId() != 0 && cluster != first.clusterId())
+                    || other.data().revision() > first.highestRevision()
+                    || (other.data().startable() && best().contradicts(other))) {
+                throw OperatorException.of(
+                        ExitCode.INVALID_INPUT,
+                        "the data directories are from different clusters, or from before and after a restore: "
+                                + usable.stream().map(RankedCopies::origin).collect(Collectors.joining(", ")),
+                        "specify only the directories of one cluster; if they are in an archive, unpack it first");
+            }
+        }
+    }
+
+    private static String origin(SalvageSource member) {
+        return "%s (cluster %x, revision %d)"
+                .formatted(
+                        member.name(), member.data().clusterId(), member.data().revision());
+    }
+
+    public SalvageSource best() {
+        return usable.getFirst();
+    }
+
+    /** A line for each copy, the best first. */
+    public List<String> ranking() {
+        List<String> lines = new ArrayList<>();
+        for (SalvageSource member : usable) {
+            DataDirectory data = member.data();
+            String has = data.part()
+                    .map(part -> "is damaged (%s); it still has %s"
+                            .formatted(data.damage().orElse(""), part.text()))
+                    .orElse("has its database and its log up to index %d (term %d)"
+                            .formatted(data.lastIndex(), data.lastTerm()));
+            lines.add(
+                    (usable.size() > 1 ? (lines.size() + 1) + ". " : "") + member.name() + " " + has + unusedLog(data));
+        }
+        unusable.forEach(member -> lines.add(unused(member)));
+        return lines;
+    }
+
+    private static String unused(SalvageSource member) {
+        return member.name() + " cannot be used: " + member.data().damage().orElse("") + unusedLog(member.data());
+    }
+
+    private static String unusedLog(DataDirectory data) {
+        return data.unusedLog().map("; "::concat).orElse("");
+    }
+
+    /** etcd acknowledges a write only when a majority has it in its log, so the complete logs of any majority have every such write. */
+    public String loss() {
+        DataDirectory best = best().data();
+        long complete = Stream.concat(usable.stream(), unusable.stream())
+                .map(SalvageSource::data)
+                .filter(this::isKeptCompletely)
+                .mapToLong(DataDirectory::memberId)
+                .distinct()
+                .count();
+        if (best.voters() > 0 && complete >= Quorum.majorityOf(best.voters())) {
+            return "no acknowledged write is lost, provided that etcd had stopped before its files were copied";
+        }
+        if (!best.log().exists()) {
+            return "warning: any writes after revision %d are lost, because they are only in the write-ahead log; if it has its own directory, add --wal-dir DIRECTORY"
+                    .formatted(best.revision());
+        }
+        String lost = "warning: any writes after log index %d are lost"
+                .formatted(best.kept().index());
+        // The number is not given, because after a restore the database of etcd 3.4 also lists the old members.
+        return best.voters() == 1
+                ? lost
+                : lost
+                        + "; if the cluster had other members, add their data directories, because a majority has every acknowledged write";
+    }
+
+    private boolean isKeptCompletely(DataDirectory data) {
+        DataDirectory best = best().data();
+        return data.log().exists()
+                && data.log().damage().isEmpty()
+                && !data.logEndsBefore(data)
+                && data.log().last().compareTo(best.kept()) <= 0
+                && best.database().stream()
+                        .flatMap(found -> found.cluster().members().stream())
+                        .anyMatch(member -> member.id() == data.memberId() && !member.learner());
+    }
+
+    /** The version that the cluster last had. @throws OperatorException if the files do not say */
+    public EtcdVersion version() throws InterruptedException {
+        DataDirectory data = best().data();
+        Optional<EtcdVersion> stored =
+                data.database().flatMap(found -> found.cluster().clusterVersion());
+        return Stream.of(
+                        stored,
+                        DataDirectories.local().clusterVersion(best().logDirectory()),
+                        data.database().flatMap(MemberDatabase::storageVersion))
+                .flatMap(Optional::stream)
+                .max(Comparator.naturalOrder())
+                .orElseThrow(() -> OperatorException.of(
+                        ExitCode.ERROR,
+                        best().name()
+                                + " does not record a version of etcd, so its member never joined a running cluster",
+                        "specify the data directory of another member"));
+    }
+
+    /** A warning for each of the snapshots that has more than the result at {@code revision}. */
+    public List<String> laterSnapshots(long revision) throws InterruptedException {
+        List<String> warnings = new ArrayList<>();
+        for (SnapshotLocations.Found snapshot :
+                others.snapshots().newestFirst(best().data().clusterId())) {
+            others.snapshots()
+                    .read(snapshot, _ -> false)
+                    .map(changes -> changes.database().revision())
+                    .filter(later -> later > revision)
+                    .ifPresent(later -> warnings.add(
+                            "warning: the snapshot %s has revision %d, so it is newer or from another cluster"
+                                    .formatted(snapshot.location(), later)));
+        }
+        return warnings;
+    }
+}

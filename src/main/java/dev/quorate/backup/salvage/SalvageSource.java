@@ -1,0 +1,47 @@
+package dev.quorate.backup.salvage;
+
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.format.datadir.DataDirectories;
+import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.format.datadir.NewestChanges;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * The files of a member, and what was found in them.
+ *
+ * @param name of the member, or of the copy of its data directory
+ * @param directory the one that contains {@code snap}
+ */
+public record SalvageSource(String name, Host host, Path directory, Path logDirectory, DataDirectory data) {
+
+    public static SalvageSource of(Node node, DataDirectory data) {
+        return new SalvageSource(node.name(), node.host(), node.data(), node.logDirectory(), data);
+    }
+
+    SalvageSource with(DataDirectory other) {
+        return new SalvageSource(name, host, directory, logDirectory, other);
+    }
+
+    Path database() {
+        return databaseIn(directory);
+    }
+
+    static Path databaseIn(Path member) {
+        return member.resolve("snap").resolve("db");
+    }
+
+    /** Whether its log has the entry at which the own database of {@code other} ends, but has not led to that database. */
+    boolean contradicts(SalvageSource other) throws InterruptedException {
+        Optional<NewestChanges> base = other.reader().newestChanges(other.database());
+        return base.isPresent()
+                && data.entries().hasIndex(base.get().database().cluster().consistentIndex())
+                && reader().writesAfter(base.get(), logDirectory, data.entries())
+                        .isEmpty();
+    }
+
+    DataDirectories reader() {
+        return DataDirectories.on(host);
+    }
+}

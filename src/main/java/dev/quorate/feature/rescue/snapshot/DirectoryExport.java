@@ -1,0 +1,211 @@
+package dev.quorate.feature.rescue.snapshot;
+
+import dev.quorate.backup.destination.PointFlags;
+import dev.quorate.backup.destination.SnapshotLocations;
+import dev.quorate.backup.salvage.BaseSnapshots;
+import dev.quorate.backup.salvage.CopyReader;
+import dev.quorate.backup.salvage.DataCopy;
+import dev.quorate.backup.salvage.LocalSalvageTools;
+import dev.quorate.backup.salvage.LogReplay;
+import dev.quorate.backup.salvage.RankedCopies;
+import dev.quorate.backup.salvage.SalvageSource;
+import dev.quorate.backup.snapshot.LocalStorage;
+import dev.quorate.backup.snapshot.StoredSnapshot;
+import dev.quorate.backup.snapshot.VerifiedSnapshot;
+import dev.quorate.backup.snapshot.WorkDirectory;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.feature.SharedServices;
+import dev.quorate.format.snapshot.DataArchive;
+import dev.quorate.format.snapshot.SnapshotFaults;
+import dev.quorate.format.snapshot.SnapshotFile;
+import dev.quorate.kernel.command.CompletionKind;
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.ValueTypes;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Writes the best possible snapshot from copies of data directories. It needs neither a cluster nor a context. */
+record DirectoryExport(SharedServices shared) {
+
+    static final Flag<List<String>> WAL = Flag.repeated(
+            "wal-dir",
+            ValueTypes.TEXT.named("directory").completing(CompletionKind.DIRECTORY),
+            "the WAL directory of a data directory, if it is separate, or an archive of it");
+
+    /** Whether {@code snapshot copy} is asked to read data directories. */
+    static boolean isRequested(Invocation line, List<String> sources) {
+        return line.given(WAL) || sources.size() > 1 || isData(sources.getFirst(), line::note);
+    }
+
+    /** A directory that has snapshots means the newest of them, as long as it ends with a slash. */
+    private static boolean isData(String word, Consumer<String> notes) {
+        Path path = Path.of(word);
+        if (word.isEmpty() || !Files.isDirectory(path)) {
+            return DataArchive.isOne(new SnapshotFile(path));
+        }
+        boolean data = DataCopy.isAt(path);
+        if (data && !word.endsWith("/")) {
+            return true;
+        }
+        if (new LocalStorage(path).snapshots().isEmpty()) {
+            return !DataCopy.below(path).isEmpty();
+        }
+        if (data) {
+            notes.accept("warning: " + word
+                    + " is also a data directory; to read its data instead of a snapshot in it, omit the final /");
+        }
+        return false;
+    }
+
+    /** @param sources data directories and archives of them, and snapshots that their logs may continue */
+    void run(Invocation line, List<String> sources, SnapshotLocations.Target target) throws InterruptedException {
+        PointFlags.requireNone(line, sources.getFirst());
+        try (WorkDirectory work = WorkDirectory.in(shared.home())) {
+            List<DataCopy> copies = new ArrayList<>();
+            List<SnapshotLocations.Found> snapshots = new ArrayList<>();
+            for (String word : sources.stream().distinct().toList()) {
+                if (isData(word, line::note)) {
+                    copies.addAll(open(Path.of(word), work));
+                } else {
+                    snapshots.add(snapshot(word, line));
+                }
+            }
+            List<DataCopy> logs =
+                    line.get(WAL).stream().map(word -> log(Path.of(word), work)).toList();
+            List<DataCopy> all = Stream.concat(copies.stream(), logs.stream()).toList();
+            requireUsable(copies, all, target);
+
+            Map<Path, Instant> before = DataCopy.modified(all);
+            var ranked = RankedCopies.of(
+                    new CopyReader(shared.thisMachine(), line::note).read(copies, logs),
+                    BaseSnapshots.of(shared.home(), snapshots));
+            ranked.ranking().forEach(line::note);
+            if (line.dryRun()) {
+                line.note(ranked.loss());
+                line.note("would make a snapshot from " + ranked.best().name());
+                return;
+            }
+            VerifiedSnapshot made = make(line, ranked, work, () -> requireUnchanged(before, DataCopy.modified(all)));
+            store(line, ranked, made, target);
+        }
+    }
+
+    private SnapshotLocations.Found snapshot(String word, Invocation line) throws InterruptedException {
+        if (Files.isDirectory(Path.of(word)) && !word.endsWith("/")) {
+            throw noData(Path.of(word));
+        }
+        return shared.backups().locations().snapshot(word, line::note);
+    }
+
+    private static List<DataCopy> open(Path path, WorkDirectory work) {
+        if (Files.isDirectory(path)) {
+            return DataCopy.below(path);
+        }
+        return DataCopy.inArchive(
+                path, SnapshotFaults.reading(path, () -> Files.createTempDirectory(work.path(), "archive")));
+    }
+
+    private static DataCopy log(Path path, WorkDirectory work) {
+        List<DataCopy> found = Files.isDirectory(path) || DataArchive.isOne(new SnapshotFile(path))
+                ? open(path, work).stream().filter(DataCopy::hasLog).toList()
+                : List.of();
+        if (found.size() != 1) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "--wal-dir %s contains %s write-ahead log"
+                            .formatted(path, found.isEmpty() ? "no" : "more than one"),
+                    "specify the directory that has the .wal files of the member");
+        }
+        return found.getFirst();
+    }
+
+    private static OperatorException noData(Path path) {
+        return OperatorException.of(
+                ExitCode.INVALID_INPUT,
+                path + " contains no data directory of etcd",
+                "specify the directory that contains member/snap/db");
+    }
+
+    private static void requireUsable(List<DataCopy> copies, List<DataCopy> all, SnapshotLocations.Target target)
+            throws InterruptedException {
+        if (copies.isEmpty()) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS,
+                    "several sources and --wal-dir are only for data directories, and no source is one",
+                    "copy one snapshot at a time");
+        }
+        if (!(target.storage() instanceof LocalStorage(Path directory))) {
+            return;
+        }
+        if ((target.name().isEmpty() && DataCopy.isAt(directory))
+                || all.stream().anyMatch(copy -> copy.contains(directory))) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "the snapshot would be written into the data directory " + directory,
+                    "specify a file in another directory as the last argument");
+        }
+        if (target.name().filter(name -> Files.exists(directory.resolve(name))).isPresent()) {
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    directory.resolve(target.name().orElseThrow()).normalize() + " already exists",
+                    "specify a new file as the last argument; a snapshot is never overwritten");
+        }
+    }
+
+    /** Files that change while they are read also cause other failures, which would mislead. */
+    private VerifiedSnapshot make(Invocation line, RankedCopies ranked, WorkDirectory work, Runnable check)
+            throws InterruptedException {
+        var tools = new LocalSalvageTools(shared.thisMachine(), shared.binaries(), ranked.version(), line::note);
+        line.note("making a snapshot from %s (etcd %s)"
+                .formatted(ranked.best().name(), tools.version().minorVersion()));
+        try {
+            return new LogReplay(ranked.best(), work.path().resolve("replay"), tools)
+                    .saveTo(work.path().resolve("made.db"), ranked.others());
+        } finally {
+            check.run();
+        }
+    }
+
+    private static void requireUnchanged(Map<Path, Instant> before, Map<Path, Instant> after) {
+        after.keySet().stream()
+                .filter(file -> !Objects.equals(before.get(file), after.get(file)))
+                .min(Comparator.naturalOrder())
+                .ifPresent(file -> {
+                    throw OperatorException.of(
+                            ExitCode.ERROR,
+                            file + " changed while it was being read",
+                            "if etcd is running on this directory, stop it first, or use snapshot save");
+                });
+    }
+
+    private void store(Invocation line, RankedCopies ranked, VerifiedSnapshot made, SnapshotLocations.Target target)
+            throws InterruptedException {
+        long revision = new SnapshotFile(made.file()).currentRevision();
+        SalvageSource best = ranked.best();
+        Instant written = Collections.max(
+                DataCopy.modified(List.of(new DataCopy(best.name(), best.directory(), best.logDirectory())))
+                        .values());
+        StoredSnapshot snapshot = made.withManifest(written, "", best.data().clusterId(), revision);
+        var copy = new SnapshotCopier(shared.home())
+                .copy(
+                        new SnapshotLocations.Found(new LocalStorage(made.file().resolveSibling("")), snapshot),
+                        new SnapshotLocations.Target(
+                                target.storage(), target.name().or(() -> Optional.of("salvaged-" + revision + ".db"))));
+        LogReplay.regained(best.data(), made.file()).ifPresent(line::note);
+        line.note(ranked.loss());
+        ranked.laterSnapshots(revision).forEach(line::note);
+        line.print(new StoredSnapshotsView(List.of(copy)));
+    }
+}
