@@ -40,7 +40,7 @@ public interface Host {
 
     /** The services of another manager, which {@code manager} controls by commands on the host. */
     default Services services(Function<Host, Services> manager) {
-        return manager.apply(this);
+        return new InspectedServices(manager.apply(this), Sleeper.real());
     }
 
     HostFacts facts() throws InterruptedException;

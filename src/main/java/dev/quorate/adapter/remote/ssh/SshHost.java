@@ -101,7 +101,7 @@ final class SshHost implements Host {
 
     @Override
     public Services services() {
-        return new SystemdServices(this);
+        return services(_ -> new SystemdServices(this));
     }
 
     @Override

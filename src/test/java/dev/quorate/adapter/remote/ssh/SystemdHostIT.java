@@ -131,6 +131,23 @@ class SystemdHostIT {
         assertThat(services.logTail("napper", 50)).contains("dozing");
     }
 
+    /** On some kernels, systemctl fails in this way although the signal was sent. */
+    @Test
+    void aKillIsJudgedByTheProcess() throws Exception {
+        Services services = sleeper("doomed", "");
+        services.start("doomed");
+        String failing =
+                "#!/bin/sh\n/usr/bin/systemctl \"$@\" || exit\n[ \"$1\" != kill ] || { echo Input/output error >&2; exit 1; }\n";
+        host.files().write(Path.of("/usr/local/bin/systemctl"), bytes(failing), FileAccess.PROGRAM);
+        try {
+            services.kill("doomed");
+        } finally {
+            hosts.run("etcd1", "rm", "/usr/local/bin/systemctl");
+        }
+
+        assertThat(services.status("doomed").alive()).isFalse();
+    }
+
     @Test
     void startingWaitsForNoQuorumAndFailsWithoutAUnit() throws Exception {
         unit("waiter", "[Service]\nType=notify\nTimeoutStartSec=60\nExecStart=/bin/sleep 4714\n");

@@ -108,7 +108,7 @@ class ReplaceMemberE2E {
         hosts.run("etcd2", "sh", "-ec", """
             sed -i 's/^RestartSec=.*/RestartSec=600/' /etc/systemd/system/etcd.service
             systemctl daemon-reload
-            systemctl kill --signal=KILL etcd
+            systemctl kill --signal=KILL etcd || true
             timeout 60 sh -c 'until systemctl show -p SubState etcd | grep -q auto-restart; do sleep 0.1; done'
             """);
         NodeSpec member = cluster().member("etcd2");

@@ -79,7 +79,7 @@ class BackupAgentOnHostIT {
         assertThat(cluster.refused("snapshot schedule --continuous --yes")).contains("--package");
         cluster.run("snapshot schedule --continuous --yes --package " + archive);
         cluster.run("put key right");
-        cluster.hosts().run("etcd1", "systemctl", "kill", "--signal=KILL", SERVICE);
+        cluster.hosts().run("etcd1", "sh", "-c", "kill -KILL $(systemctl show -p MainPID --value " + SERVICE + ")");
         putAndAwaitBackup("other later");
         Instant right = Instant.now();
         putAndAwaitBackup("key wrong");
