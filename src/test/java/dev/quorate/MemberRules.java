@@ -73,7 +73,7 @@ abstract class MemberRules {
                 .isSubsetOf("""
                         AdoptedFile ChangeRecords CopyLogin DistributeCertificates ForcedUnitStart HostRestoreTools HostStorage InstallBackupAgent
                         KeepRecord LinkBinaries MemberSources PartialSalvage RecordCopies ReplacedManifest RestoreData SecondCluster
-                        MemberManifest ServiceFiles StagedData UpdateClusterFile WantedFile
+                        ServiceFiles StagedData UpdateClusterFile WantedFile
                         """.split("\\s+"));
     }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.adapter.remote;
 
+import dev.quorate.base.time.Sleeper;
 import java.nio.file.Path;
 import java.util.function.Function;
 

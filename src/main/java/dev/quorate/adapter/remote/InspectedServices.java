@@ -1,5 +1,14 @@
 package dev.quorate.adapter.remote;
 
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.time.Polling;
+import dev.quorate.base.time.Sleeper;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
 /**
  * Judges a stop or a signal by the state of the service afterwards, not by the exit status of the tool. For example, on some kernels
  * {@code systemctl kill} fails with "Failed to send signal SIGKILL to auxiliary processes" although the process is dead.

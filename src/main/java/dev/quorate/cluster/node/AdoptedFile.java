@@ -17,6 +17,9 @@ import java.util.List;
  */
 public record AdoptedFile(Host host, Path path) {
 
+    private static final ShellScript BORROW = ShellScript.file("replace-file", "replace a file");
+    private static final ShellScript PUT_BACK =
+            new ShellScript("restore a file", "mv -f -- \"$2\" \"$(readlink -f -- \"$1\")\"");
     private static final ShellScript REPLACE = ShellScript.file("replace-foreign-file", "replace a file");
 
     /** The changes that a plan shows for an edit: the file, then the lines that differ. */
@@ -45,6 +48,16 @@ public record AdoptedFile(Host host, Path path) {
     /** Like {@link #write}, with the content of another file on the host, which is deleted. */
     public String moveFrom(Path content) throws InterruptedException {
         return replace(content, "");
+    }
+
+    /** Replaces the content until {@link #putBack}. The file itself is kept as {@code original}, and the new content also as {@code copy}. */
+    public void writeTemporarily(byte[] content, Path original, Path copy) throws InterruptedException {
+        host.run(BORROW.changes(path, original, copy).withInput(content)).orThrow();
+    }
+
+    /** Undoes {@link #writeTemporarily}. */
+    public void putBack(Path original) throws InterruptedException {
+        host.run(PUT_BACK.changes(path, original)).orThrow();
     }
 
     private Path staged(Path near, byte[] content) throws InterruptedException {

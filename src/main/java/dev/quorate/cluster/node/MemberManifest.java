@@ -58,7 +58,8 @@ public record MemberManifest(StaticPods.ManifestFiles files, PodManifest content
 
     /** Replaces the manifest of a stopped pod at once. A copy that the operator has moved elsewhere is not changed. */
     public void replaceWhileStopped(Host host, String text) throws InterruptedException {
-        host.files().write(StaticPods.stoppedManifest(POD), text.getBytes(StandardCharsets.UTF_8), access);
+        new AdoptedFile(host, files.current())
+                .writeAs(StaticPods.stoppedManifest(POD), text.getBytes(StandardCharsets.UTF_8));
     }
 
     /** The refusal of a host without a manifest. */

@@ -2,7 +2,7 @@ package dev.quorate.feature.practice.drill;
 
 import dev.quorate.adapter.remote.HostFiles;
 import dev.quorate.adapter.remote.ShellCommand;
-import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.cluster.node.AdoptedFile;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.TemporaryFlags;
@@ -23,11 +23,6 @@ import java.util.Optional;
  * replacement, which shows whether the operator has written the file since.
  */
 record ReplacedFile(NodeLayout member, Path path) {
-
-    private static final ShellScript REPLACE = ShellScript.file("replace-file", "replace a file");
-
-    private static final ShellScript RESTORE =
-            new ShellScript("restore a file", "mv -f -- \"$2\" \"$(readlink -f -- \"$1\")\"");
 
     /** The file with the options of {@code member}. */
     private static ReplacedFile configuration(NodeLayout member) {
@@ -111,11 +106,12 @@ record ReplacedFile(NodeLayout member, Path path) {
     }
 
     void replace(String content) throws InterruptedException {
-        change(REPLACE.changes(path, original(), replacement()).withInput(content.getBytes(StandardCharsets.UTF_8)));
+        new AdoptedFile(member.host(), path)
+                .writeTemporarily(content.getBytes(StandardCharsets.UTF_8), original(), replacement());
+        reload();
     }
 
-    private void change(ShellCommand command) throws InterruptedException {
-        member.host().run(command).orThrow();
+    private void reload() throws InterruptedException {
         if (member.runtime().hasSshHosts()
                 && path.equals(member.spec().service().file())) {
             member.host()
@@ -141,7 +137,8 @@ record ReplacedFile(NodeLayout member, Path path) {
                     if (equalsFile(replacement()) && !equalsFile(original())) {
                         drill.requireQuorumWithout(member.node());
                         DrillContext.crash(member.node());
-                        change(RESTORE.changes(path, original()));
+                        new AdoptedFile(member.host(), path).putBack(original());
+                        reload();
                     }
                     if (equalsFile(original())) {
                         member.host().files().delete(original());

@@ -14,7 +14,9 @@ cp --attributes-only --preserve=all -- "$file" "$new"
 attributes() { stat -c '%a %u %g %C' -- "$1" 2>/dev/null || true; }
 [ "$(attributes "$new")" = "$(attributes "$file")" ] || { echo "cannot keep the owner, mode and label of $file" >&2; exit 1; }
 touch -- "$new"
-name=${target%/*}/${file##*/}.before-quorate-$(date -u +%Y%m%dT%H%M%SZ)
+base=${file##*/}
+# The manifest of a stopped pod has a suffix for that time.
+name=${target%/*}/${base%.stopped}.before-quorate-$(date -u +%Y%m%dT%H%M%SZ)
 copy=$name number=1
 while [ -e "$copy" ]; do
     number=$((number + 1))
