@@ -3,7 +3,11 @@ package dev.quorate.adapter.remote;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.testing.FakeHost;
 import java.lang.reflect.Proxy;
+import org.junit.jupiter.api.Test;
 
 class InspectedServicesTest {
 

@@ -5,13 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.Program;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.adapter.remote.ssh.SshHosts;
+import dev.quorate.adapter.remote.ssh.SshLimits;
+import dev.quorate.adapter.remote.ssh.SshQuestions;
+import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.hosts.SshClusterHosts;
+import dev.quorate.model.spec.file.ClusterFile;
+import dev.quorate.session.StateDirectory;
 import dev.quorate.testing.BuiltProgram;
+import dev.quorate.testing.RuntimeContract;
+import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.WriteLoad;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -77,6 +87,28 @@ public record HostedCluster(Path home, TestHosts hosts, int size) implements Aut
 
     public List<String> hostNames() {
         return hosts.names().subList(0, size);
+    }
+
+    public KnownCluster known() {
+        return KnownCluster.of(ClusterFile.read(file()), new StateDirectory(home.resolve("quorate")));
+    }
+
+    /** Connections to the hosts, as the operator has them. */
+    public SshHosts connect() {
+        return new SshHosts(SshQuestions.nobody(), Map.of("HOME", home.toString()), SshLimits.USUAL);
+    }
+
+    /** Runs {@link RuntimeContract} on the last member, and waits until the cluster is healthy again. */
+    public void checkRuntime(RuntimeContract.WhileStopped more) throws InterruptedException {
+        try (SshHosts connections = connect()) {
+            KnownCluster cluster = known();
+            new RuntimeContract(cluster.layouts(new SshClusterHosts(() -> connections).open(cluster.spec())::of)
+                            .getLast())
+                    .check(more);
+        }
+        Waits.await("all members")
+                .untilAsserted(() ->
+                        assertThat(console().run("recover", "prod").output()).contains("prod: healthy"));
     }
 
     public Program console() {

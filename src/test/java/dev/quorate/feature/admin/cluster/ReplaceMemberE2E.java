@@ -7,6 +7,7 @@ import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.etcd.grpc.GrpcClients;
+import dev.quorate.adapter.remote.ssh.SshHosts;
 import dev.quorate.adapter.remote.ssh.SshQuestions;
 import dev.quorate.adapter.x509.IssuedCertificate;
 import dev.quorate.change.operation.ClusterOperation;
@@ -17,6 +18,7 @@ import dev.quorate.change.stages.ReplaceMember;
 import dev.quorate.change.step.member.RestartRules;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.hosts.SshClusterHosts;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.plan.PlanListener;
 import dev.quorate.kernel.plan.PlanReport;
@@ -29,9 +31,11 @@ import dev.quorate.model.spec.file.ClusterFile;
 import dev.quorate.model.spec.file.ClusterText;
 import dev.quorate.session.health.MemberState;
 import dev.quorate.testing.LocalCluster;
+import dev.quorate.testing.RuntimeContract;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.IndependentClient;
 import dev.quorate.testing.etcd.SteadyWriter;
+import dev.quorate.testing.hosts.HostedCluster;
 import dev.quorate.testing.hosts.TestHosts;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -64,6 +68,18 @@ class ReplaceMemberE2E {
         KnownCluster cluster = TestClusters.known(home, spec());
         cluster.keep();
         change(cluster, new ClusterUp(OPTIONS));
+    }
+
+    @Test
+    @Order(0)
+    void unitsKeepTheContractOfARuntime() throws Exception {
+        try (SshHosts connections = new HostedCluster(home, hosts, 3).connect()) {
+            new RuntimeContract(cluster()
+                            .layouts(new SshClusterHosts(() -> connections).open(spec())::of)
+                            .getLast())
+                    .check();
+        }
+        change(cluster(), new ClusterUp(OPTIONS));
     }
 
     @Test

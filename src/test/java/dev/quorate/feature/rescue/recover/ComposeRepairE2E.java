@@ -30,6 +30,7 @@ class ComposeRepairE2E {
             assertThat(commands).singleElement().asString().startsWith("member replace etcd2");
             assertThat(console.refused("cluster upgrade 3.7 --cluster prod --yes"))
                     .contains("change the image of one container at a time");
+            console.checkRuntime(_ -> {});
             cluster.assertRepaired(cluster.acknowledged());
         }
     }

@@ -2,8 +2,8 @@ package dev.quorate.feature.rescue.recover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.cluster.node.MemberManifest;
 import dev.quorate.testing.hosts.AdoptedNodes;
-import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -14,10 +14,16 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(900)
 class StaticPodsE2E {
     @Test
-    void theFirstNodeIsAdoptedWithItsPeersAndRepairedAfterItHasLostItsData(@TempDir Path home) throws IOException {
+    void theFirstNodeIsAdoptedWithItsPeersAndRepairedAfterItHasLostItsData(@TempDir Path home) throws Exception {
         try (AdoptedNodes cluster = new AdoptedNodes(home)) {
             cluster.console().assertNoDrift();
             cluster.nodes().kubectl("create namespace shop");
+            cluster.console().checkRuntime(node -> {
+                MemberManifest manifest = MemberManifest.of(node);
+                manifest.replaceWhileStopped(node.host(), manifest.content().text());
+                assertThat(cluster.nodes().shell("etcd3", "cat /etc/kubernetes/etcd.yaml.before-quorate-*"))
+                        .isEqualToIgnoringWhitespace(manifest.content().text());
+            });
             String second = cluster.manifest("etcd2");
 
             // With a log this short, a leader that starts empty may catch up by itself.
