@@ -12,6 +12,7 @@ import dev.quorate.change.step.host.CheckClocks;
 import dev.quorate.change.step.host.ConfigureFirewall;
 import dev.quorate.change.step.host.CreateUser;
 import dev.quorate.change.step.host.PrepareDirectories;
+import dev.quorate.change.step.host.UnlessAllocated;
 import dev.quorate.change.step.host.WriteProfile;
 import dev.quorate.change.step.member.AwaitHealthy;
 import dev.quorate.change.step.member.CheckMembers;
@@ -152,8 +153,10 @@ public final class ClusterStages {
     public Stage createUsers() {
         return Stage.parallel(
                         reached,
-                        layout -> new CreateUser(
-                                layout.host(), layout.spec().service().account()))
+                        layout -> new UnlessAllocated(
+                                layout.node(),
+                                new CreateUser(
+                                        layout.host(), layout.spec().service().account())))
                 .onlyIf(MemberRuntime.of(spec).installsOnHosts());
     }
 
@@ -171,7 +174,10 @@ public final class ClusterStages {
 
     /** Creates the directories of members. */
     public Stage prepareDirectories() {
-        return Stage.parallel(reached, layout -> new PrepareDirectories(layout.host(), cluster.directories(layout)));
+        return Stage.parallel(
+                reached,
+                layout -> new UnlessAllocated(
+                        layout.node(), new PrepareDirectories(layout.host(), cluster.directories(layout))));
     }
 
     public Stage distributeCertificates() {

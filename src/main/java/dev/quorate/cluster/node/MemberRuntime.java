@@ -130,6 +130,16 @@ public interface MemberRuntime {
 
     // Data
 
+    /** Asks the host if the cluster file may not know. */
+    default DataOwner dataOwner(Node node) throws InterruptedException {
+        return new DataOwner(node.owner(), false);
+    }
+
+    /** Whether {@code node} is defined with another data directory, which {@link #checkDefinition} refuses unless the plan reverts it. */
+    default boolean hasOtherDataDirectory(Node node) throws InterruptedException {
+        return false;
+    }
+
     /**
      * Gives a member that was added to the cluster its first data, if its settings cannot be changed to make it join.
      *

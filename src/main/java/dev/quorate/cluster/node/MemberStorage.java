@@ -153,9 +153,14 @@ public record MemberStorage(Node node, Path path, Kind kind, String mark) {
                         node.owner().isPresent() ? ", which only root can read" : "");
     }
 
-    /** Creates {@link #staged}, empty. */
+    /**
+     * Creates {@link #staged}. If that is inside the member's directory and that is missing, it is created for the member's user: the member
+     * could not start in a directory of root's.
+     */
     public void stage() throws InterruptedException {
-        node.host().files().delete(staged());
+        if (kind == Kind.MOUNTED && node.host().files().stat(path).isEmpty()) {
+            node.host().files().makeDirectory(path, DataOwner.of(node).directory());
+        }
         node.host().files().makeDirectory(staged(), FileAccess.PRIVATE_DIRECTORY);
     }
 
@@ -175,7 +180,7 @@ public record MemberStorage(Node node, Path path, Kind kind, String mark) {
                         .stat(path)
                         .filter(wanted.asShared()::accepts)
                         .isEmpty()) {
-            node.host().files().makeDirectory(path, wanted.access());
+            node.host().files().makeDirectory(path, DataOwner.of(node).directory());
         }
         move(entries, restored, path);
     }

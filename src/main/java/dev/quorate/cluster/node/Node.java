@@ -82,6 +82,20 @@ public record Node(
         }
     }
 
+    /** The same member with other settings. */
+    public Node with(NodeSettings other) {
+        return new Node(
+                name,
+                host,
+                definition,
+                program,
+                new Configuration(configuration.form(), configuration.file(), other),
+                owner,
+                joined,
+                formerName,
+                adopted);
+    }
+
     /** The same member with another program. */
     public Node running(InstalledEtcd newProgram) {
         return new Node(name, host, definition, newProgram, configuration, owner, joined, formerName, adopted);

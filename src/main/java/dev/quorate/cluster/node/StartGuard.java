@@ -77,10 +77,14 @@ public record StartGuard(Node node) {
 
     /** Lets a member start that is to join without data, or whose log has moved. Otherwise the drop-in stays. */
     public void allowStart() throws InterruptedException {
-        Optional<String> present = present();
-        if (present.isPresent() && !(node.joined() && present.get().strip().equals(text()))) {
+        if (node.joined() ? isOutdated() : exists()) {
             change(node.joined() ? text() : "", List.of());
         }
+    }
+
+    /** Whether the drop-in exists, but is for another log. */
+    public boolean isOutdated() throws InterruptedException {
+        return present().filter(found -> !found.strip().equals(text())).isPresent();
     }
 
     /** Whether the drop-in exists, whichever log it is for. */

@@ -61,6 +61,10 @@ public record StorageProblem(Kind kind, String path) {
 
     public static List<StorageProblem> of(Node node) throws InterruptedException {
         List<StorageProblem> problems = new ArrayList<>(inspect(node));
+        if (problems.stream().anyMatch(problem -> problem.kind == Kind.CLOSED)
+                && DataOwner.of(node).allocated()) {
+            problems.removeIf(problem -> problem.kind == Kind.CLOSED); // systemd mounts the directory for the process
+        }
         Path root = node.host().root();
         if (root.getNameCount() > 0) { // a process of this machine
             MemberStorage.of(node, "").stream()

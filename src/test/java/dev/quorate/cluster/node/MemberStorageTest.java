@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.local.LocalHost;
+import dev.quorate.adapter.remote.local.LocalService;
 import dev.quorate.adapter.remote.local.Supervisor;
 import dev.quorate.base.time.Sleeper;
 import dev.quorate.change.step.member.MoveDataAside;
@@ -27,7 +28,7 @@ class MemberStorageTest {
     void staysOnTheFileSystemThatASymbolicLinkLeadsTo() throws Exception {
         Path disk = Files.createDirectory(directory.toRealPath().resolve("disk"));
         Path link = Files.createSymbolicLink(directory.resolve("etcd"), disk);
-        Host host = new LocalHost("etcd1", new Supervisor(Map.of(), Sleeper.real()));
+        Host host = new LocalHost("etcd1", stoppedEtcd());
 
         Node node = TestNode.on(host, link);
 
@@ -84,7 +85,7 @@ class MemberStorageTest {
     void aProcessOfThisMachineHasNoDataMovedOutsideOfItsFolder() throws Exception {
         Path disk = linkedNode().dataDirectory().toRealPath();
         Path root = Files.createDirectory(directory.toRealPath().resolve("etcd1"));
-        Host host = new LocalHost("etcd1", root, new Supervisor(Map.of(), Sleeper.real()));
+        Host host = new LocalHost("etcd1", root, stoppedEtcd());
         Node node = TestNode.on(host, Files.createSymbolicLink(root.resolve("etcd"), disk));
 
         assertThat(new MoveDataAside(node, "now").inspect())
@@ -97,7 +98,16 @@ class MemberStorageTest {
         Path disk = directory.toRealPath().resolve("disk");
         Files.createDirectories(disk.resolve("lost+found"));
         Files.writeString(Files.createDirectories(disk.resolve("member")).resolve("db"), "keys");
-        Host host = new LocalHost("etcd1", new Supervisor(Map.of(), Sleeper.real()));
+        Host host = new LocalHost("etcd1", stoppedEtcd());
         return TestNode.on(host, Files.createSymbolicLink(directory.resolve("etcd"), disk));
+    }
+
+    private Supervisor stoppedEtcd() {
+        return new Supervisor(
+                Map.of(
+                        "etcd.service",
+                        new LocalService(
+                                List.of("etcd"), directory.resolve("none.log"), directory.resolve("none.process"))),
+                Sleeper.real());
     }
 }

@@ -160,6 +160,17 @@ public final class PodRuntime implements MemberRuntime {
     }
 
     @Override
+    public boolean hasOtherDataDirectory(Node node) throws InterruptedException {
+        return MemberManifest.on(node.host())
+                .flatMap(found -> found.content()
+                        .settings(node.program().version())
+                        .settings()
+                        .path(Setting.DATA_DIR))
+                .filter(directory -> !directory.equals(node.dataDirectory()))
+                .isPresent();
+    }
+
+    @Override
     public Optional<GuardStep> guardDefinition(Node node) {
         return Optional.of(new GuardManifest(node));
     }

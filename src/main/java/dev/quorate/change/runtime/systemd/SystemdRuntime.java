@@ -1,5 +1,6 @@
 package dev.quorate.change.runtime.systemd;
 
+import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.change.runtime.ForceFlag;
@@ -7,6 +8,7 @@ import dev.quorate.change.runtime.InstalledRuntime;
 import dev.quorate.change.step.host.ContentComparison;
 import dev.quorate.change.step.host.WantedFile;
 import dev.quorate.change.step.member.AdoptedFileGuard;
+import dev.quorate.cluster.node.DataOwner;
 import dev.quorate.cluster.node.EditScope;
 import dev.quorate.cluster.node.ForcedStart;
 import dev.quorate.cluster.node.MemberOwner;
@@ -22,6 +24,7 @@ import java.util.Optional;
 public final class SystemdRuntime extends InstalledRuntime {
 
     private static final ShellScript DISABLE = ShellScript.file("disable-service", "disable the unit");
+    private static final ShellScript OWNER = ShellScript.file("data-owner", "find the owner of the data");
 
     @Override
     public ServiceSpec.Manager manager() {
@@ -77,6 +80,22 @@ public final class SystemdRuntime extends InstalledRuntime {
                 layout.adopted()
                         ? new DisableService(layout.node())
                         : new RemoveService(layout.host(), layout.spec().service()));
+    }
+
+    /** The unit of an adopted member may have {@code DynamicUser=}, or another user than it had at the adoption. */
+    @Override
+    public DataOwner dataOwner(Node node) throws InterruptedException {
+        String[] found = node.adopted()
+                ? node.host()
+                        .run(OWNER.reads(node.service(), node.dataDirectory()))
+                        .orThrow()
+                        .text()
+                        .strip()
+                        .split("[ :]", 3)
+                : new String[0];
+        return found.length < 3
+                ? super.dataOwner(node)
+                : new DataOwner(Optional.of(new FileAccess.Owner(found[1], found[2])), found[0].equals("dynamic"));
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.quorate.change.step.host;
 
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.cluster.node.DataOwner;
 import dev.quorate.cluster.node.MemberStorage;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.kernel.plan.Stage;
@@ -68,7 +69,9 @@ public record PrepareLogDirectory(Node node) implements Step {
                             .formatted(log(), found.equals("link") ? "link" : "mount point"),
                     "mount the disk on a parent directory of wal-dir");
         }
-        if (found.equals("writable") || log().startsWith(node.dataDirectory())) {
+        if (found.equals("writable")
+                || log().startsWith(node.dataDirectory())
+                || DataOwner.of(node).allocated()) {
             return StepState.done();
         }
         if (found.equals("closed") && !isOnlyOfTheMember()) {

@@ -1,7 +1,9 @@
 package dev.quorate.change.step.member;
 
+import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.cluster.node.MemberStorage;
 import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.OpenFiles;
 import dev.quorate.cluster.node.StorageProblem;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.Step;
@@ -30,6 +32,11 @@ public final class MoveDataAside implements Step {
 
     @Override
     public StepState inspect() throws InterruptedException {
+        ServiceStatus status = node.status();
+        Optional<StepState.Blocked> elsewhere = OpenFiles.of(node, status).refusal();
+        if (elsewhere.isPresent()) {
+            return elsewhere.get();
+        }
         List<Change> changes = plannedChanges();
         if (changes.isEmpty()) {
             return StorageProblem.ofMissingDisk(node).map(StepState.class::cast).orElse(StepState.done("no data"));
@@ -38,7 +45,7 @@ public final class MoveDataAside implements Step {
         if (refusal.isPresent()) {
             return refusal.get();
         }
-        if (!node.status().inactive()) {
+        if (!status.inactive()) {
             return new StepState.UnknownUntil(StopMember.TITLE, "", changes);
         }
         return StepState.needed("the member has data", changes);

@@ -1,7 +1,9 @@
 package dev.quorate.change.step.member;
 
+import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.cluster.node.MemberStorage;
 import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.OpenFiles;
 import dev.quorate.cluster.node.StorageProblem;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
@@ -20,6 +22,11 @@ public record PurgeData(Node node) implements Step {
 
     @Override
     public StepState inspect() throws InterruptedException {
+        ServiceStatus status = node.status();
+        Optional<StepState.Blocked> elsewhere = OpenFiles.of(node, status).refusal();
+        if (elsewhere.isPresent()) {
+            return elsewhere.get();
+        }
         List<String> changes = new ArrayList<>();
         for (MemberStorage storage : MemberStorage.of(node, "")) {
             storage.purged().forEach(path -> changes.add("delete " + path));
@@ -31,7 +38,7 @@ public record PurgeData(Node node) implements Step {
         if (refusal.isPresent()) {
             return refusal.get();
         }
-        if (!node.status().inactive()) {
+        if (!status.inactive()) {
             return StepState.unknownUntil(StopMember.TITLE, changes);
         }
         return StepState.needed("the member has data", changes);

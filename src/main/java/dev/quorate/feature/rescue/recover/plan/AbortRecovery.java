@@ -13,11 +13,15 @@ import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.RunningCluster;
+import dev.quorate.cluster.node.StartGuard;
 import dev.quorate.cluster.records.RevisionRecord;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
+import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.session.health.ClusterProbe;
@@ -91,7 +95,7 @@ final class AbortRecovery implements ClusterOperation {
         List<NodeLayout> withNewData = new ArrayList<>();
         boolean touched = false;
         for (NodeLayout member : context.reached()) {
-            RecoveryProgress.OnHost host = RecoveryProgress.OnHost.of(member.node(), record);
+            RecoveryProgress.OnHost host = RecoveryProgress.OnHost.of(record.asRecorded(member.node()), record);
             touched |= host.touched();
             if (record.verified() || host.progress() == StagedData.Progress.REPLACED) {
                 withNewData.add(member);
@@ -139,12 +143,13 @@ final class AbortRecovery implements ClusterOperation {
     @Override
     public List<Stage> plan(OperationContext context) {
         List<StagedData> staged = context.reached().stream()
-                .map(member -> new StagedData(member.node(), record.mark()))
+                .map(member -> new StagedData(record.asRecorded(member.node()), record.mark()))
                 .toList();
         return Stage.sequence(
                 List.of(Stage.parallel(staged, PutBackData::new).onlyIf(outcome == Outcome.PUT_BACK)),
                 outcome == Outcome.NEW_DATA ? recordNewCluster(context) : List.of(),
                 List.of(
+                        Stage.parallel(staged, data -> new CorrectStartGuard(data.node())),
                         Stage.parallel(staged, data -> new RemoveRecoveryFiles(data, true)),
                         Stage.oneByOne(
                                 journals(context),
@@ -195,5 +200,29 @@ final class AbortRecovery implements ClusterOperation {
         line.note("the recovery was aborted: " + outcome.text);
         line.note("to see what to do next, run 'recover %s'"
                 .formatted(cluster.spec().name()));
+    }
+
+    /** A drop-in for another directory, as a recovery of an earlier release could write it, would refuse every start. */
+    private record CorrectStartGuard(Node node) implements Step {
+
+        @Override
+        public StepLabel label() {
+            return new StepLabel("correct drop-in", node.name());
+        }
+
+        @Override
+        public StepState inspect() throws InterruptedException {
+            StartGuard guard = new StartGuard(node);
+            return node.joined() && guard.isOutdated()
+                    ? StepState.needed(
+                            "it checks another directory than " + node.logDirectory(),
+                            List.of("write " + guard.dropIn()))
+                    : StepState.done();
+        }
+
+        @Override
+        public void apply() throws InterruptedException {
+            new StartGuard(node).allowStart();
+        }
     }
 }

@@ -5,6 +5,7 @@ import dev.quorate.adapter.etcd.Advisory;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.cluster.node.ForcedStart;
 import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.OpenFiles;
 import dev.quorate.kernel.plan.CheckStep;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
@@ -40,6 +41,10 @@ record CheckInPlace(String cluster, Node member, List<Node> nodes, int voters) i
 
     @Override
     public StepState inspect() throws InterruptedException {
+        Optional<StepState.Blocked> elsewhere = OpenFiles.of(member).refusal();
+        if (elsewhere.isPresent()) {
+            return elsewhere.get();
+        }
         Optional<String> obstacle = member.runtime().forcedStart(member).flatMap(ForcedStart::obstacle);
         if (obstacle.isPresent()) {
             return StepState.blocked(obstacle.get(), "run the command without --in-place");

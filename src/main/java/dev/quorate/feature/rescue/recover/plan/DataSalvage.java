@@ -5,6 +5,7 @@ import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.backup.salvage.LogReplay;
 import dev.quorate.backup.salvage.SalvageTools;
+import dev.quorate.backup.snapshot.HostRestoreTools;
 import dev.quorate.backup.snapshot.RestoreTool;
 import dev.quorate.backup.snapshot.VerifiedSnapshot;
 import dev.quorate.cluster.node.MemberStorage;

@@ -1,5 +1,6 @@
 package dev.quorate.feature.rescue.recover.plan;
 
+import dev.quorate.adapter.remote.FileFacts;
 import dev.quorate.backup.salvage.BaseSnapshots;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
@@ -8,6 +9,7 @@ import dev.quorate.change.operation.OperationContext;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.node.Node;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
@@ -17,15 +19,20 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Makes a new cluster with the data of the surviving member that has most, after the quorum was lost for good. */
 final class ForceNewCluster implements RecoveryOperation {
 
     static final String NAME = "recover force-new-cluster";
 
+    /** A database of this size fits into the room that every host was checked for. */
+    private static final long COVERED_SIZE = 32 << 20;
+
     private final String cluster;
     private final Recovery recovery;
     private final Optional<String> from;
+    private long largest;
     private Optional<Survivors> survivors = Optional.empty();
     private Optional<SalvageData> salvage = Optional.empty();
 
@@ -57,6 +64,16 @@ final class ForceNewCluster implements RecoveryOperation {
     @Override
     public void survey(OperationContext context) throws InterruptedException {
         recovery.survey(context, subject(from), Optional.empty(), from);
+        largest = 0;
+        for (Node node : OperationContext.nodes(context.reached())) {
+            largest = Math.max(
+                    largest,
+                    node.host()
+                            .files()
+                            .stat(node.data().resolve("snap").resolve("db"))
+                            .map(FileFacts::size)
+                            .orElse(0L));
+        }
     }
 
     @Override
@@ -72,14 +89,19 @@ final class ForceNewCluster implements RecoveryOperation {
         int voters = voters(context.home(), context.spec());
         SurvivorChoice choice = new SurvivorChoice(
                 cluster, stages.nodes(), voters, from, BaseSnapshots.of(context.home(), context.reached()));
-        SalvageData step = new SalvageData(
-                choice, file, new HostRestoreTools(context.tools().binaries()), this::found);
+        SalvageData step = new SalvageData(choice, file, stages.tools(), this::found);
         salvage = Optional.of(step);
         Path journal = RecoveryRecord.file(context.home());
         Stage check = Stage.of(new CheckSurvivors(choice, file, journal));
         return Stage.sequence(
-                List.of(recovery.checkLeftOut(context), check.onlyIf(!record.verified())),
-                stages.all(List.of(stages.stopMembers(), Stage.of(step)), file, recovery.bump()));
+                List.of(recovery.checkLeftOut(context), check.onlyIf(!record.verified()), checkRoom(context)),
+                stages.all(Stage.sequence(stages.stopForReading(), List.of(Stage.of(step))), file, recovery.bump()));
+    }
+
+    /** The size of the data is known only after the hosts were checked. An interrupted recovery has used the room already. */
+    private Stage checkRoom(OperationContext context) {
+        return Stage.parallel(context.reached(), member -> recovery.check(member, Set.of(), largest))
+                .onlyIf(largest > COVERED_SIZE && !recovery.continues());
     }
 
     private static int voters(ClusterDirectory home, ClusterSpec spec) {

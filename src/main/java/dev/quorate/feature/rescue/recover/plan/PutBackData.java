@@ -4,7 +4,6 @@ import dev.quorate.change.step.member.StopMember;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,12 +16,11 @@ record PutBackData(StagedData data) implements Step {
 
     @Override
     public StepState inspect() throws InterruptedException {
-        List<Path> parked = data.parked();
-        if (parked.isEmpty() && data.progress() != StagedData.Progress.REPLACED) {
+        if (!data.isTouched()) {
             return StepState.done("has its old data");
         }
         List<String> changes = new ArrayList<>(List.of("stop the member, and move its new data aside"));
-        parked.forEach(path -> changes.add("move the contents of " + path + " back"));
+        data.parked().forEach(path -> changes.add("move the contents of " + path + " back"));
         return StepState.needed("its data was replaced", changes);
     }
 

@@ -32,6 +32,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -103,11 +104,12 @@ final class Recovery {
     void survey(OperationContext context, String subject, Optional<Path> snapshot, Optional<String> from)
             throws InterruptedException {
         RecoveryRecord fresh = fresh(
-                context.spec(),
-                subject,
-                context.timestamp(),
-                new RecoveryRequest(snapshot, from, Optional.empty(), bump, without),
-                RevisionBump.highestIn(context));
+                        context.spec(),
+                        subject,
+                        context.timestamp(),
+                        new RecoveryRequest(snapshot, from, Optional.empty(), bump, without),
+                        RevisionBump.highestIn(context))
+                .of(OperationContext.nodes(context.reached()));
         RecoveryRecord found = RecoveryRecord.of(context.home(), fresh);
         continued = found.equals(fresh)
                 ? Optional.empty()
@@ -197,7 +199,7 @@ final class Recovery {
 
     private RecoveryRecord fresh(ClusterSpec spec, String subject, String mark, RecoveryRequest request, long highest) {
         return new RecoveryRecord(
-                clock.instant(), subject + " " + commonTo(spec), mark, token, false, request, highest);
+                clock.instant(), subject + " " + commonTo(spec), mark, token, false, request, highest, Map.of());
     }
 
     /**

@@ -94,7 +94,7 @@ public final class RecoveryProgress {
             boolean replaced = progress == StagedData.Progress.REPLACED;
             boolean lost = node.host().files().stat(node.data()).isEmpty()
                     || ((replaced || record.verified()) && isDamaged(node));
-            return new OnHost(progress, replaced || !staged.parked().isEmpty(), lost);
+            return new OnHost(progress, staged.isTouched(), lost);
         }
 
         private static boolean isDamaged(Node node) throws InterruptedException {

@@ -6,16 +6,25 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.step.host.KeepRecord;
 import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.node.Node;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.model.nodeconfig.Setting;
 import java.io.IOException;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
 import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What an interrupted recovery needs to continue.
@@ -26,6 +35,7 @@ import java.util.Optional;
  * @param token the token of the new cluster
  * @param verified whether the new cluster is complete, so that only temporary files are left to delete
  * @param highest the highest revision that the old cluster was known to have; all members must get the same new one
+ * @param directories the data directory and that of the log, by member; empty in the records of earlier releases
  */
 record RecoveryRecord(
         Instant begun,
@@ -34,7 +44,8 @@ record RecoveryRecord(
         String token,
         boolean verified,
         RecoveryRequest request,
-        long highest) {
+        long highest,
+        Map<String, List<Path>> directories) {
 
     /** After this time, a recovery begins again: the hosts may have changed too much. */
     private static final Duration VALID = Duration.ofHours(24);
@@ -80,9 +91,9 @@ record RecoveryRecord(
         }
     }
 
-    /** Returns nothing if the file is incomplete. The last line is optional. */
+    /** Returns nothing if the file is incomplete. The lines after the tenth are optional. */
     private static Optional<RecoveryRecord> parse(List<String> lines) {
-        return lines.size() == 10 || lines.size() == 11
+        return lines.size() >= 10
                 ? Optional.of(new RecoveryRecord(
                         Instant.ofEpochSecond(Long.parseLong(lines.getFirst())),
                         lines.get(1),
@@ -90,12 +101,43 @@ record RecoveryRecord(
                         lines.get(3),
                         Boolean.parseBoolean(lines.get(4)),
                         RecoveryRequest.parse(lines.subList(5, 10)),
-                        lines.size() == 11 ? Long.parseLong(lines.getLast()) : 0))
+                        lines.size() > 10 ? Long.parseLong(lines.get(10)) : 0,
+                        parseDirectories(lines.stream().skip(11))))
                 : Optional.empty();
     }
 
     RecoveryRecord afterVerification() {
-        return new RecoveryRecord(begun, subject, mark, token, true, request, highest);
+        return new RecoveryRecord(begun, subject, mark, token, true, request, highest, directories);
+    }
+
+    private static Map<String, List<Path>> parseDirectories(Stream<String> lines) {
+        Map<String, List<Path>> directories = new TreeMap<>();
+        lines.map(line -> List.of(line.split(" ")))
+                .filter(words -> words.size() == 3)
+                .forEach(words -> directories.put(
+                        words.getFirst(),
+                        words.stream()
+                                .skip(1)
+                                .map(word -> Path.of(URLDecoder.decode(word, StandardCharsets.UTF_8)))
+                                .toList()));
+        return directories;
+    }
+
+    /** The same record, with the directories of {@code nodes}. */
+    RecoveryRecord of(List<Node> nodes) {
+        Map<String, List<Path>> all = new TreeMap<>();
+        nodes.forEach(node -> all.put(node.name(), List.of(node.dataDirectory(), node.logDirectory())));
+        return new RecoveryRecord(begun, subject, mark, token, verified, request, highest, all);
+    }
+
+    /** {@code node} with the directories that the recovery worked on, whatever the cluster file says now. */
+    Node asRecorded(Node node) {
+        List<Path> recorded = directories.get(node.name());
+        if (recorded == null || recorded.equals(List.of(node.dataDirectory(), node.logDirectory()))) {
+            return node;
+        }
+        return node.with(
+                node.settings().with(Setting.DATA_DIR, recorded.getFirst()).with(Setting.WAL_DIR, recorded.getLast()));
     }
 
     /** The step that writes it. */
@@ -105,6 +147,11 @@ record RecoveryRecord(
 
     String text() {
         return begun.getEpochSecond() + "\n" + subject + "\n" + mark + "\n" + token + "\n" + verified + "\n"
-                + request.text() + highest + "\n";
+                + request.text() + highest + "\n"
+                + directories.entrySet().stream()
+                        .map(member -> member.getValue().stream()
+                                .map(path -> URLEncoder.encode(path.toString(), StandardCharsets.UTF_8))
+                                .collect(Collectors.joining(" ", member.getKey() + " ", "\n")))
+                        .collect(Collectors.joining());
     }
 }

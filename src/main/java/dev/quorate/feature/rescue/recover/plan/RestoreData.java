@@ -1,6 +1,7 @@
 package dev.quorate.feature.rescue.recover.plan;
 
 import dev.quorate.adapter.remote.FileAccess;
+import dev.quorate.backup.snapshot.HostRestoreTools;
 import dev.quorate.backup.snapshot.RestoreRequest;
 import dev.quorate.backup.snapshot.RestoreTool;
 import dev.quorate.base.job.ByteProgress;
@@ -66,7 +67,7 @@ record RestoreData(
     public void apply() throws InterruptedException {
         Node node = data.node();
         data.begin();
-        Path copy = data.directory().resolve("snapshot.db");
+        Path copy = data.snapshot();
         if (new SnapshotFile(snapshot).isDatabaseCopy()) {
             node.host().files().upload(snapshot, copy, FileAccess.PRIVATE);
         } else {

@@ -1,5 +1,6 @@
 package dev.quorate.feature.rescue.recover.plan;
 
+import dev.quorate.backup.snapshot.HostRestoreTools;
 import dev.quorate.change.kubernetes.ApiServers;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.stages.ClusterStages;
@@ -9,9 +10,11 @@ import dev.quorate.change.stages.RecordCluster;
 import dev.quorate.change.stages.RemovalStages;
 import dev.quorate.change.step.member.StartMember;
 import dev.quorate.cluster.identity.ExcludedMember;
+import dev.quorate.cluster.node.MemberMove;
 import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.kernel.plan.CheckPreconditions;
 import dev.quorate.kernel.plan.Deferred;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
@@ -21,6 +24,8 @@ import dev.quorate.model.spec.NodeSpec;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /**
  * The stages that make a new cluster of all members of a cluster file, with the data of one snapshot. Hosts that lost more
@@ -33,6 +38,8 @@ final class RestoreStages {
     private final ClusterStages stages;
     private final List<Node> nodes;
     private final List<StagedData> staged;
+    private final List<StopOldMember> stops;
+    private final HostRestoreTools tools;
     private final ApiServers apiServers;
     private final List<ExcludedMember> leftOut;
 
@@ -53,6 +60,11 @@ final class RestoreStages {
         this.nodes = OperationContext.nodes(cluster.reached());
         this.staged =
                 nodes.stream().map(node -> new StagedData(node, record.mark())).toList();
+        this.tools = new HostRestoreTools(given.tools().binaries());
+        this.stops = IntStream.range(0, staged.size())
+                .mapToObj(index -> new StopOldMember(
+                        staged.get(index), installed(given.reached().get(index))))
+                .toList();
     }
 
     /** The members whose hosts are used, all of which start the new cluster: those on record as still to join, too. */
@@ -75,6 +87,23 @@ final class RestoreStages {
                 .toList();
     }
 
+    /** A member whose data directory the cluster file changes runs with the old one until it is stopped. */
+    private static Node installed(NodeLayout member) {
+        return member.move()
+                .filter(move -> move.formerHosts().isEmpty())
+                .map(MemberMove::former)
+                .orElse(member.node());
+    }
+
+    HostRestoreTools tools() {
+        return tools;
+    }
+
+    /** The stages after which the data of a member can be read: it must be stopped, and nothing that is needed later may be missing. */
+    List<Stage> stopForReading() {
+        return List.of(Stage.parallel(staged, data -> new ProvideRestoreTools(data, tools)), stopMembers());
+    }
+
     List<Node> nodes() {
         return nodes;
     }
@@ -94,6 +123,7 @@ final class RestoreStages {
         HostPreparation preparation = new HostPreparation(cluster, stages);
         return Stage.sequence(
                 List.of(
+                        CheckPreconditions.of(cluster.spec().name(), List.of(stopMembers())),
                         preparation.checkAuthority(),
                         Stage.of(record.keep("record recovery", cluster)),
                         findClients(),
@@ -111,13 +141,15 @@ final class RestoreStages {
                 .onlyIf(MemberRuntime.of(cluster.spec()).hasSshHosts());
     }
 
-    Stage stopMembers() {
-        return Stage.parallel(staged, StopOldMember::new);
+    private Stage stopMembers() {
+        return Stage.parallel(stops, Function.identity());
     }
 
     /** Replaces the data of all members by that of {@code snapshot}, and starts them. */
     private List<Stage> replaceData(Path snapshot, long bump) {
-        HostRestoreTools tools = new HostRestoreTools(cluster.tools().binaries());
+        RestoredData restored = new RestoredData(
+                snapshot,
+                new RevisionBump(bump, record.highest(), cluster.spec().etcd().version()));
         return List.of(
                 Stage.parallel(staged, data -> new RestoreData(data, record, snapshot, bump, tools)),
                 apiServers.stop(() -> replaced(staged)),
@@ -128,7 +160,7 @@ final class RestoreStages {
                 Stage.of(afterwards(cluster.awaitHealthy(), staged)),
                 stages.rememberMembers(),
                 Stage.of(afterwards(new RecordCluster(cluster, cluster.reached(), leftOut), staged)),
-                Stage.of(new VerifyNewCluster(cluster.etcd(), nodes)));
+                Stage.of(new VerifyNewCluster(cluster.etcd(), nodes, restored)));
     }
 
     private List<Stage> finish() {

@@ -1,6 +1,7 @@
 package dev.quorate.feature.rescue.recover.plan;
 
 import dev.quorate.backup.salvage.LogReplay;
+import dev.quorate.backup.snapshot.HostRestoreTools;
 import dev.quorate.backup.snapshot.VerifiedSnapshot;
 import dev.quorate.format.datadir.UsablePart;
 import dev.quorate.kernel.plan.InformedStep;

@@ -1,5 +1,6 @@
 package dev.quorate.feature.rescue.recover.plan;
 
+import dev.quorate.backup.snapshot.HostRestoreTools;
 import dev.quorate.change.stages.FenceMember;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.kernel.plan.InformedStep;

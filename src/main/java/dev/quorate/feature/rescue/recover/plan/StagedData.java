@@ -3,6 +3,7 @@ package dev.quorate.feature.rescue.recover.plan;
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.HostFiles;
 import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.cluster.node.DataOwner;
 import dev.quorate.cluster.node.MemberStorage;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.kernel.plan.Change;
@@ -97,20 +98,26 @@ final class StagedData {
         return directory.staged().resolve(DATA);
     }
 
-    /** Creates the directories to restore into, empty. */
+    /** Creates the directories for the files of the recovery, without what an interrupted restore has left in them. */
     void begin() throws InterruptedException {
         for (MemberStorage directory : directories()) {
             directory.stage();
+            files().delete(restored(directory));
         }
+        files().delete(snapshot());
+    }
+
+    /** Where the snapshot is copied to. */
+    Path snapshot() throws InterruptedException {
+        return directory().resolve("snapshot.db");
     }
 
     /** Records that the new data is complete, and gives it to the member's user. */
     void complete() throws InterruptedException {
-        if (node.owner().isPresent()) {
+        Optional<FileAccess.Owner> owner = DataOwner.of(node).owner();
+        if (owner.isPresent()) {
             for (MemberStorage directory : directories()) {
-                node.host()
-                        .run(GIVE.changes(node.owner().get(), restored(directory)))
-                        .orThrow();
+                node.host().run(GIVE.changes(owner.get(), restored(directory))).orThrow();
             }
         }
         write(RESTORED);
@@ -171,6 +178,11 @@ final class StagedData {
             }
         }
         return parked;
+    }
+
+    /** Whether {@link #replace} has begun to move files. */
+    boolean isTouched() throws InterruptedException {
+        return !parked().isEmpty() || files().stat(receipt(PARKED)).isPresent() || progress() == Progress.REPLACED;
     }
 
     /** Whether there are files of the recovery besides the old data. */

@@ -1,12 +1,20 @@
 package dev.quorate.feature.rescue.recover.plan;
 
 import dev.quorate.change.step.member.StopMember;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.OpenFiles;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
+import java.util.Optional;
 
-/** Stops a member before its data is replaced. One that already runs with the new data is left running. */
-record StopOldMember(StagedData data) implements Step {
+/**
+ * Stops a member before its data is replaced. One that already runs with the new data is left running. This is the last moment at which
+ * its process shows where the data really is.
+ *
+ * @param installed the member with the directories that its host has for it now
+ */
+record StopOldMember(StagedData data, Node installed) implements Step {
 
     @Override
     public StepLabel label() {
@@ -15,9 +23,11 @@ record StopOldMember(StagedData data) implements Step {
 
     @Override
     public StepState inspect() throws InterruptedException {
-        return data.progress() == StagedData.Progress.REPLACED
-                ? StepState.done("has its new data")
-                : member().inspect();
+        if (data.progress() == StagedData.Progress.REPLACED) {
+            return StepState.done("has its new data");
+        }
+        Optional<StepState.Blocked> elsewhere = OpenFiles.of(installed).refusal();
+        return elsewhere.isPresent() ? elsewhere.get() : member().inspect();
     }
 
     @Override

@@ -11,14 +11,16 @@ import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Proves that all members belong to one cluster, that it has no others, and that a key written through one is read through
- * all.
+ * Proves that all members belong to one cluster, that it has no others, that they serve the restored data, and that a key written
+ * through one is read through all.
  */
 final class VerifyNewCluster implements Step {
 
@@ -27,10 +29,13 @@ final class VerifyNewCluster implements Step {
 
     private final RunningCluster cluster;
     private final List<Node> nodes;
+    private final RestoredData restored;
+    private final List<String> warnings = new ArrayList<>();
     private boolean verified;
     private String note = "";
 
-    VerifyNewCluster(RunningCluster cluster, List<Node> nodes) {
+    VerifyNewCluster(RunningCluster cluster, List<Node> nodes, RestoredData restored) {
+        this.restored = restored;
         this.cluster = cluster;
         this.nodes = List.copyOf(nodes);
     }
@@ -44,11 +49,13 @@ final class VerifyNewCluster implements Step {
     public StepState inspect() {
         return verified
                 ? StepState.done(note)
-                : StepState.needed("check the cluster ID and the member list, then write, read and delete a key");
+                : StepState.needed(
+                        "check the cluster ID, the member list and the restored keys, then write, read and delete a key");
     }
 
     @Override
     public void apply() throws InterruptedException {
+        warnings.addAll(restored.compareFiles(nodes));
         try (EtcdClient client = cluster.connect()) {
             long id = only(client.endpoints().stream()
                     .map(endpoint ->
@@ -59,12 +66,13 @@ final class VerifyNewCluster implements Step {
             note = "cluster %x, revision %d%s"
                     .formatted(id, revision, revision >= RAISED ? " (raised so that clients notice the new data)" : "");
             disarmOldAlarms(client);
+            restored.compareKeys(client).ifPresent(warnings::add);
             new WriteReadCheck(cluster.name(), nodes, cluster.clients(), cluster.settings()).apply();
         } catch (OperatorException e) {
             if (!e.failure().refusal().isAboutLogin()) {
                 throw e;
             }
-            note = "cluster %x; no test key was written, because authentication is enabled"
+            note = "cluster %x; no key was compared and no test key was written, because authentication is enabled"
                     .formatted(clusterIdOnDisk());
         }
         verified = true;
@@ -129,6 +137,6 @@ final class VerifyNewCluster implements Step {
 
     @Override
     public List<String> notes() {
-        return List.of(note);
+        return Stream.concat(Stream.of(note), warnings.stream()).toList();
     }
 }

@@ -3,11 +3,18 @@ package dev.quorate.feature.rescue.recover.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.model.nodeconfig.NodeSettings;
+import dev.quorate.model.nodeconfig.Setting;
+import dev.quorate.testing.FakeHost;
+import dev.quorate.testing.TestNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -48,6 +55,19 @@ class RecoveryRecordTest {
     }
 
     @Test
+    void anAbortFindsTheDirectoriesAlthoughTheClusterFileWasEdited() throws IOException {
+        FakeHost host = new FakeHost("etcd1");
+        Node before = TestNode.on(
+                host, NodeSettings.NONE.with(Setting.DATA_DIR, "/srv/my data").with(Setting.WAL_DIR, "/wal/etcd"));
+        keep(fresh(NOW, "restore a.db", "first").of(List.of(before)).text());
+
+        Node recorded =
+                of(fresh(NOW, "restore a.db", "second")).asRecorded(TestNode.on(host, Path.of("/var/lib/etcd")));
+
+        assertThat(recorded.stateDirectories()).containsExactly(Path.of("/srv/my data"), Path.of("/wal/etcd"));
+    }
+
+    @Test
     void anIncompleteRecordIsIgnored() throws IOException {
         keep("1766026800\nrestore a.db\n");
         RecoveryRecord fresh = fresh(NOW, "restore a.db", "second");
@@ -79,7 +99,8 @@ class RecoveryRecordTest {
                         Optional.empty(),
                         5,
                         Set.of("etcd3", "etcd2")),
-                16);
+                16,
+                Map.of());
     }
 
     private void keep(String text) throws IOException {

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
@@ -81,7 +82,8 @@ class RestoreClusterTest {
                                 "first",
                                 false,
                                 new RecoveryRequest(Optional.of(FILE), Optional.empty(), Optional.empty(), 0, Set.of()),
-                                0)
+                                0,
+                                Map.of())
                         .text());
 
         assertThat(restore.size()).isZero();

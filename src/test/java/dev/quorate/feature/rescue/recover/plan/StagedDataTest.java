@@ -22,6 +22,7 @@ class StagedDataTest {
 
     private final FakeHost host = new FakeHost("etcd1")
             .answering("mountpoint -q /var/lib/etcd", 1, "", "")
+            .answeringBeginning("sh -c", "")
             .withDirectory(DATA, FileAccess.PRIVATE_DIRECTORY);
 
     @Test
@@ -105,7 +106,8 @@ class StagedDataTest {
         host.withService("etcd.service", State.RUNNING);
 
         assertThat(new ReplaceData(new StagedData(node(), "now")).inspect()).isInstanceOf(StepState.UnknownUntil.class);
-        assertThat(new StopOldMember(new StagedData(node(), "now")).inspect()).isInstanceOf(StepState.Needed.class);
+        assertThat(new StopOldMember(new StagedData(node(), "now"), node()).inspect())
+                .isInstanceOf(StepState.Needed.class);
     }
 
     @Test
@@ -113,7 +115,8 @@ class StagedDataTest {
         staged().replace();
         host.withService("etcd.service", State.RUNNING);
 
-        assertThat(new StopOldMember(new StagedData(node(), "now")).inspect()).isInstanceOf(StepState.Done.class);
+        assertThat(new StopOldMember(new StagedData(node(), "now"), node()).inspect())
+                .isInstanceOf(StepState.Done.class);
     }
 
     @Test

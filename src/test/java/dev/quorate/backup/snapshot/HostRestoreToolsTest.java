@@ -1,9 +1,8 @@
-package dev.quorate.feature.rescue.recover.plan;
+package dev.quorate.backup.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.remote.FileAccess;
-import dev.quorate.backup.snapshot.RestoreTool;
 import dev.quorate.cluster.binary.EtcdBinaries;
 import dev.quorate.testing.FakeHost;
 import dev.quorate.testing.TestNode;

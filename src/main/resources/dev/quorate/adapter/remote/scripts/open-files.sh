@@ -1,0 +1,41 @@
+#!/bin/sh
+# open-files PID DATABASE LOG_DIRECTORY: compares the database and the write-ahead log that the process PID, or a descendant, has open
+# with those files. Prints "same KIND" or "other KIND PATH" for each, or "unreadable". A deleted file says nothing about the layout.
+export LC_ALL=C
+database=$2 log=$3 found=
+
+compare() {
+    if [ -d "/proc/$1/fd" ] && ! readlink "/proc/$1/root" >/dev/null 2>&1 && grep -q -s . "/proc/$1/cmdline"; then
+        echo unreadable
+        return
+    fi
+    # The numbers have no spaces.
+    # shellcheck disable=SC2044
+    for descriptor in $(find "/proc/$1/fd" -type l '(' -lname '*/member/snap/db' -o -lname '*.wal' ')' ! -lname '*.tmp/*' 2>/dev/null); do
+        path=$(readlink "$descriptor") || continue
+        case $path in
+        */member/snap/db) kind=database expected=$database ;;
+        *.wal) kind=log expected=$log/${path##*/} ;;
+        *) continue ;;
+        esac
+        found=yes
+        # shellcheck disable=SC3013 # dash, bash and busybox know -ef
+        if [ "$descriptor" -ef "$expected" ]; then
+            echo "same $kind"
+        elif [ "$(readlink "$descriptor")" = "$path" ]; then
+            echo "other $kind $path"
+        fi
+    done
+}
+
+# A unit or a container may run a script or an init process that starts etcd.
+processes=$1
+while [ -n "$processes" ]; do
+    children=
+    for process in $processes; do compare "$process"; done
+    [ -z "$found" ] || break
+    for process in $processes; do
+        children="$children$(grep -l -s -x "PPid:[[:space:]]*$process" /proc/[0-9]*/status | cut -d / -f 3 | tr '\n' ' ')"
+    done
+    processes=$children
+done
