@@ -37,8 +37,21 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/** {@code cluster adopt}. */
-public final class AdoptCommands implements CommandGroup {
+/**
+ * {@code cluster adopt}.
+ *
+ * @param saving saves the session's connection under the name of the cluster, with a change made to it
+ * @param offered see {@link ClusterChoice#connectionTo}
+ * @param rehearsal returns warnings about members that could not be repaired
+ */
+public record AdoptCommands(
+        StateDirectory home,
+        Connections connections,
+        ClusterHosts hosts,
+        BiConsumer<String, UnaryOperator<EtcdSettings>> saving,
+        Function<String, EtcdSettings> offered,
+        Function<KnownCluster, List<String>> rehearsal)
+        implements CommandGroup {
 
     static final Flag<List<String>> HOSTS = Flag.repeated(
             "host",
@@ -57,31 +70,6 @@ public final class AdoptCommands implements CommandGroup {
     private static final Flag<Boolean> COPY = Flag.bool(
             "copy-certificate",
             "with --hosts: copy a member's certificate and key to this machine, and connect with them");
-
-    private final ClusterHosts hosts;
-    private final StateDirectory home;
-    private final BiConsumer<String, UnaryOperator<EtcdSettings>> saving;
-    private final Function<String, EtcdSettings> offered;
-    private final ClusterAdopter adopting;
-    private final NewCluster newCluster;
-
-    /**
-     * @param saving saves the session's connection under the name of the cluster, with a change made to it
-     * @param offered see {@link ClusterChoice#connectionTo}
-     */
-    public AdoptCommands(
-            StateDirectory home,
-            Connections connections,
-            ClusterHosts hosts,
-            BiConsumer<String, UnaryOperator<EtcdSettings>> saving,
-            Function<String, EtcdSettings> offered) {
-        this.offered = offered;
-        this.home = home;
-        this.hosts = hosts;
-        this.saving = saving;
-        this.adopting = new ClusterAdopter(connections, hosts);
-        this.newCluster = new NewCluster(new ClusterFiles(home.clusters()), RandomToken::next);
-    }
 
     @Override
     public List<CommandSpec> commands() {
@@ -106,15 +94,25 @@ public final class AdoptCommands implements CommandGroup {
     private void adopt(Invocation line) throws IOException, InterruptedException {
         String name = line.get(ClusterExchangeCommands.NEW_NAME);
         requireHostsToCopyFrom(line);
+        NewCluster newCluster = new NewCluster(new ClusterFiles(home.clusters()), RandomToken::next);
         newCluster.requireFree(line, name);
-        Adoption adoption = adopting.adopt(line);
+        Adoption adoption = new ClusterAdopter(connections, hosts).adopt(line);
         adoption.remarks().forEach(line::note);
         newCluster.write(line, adoption.spec(), "The cluster " + name + ", as found on its hosts.");
         if (!line.get(ClusterFlags.PRINT) && !line.dryRun()) {
             remember(adoption);
             saveConnection(line, adoption.spec());
+            rehearse(adoption).forEach(line::note);
             line.note(next(line, name));
         }
+    }
+
+    /** A host that has not answered would only be waited for again. */
+    private List<String> rehearse(Adoption adoption) {
+        Path file = new ClusterDirectory(home.cluster(adoption.spec().name())).file();
+        return adoption.complete() && Files.exists(file)
+                ? rehearsal.apply(KnownCluster.of(ClusterFile.read(file), home))
+                : List.of();
     }
 
     private static String next(Invocation line, String name) {

@@ -67,7 +67,8 @@ public record ClusterFeature(
                 shared.connections(),
                 cluster -> shared.clusterHosts().open(cluster),
                 this::saveConnection,
-                new ClusterChoice(shared.home(), shared.sessions())::connectionTo);
+                new ClusterChoice(shared.home(), shared.sessions())::connectionTo,
+                cluster -> RepairRehearsal.warnings(shared.operations(), cluster));
     }
 
     private void saveConnection(String name, UnaryOperator<EtcdSettings> change) {

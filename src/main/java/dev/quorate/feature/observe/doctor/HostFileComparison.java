@@ -4,6 +4,7 @@ import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.PlanOptions;
+import dev.quorate.change.stages.CheckRepairable;
 import dev.quorate.change.stages.ClusterStages;
 import dev.quorate.change.stages.ClusterUp;
 import dev.quorate.change.stages.ManifestGuards;
@@ -15,7 +16,7 @@ import dev.quorate.model.spec.NodeSpec;
 import java.util.List;
 import java.util.Set;
 
-/** The stages of {@code cluster up} that write files, on the hosts of {@code members}. Only for a dry run; it needs no quorum. */
+/** The stages of {@code cluster up} that write files, and the rehearsal of a repair, on the hosts of {@code members}. Only for a dry run; it needs no quorum. */
 record HostFileComparison(Set<String> members) implements ClusterOperation {
 
     @Override
@@ -32,6 +33,7 @@ record HostFileComparison(Set<String> members) implements ClusterOperation {
     public List<Stage> plan(OperationContext cluster) {
         ClusterStages stages = new ClusterStages(cluster, PlanOptions.NONE);
         return List.of(
+                CheckRepairable.of(cluster, false),
                 stages.installEtcd(),
                 stages.prepareDirectories(),
                 stages.distributeCertificates(),

@@ -73,7 +73,8 @@ class AdoptCommandsTest {
                                 connections,
                                 this::open,
                                 (name, _) -> saved.add(name),
-                                _ -> connections.settings()),
+                                _ -> connections.settings(),
+                                _ -> List.of()),
                         words),
                 OutputFormat.SIMPLE);
         line.command().handler().run(line);

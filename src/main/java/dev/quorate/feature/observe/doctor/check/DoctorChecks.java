@@ -82,6 +82,7 @@ public final class DoctorChecks {
             row("force-new-cluster-flag", "hosts", new ForceFlagCheck(), HOST),
             row("container-volume", "hosts", new VolumeCheck(), HOST),
             row("empty-start", "hosts", new EmptyStartCheck(), HOST_FILES),
+            row("repair", "hosts", new RepairCheck(), HOST_FILES),
             row("drift", "hosts", new DriftCheck(), HOST_FILES));
 
     private DoctorChecks() {}

@@ -1,0 +1,55 @@
+package dev.quorate.feature.admin.cluster;
+
+import dev.quorate.change.operation.ClusterOperation;
+import dev.quorate.change.operation.MemberAccess;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.runner.OperationRunner;
+import dev.quorate.change.stages.CheckRepairable;
+import dev.quorate.change.stages.ClusterUp;
+import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.Stage;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The dry run with which an adoption ends: see {@link CheckRepairable}. */
+record RepairRehearsal() implements ClusterOperation {
+
+    /** What to tell the operator about {@code cluster}. */
+    static List<String> warnings(OperationRunner operations, KnownCluster cluster) {
+        PlanReport report = operations.preview(cluster, new RepairRehearsal());
+        Stream<String> unchecked = report.outcomes().stream()
+                .flatMap(outcome -> outcome.failure().stream()
+                        .map(failure -> "warning: %s: a repair could not be rehearsed: %s"
+                                .formatted(
+                                        outcome.step().target(),
+                                        failure.failure().what())));
+        return Stream.concat(
+                        CheckRepairable.problems(report.outcomes()).stream()
+                                .map(problem -> "warning: %s: %s; %s"
+                                        .formatted(problem.member(), problem.what(), problem.remedy())),
+                        unchecked)
+                .toList();
+    }
+
+    @Override
+    public String name() {
+        return "cluster adopt";
+    }
+
+    @Override
+    public MemberAccess access() {
+        return MemberAccess.READS;
+    }
+
+    @Override
+    public List<Stage> plan(OperationContext cluster) {
+        return List.of(CheckRepairable.of(cluster, true));
+    }
+
+    @Override
+    public Risk risk(PlanReport preview) {
+        return ClusterUp.asShown(preview);
+    }
+}
