@@ -131,6 +131,12 @@ public final class LocalCluster implements AutoCloseable {
 
     /** @param environment tells where etcd is */
     public static OperationRunner operations(StateDirectory home, ClusterHosts hosts, Map<String, String> environment) {
+        return operations(home, hosts, environment, Optional.empty());
+    }
+
+    /** @param saved the connection that an adoption has saved, if any */
+    public static OperationRunner operations(
+            StateDirectory home, ClusterHosts hosts, Map<String, String> environment, Optional<EtcdSettings> saved) {
         Host here = new LocalHost("this machine", new Supervisor(Map.of(), Sleeper.real()));
         OperationTools tools = new OperationTools(
                 here,
@@ -139,11 +145,7 @@ public final class LocalCluster implements AutoCloseable {
                 new WorkingClock(Clock.systemUTC()),
                 Sleeper.real());
         return new OperationRunner(
-                hosts,
-                tools,
-                Auditors.in(home.audit().getParent()),
-                _ -> Optional.empty(),
-                SeenDiagnosis::addCorruption);
+                hosts, tools, Auditors.in(home.audit().getParent()), _ -> saved, SeenDiagnosis::addCorruption);
     }
 
     public OperationRunner operations() {
