@@ -153,27 +153,37 @@ public enum Action {
     DISTRIBUTE_SNAPSHOT("", "copy {0} to the host or container of {members}"),
     RESTORE_MEMBER(
             "",
-            "for {members}, run this as the user that runs etcd, with ETCD_DATA_DIR set to its data" + " directory{1}",
+            "for {members}, run this as the user that runs etcd, with ETCD_DATA_DIR set to its data"
+                    + " directory, and ETCD_WAL_DIR to its WAL directory if it has a separate one{1}",
             "{0}"),
     START_RESTORED("", "start etcd on {members} with the usual settings, then restart the clients that watch keys"),
     VERIFY_REPAIR("recover{self}", "checks that the cluster is healthy"),
-    DELETE_K3S_NODE("", "delete the node, which also removes {members} from etcd; {loss}", "kubectl delete node {0}"),
+    DELETE_K3S_NODE(
+            "",
+            "delete the node, which removes {members} from etcd; if 'member list' still shows it, run 'member remove' for it; {loss}",
+            "kubectl delete node {0}"),
     RESET_K3S(
             "",
-            "stop the service on all servers, then reset the cluster on {0} (for RKE2, write rke2"
-                    + " instead of k3s); {loss}",
+            "stop the service on all servers (for RKE2, also run rke2-killall.sh, because its etcd keeps running, and"
+                    + " write rke2 instead of k3s below). On {0}, copy /var/lib/rancher/k3s/server/db to a safe place, and remove the"
+                    + " 'server' setting from /etc/rancher/k3s/config.yaml. Then reset the cluster there, adding the flags that are"
+                    + " only in the unit, such as --data-dir and --node-ip; {loss}",
             "k3s server --cluster-reset{1}"),
     START_K3S("", "start the service on {0} as usual"),
     REJOIN_K3S(
             "",
-            "on {0}: stop the service, move /var/lib/rancher/k3s/server/db aside (for RKE2, write rke2"
-                    + " instead of k3s), and start the service with its 'server' setting pointing to a running server"),
+            "on {0}: stop the service, move /var/lib/rancher/k3s/server/db/etcd aside (for RKE2, write rke2"
+                    + " instead of k3s), and start the service with its 'server' setting pointing to a running server;"
+                    + " without that setting, it creates a second cluster"),
     REMOVE_TALOS_MEMBER("", "remove {members} from etcd; {loss}", "talosctl -n {0} etcd remove-member {1}"),
     COPY_TALOS_DATABASE(
-            "", "copy the database of {members}; {loss}", "talosctl -n {0} cp /var/lib/etcd/member/snap/db ."),
+            "",
+            "copy the data of {members}, and make a checked snapshot of it with 'snapshot copy etcd rescued.db' before you erase any node; {loss}",
+            "talosctl -n {0} cp /var/lib/etcd etcd"),
     RESET_TALOS(
             "",
-            "erase the EPHEMERAL partition of {members}, including all pod data on it",
+            "erase the EPHEMERAL partition of {members}, including all pod data on it; if the node has an"
+                    + " ETCD partition (Talos 1.14), erase that one instead",
             "talosctl -n {0} reset --graceful=false --reboot --system-labels-to-wipe=EPHEMERAL"),
     BOOTSTRAP_TALOS(
             "",

@@ -26,6 +26,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -71,7 +72,8 @@ record ManualRestore(ClusterEvidence evidence) {
         VerifiedSnapshot snapshot = source.snapshot();
         Optional<ClusterState> running =
                 evidence.state().filter(state -> state.split().isEmpty());
-        List<Member> members = voters(running.map(ClusterState::listed).orElse(source.members()));
+        List<Member> listed = running.map(ClusterState::listed).orElse(source.members());
+        List<Member> members = voters(listed);
         if (members.isEmpty()) {
             return List.of();
         }
@@ -83,7 +85,7 @@ record ManualRestore(ClusterEvidence evidence) {
         List<Advice> steps = new ArrayList<>(List.of(evidence.advise(
                 Action.COPY_SNAPSHOT, names(members), snapshot.file().toString(), restore.file())));
         steps.addAll(steps(members, restore));
-        var systems = new SystemProcedures(evidence, members);
+        SystemProcedures systems = systems(listed);
         return systems.ordered(
                 systems.restore(source),
                 steps,
@@ -148,7 +150,7 @@ record ManualRestore(ClusterEvidence evidence) {
                         Action.SAVE_FROM_MEMBER, List.of(name), restore.file(), Quoting.of(endpoint.text()), tls),
                 evidence.advise(Action.DISTRIBUTE_SNAPSHOT, names(members), restore.file())));
         steps.addAll(steps(members, restore));
-        var systems = new SystemProcedures(evidence, members);
+        SystemProcedures systems = systems(listed);
         return systems.ordered(systems.continuation(survivor.get()), steps, guard);
     }
 
@@ -162,7 +164,7 @@ record ManualRestore(ClusterEvidence evidence) {
         return steps;
     }
 
-    /** The data directory is the only value that the cluster does not report. The shell refuses the command if it is not set. */
+    /** The cluster does not report its directories. The shell refuses the command without the first; an empty wal-dir means none. */
     private static String command(Member member, List<Member> members, Restore restore) {
         boolean etcdctl = restore.version().map(RestoreTool::nameIn).equals(Optional.of("etcdctl"));
         List<String> words = new ArrayList<>(etcdctl ? List.of("env", "ETCDCTL_API=3", "etcdctl") : List.of("etcdutl"));
@@ -181,7 +183,7 @@ record ManualRestore(ClusterEvidence evidence) {
             words.addAll(List.of("--bump-revision=" + BUMP, "--mark-compacted"));
         }
         return words.stream().map(ShellCommand::quote).collect(Collectors.joining(" "))
-                + " --data-dir=\"${ETCD_DATA_DIR:?}\"";
+                + " --data-dir=\"${ETCD_DATA_DIR:?}\" --wal-dir=\"$ETCD_WAL_DIR\"";
     }
 
     /** A snapshot has only the minor version. Nearly all releases of 3.5 can raise the revision. */
@@ -211,7 +213,35 @@ record ManualRestore(ClusterEvidence evidence) {
                 }
             }
         }
+        listed.stream()
+                .filter(member -> !member.started()
+                        && !member.learner()
+                        && !member.peerUrls().isEmpty())
+                .filter(member -> voters.values().stream()
+                        .noneMatch(named -> named.peerUrls().equals(member.peerUrls())))
+                .toList()
+                .forEach(member -> {
+                    Member named = namedByUrl(member, voters.keySet());
+                    voters.put(named.name(), named);
+                });
         return List.copyOf(voters.values());
+    }
+
+    /** The database of etcd 3.5 can lack the name of a member. Any name serves a restore: the member announces its own when it starts. */
+    private static Member namedByUrl(Member member, Set<String> taken) {
+        String host = new Endpoint(member.peerUrls().getFirst()).host();
+        return new Member(
+                member.id(),
+                taken.contains(host) ? host + "-" + member.hexId() : host,
+                member.peerUrls(),
+                member.clientUrls(),
+                false);
+    }
+
+    /** k3s and Talos are recognized by the names that their members really have. */
+    private SystemProcedures systems(List<Member> listed) {
+        return new SystemProcedures(
+                evidence, voters(listed.stream().filter(Member::started).toList()));
     }
 
     private static List<String> names(List<Member> members) {

@@ -83,16 +83,17 @@ record SystemProcedures(ClusterEvidence evidence, List<Member> members) {
         return List.of(
                 evidence.advise(Action.COPY_TALOS_DATABASE, name(survivor), address),
                 reset(members),
-                evidence.advise(Action.BOOTSTRAP_TALOS, address, "./db --recover-skip-hash-check"));
+                evidence.advise(Action.BOOTSTRAP_TALOS, address, "rescued.db"));
     }
 
     List<Advice> restore(RestorableSnapshot source) {
         String file = source.snapshot().file().toString();
-        List<Member> first = members.subList(0, 1);
+        List<Member> first = members.stream().limit(1).toList();
         if (isK3s() && !source.databaseCopy()) {
             List<Advice> steps = new ArrayList<>(
                     List.of(evidence.advise(Action.COPY_SNAPSHOT, names(first), file, "/tmp/snapshot.db")));
-            steps.addAll(resetK3s(members.getFirst(), " --cluster-reset-restore-path=/tmp/snapshot.db"));
+            steps.addAll(
+                    resetK3s(members.getFirst(), " --cluster-reset-restore-path=/tmp/snapshot.db --etcd-s3=false"));
             return steps;
         }
         if (isK3s() || !mayBeTalos() || source.compressed()) {
@@ -135,9 +136,10 @@ record SystemProcedures(ClusterEvidence evidence, List<Member> members) {
     }
 
     private boolean mayBeTalos() {
-        return members.stream()
-                .allMatch(member -> !member.peerUrls().isEmpty()
-                        && member.peerUrls().stream().allMatch(PEER_URL.asMatchPredicate()));
+        return !members.isEmpty()
+                && members.stream()
+                        .allMatch(member -> !member.peerUrls().isEmpty()
+                                && member.peerUrls().stream().allMatch(PEER_URL.asMatchPredicate()));
     }
 
     private List<Member> except(List<Member> others) {

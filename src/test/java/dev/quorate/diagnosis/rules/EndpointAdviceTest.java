@@ -8,6 +8,7 @@ import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.backup.snapshot.VerifiedSnapshot;
 import dev.quorate.cluster.records.Replacement;
+import dev.quorate.diagnosis.advice.Action;
 import dev.quorate.diagnosis.advice.Advice;
 import dev.quorate.diagnosis.evidence.ClientEvidence;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
@@ -68,6 +69,28 @@ class EndpointAdviceTest {
         Golden.of(EndpointAdviceTest.class).check("procedures.txt", String.join("\n", lines) + "\n");
     }
 
+    /** A database of etcd 3.5 can lack the name of a member that was added later, although it has been voting for long. */
+    @Test
+    void restoresAVotingMemberWithoutAName() {
+        ClusterState named = state("http", NAMES, 1);
+        List<MemberState> members = new ArrayList<>(named.members());
+        members.set(
+                2,
+                new MemberState(
+                        new Member(3, "", List.of("http://etcd-2.etcd:2380"), List.of(), false),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Duration.ZERO));
+
+        List<Advice> steps = advice(withSnapshot(new ClusterState(MemberFixtures.CLUSTER, members, Optional.empty())));
+
+        assertThat(steps)
+                .filteredOn(step -> step.action() == Action.RESTORE_MEMBER)
+                .hasSize(3)
+                .allMatch(step -> step.shell().contains("etcd-2.etcd=http://etcd-2.etcd:2380"));
+    }
+
     @Test
     void quotesNamesForTheShell(@TempDir Path directory) {
         String name = "it's $(echo x) *";
@@ -81,9 +104,14 @@ class EndpointAdviceTest {
         String settings =
                 replace.stream().flatMap(step -> step.settings().stream()).collect(Collectors.joining(" "));
 
-        assertThat(Shell.run(directory, List.of("sh", "-c", "ETCD_DATA_DIR='/a b'; printf '%s\\n' " + command))
+        assertThat(Shell.run(
+                                directory,
+                                List.of(
+                                        "sh",
+                                        "-c",
+                                        "ETCD_DATA_DIR='/a b' ETCD_WAL_DIR='/c d'; printf '%s\\n' " + command))
                         .lines())
-                .contains("--name=" + name, "--data-dir=/a b");
+                .contains("--name=" + name, "--data-dir=/a b", "--wal-dir=/c d");
         assertThat(Shell.run(directory, List.of("sh", "-c", settings + " printenv ETCD_NAME")))
                 .isEqualTo(name + "\n");
     }
