@@ -10,8 +10,6 @@ import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.step.host.AdmitUsers;
 import dev.quorate.change.step.host.CheckClocks;
 import dev.quorate.change.step.host.ConfigureFirewall;
-import dev.quorate.change.step.host.CreateUser;
-import dev.quorate.change.step.host.PrepareDirectories;
 import dev.quorate.change.step.host.UnlessAllocated;
 import dev.quorate.change.step.host.WriteProfile;
 import dev.quorate.change.step.member.AwaitHealthy;
@@ -151,12 +149,7 @@ public final class ClusterStages {
     }
 
     public Stage createUsers() {
-        return Stage.parallel(
-                        reached,
-                        layout -> new UnlessAllocated(
-                                layout.node(),
-                                new CreateUser(
-                                        layout.host(), layout.spec().service().account())))
+        return Stage.parallel(reached, layout -> UnlessAllocated.account(layout))
                 .onlyIf(MemberRuntime.of(spec).installsOnHosts());
     }
 
@@ -174,10 +167,7 @@ public final class ClusterStages {
 
     /** Creates the directories of members. */
     public Stage prepareDirectories() {
-        return Stage.parallel(
-                reached,
-                layout -> new UnlessAllocated(
-                        layout.node(), new PrepareDirectories(layout.host(), cluster.directories(layout))));
+        return Stage.parallel(reached, layout -> UnlessAllocated.directories(layout, cluster.directories(layout)));
     }
 
     public Stage distributeCertificates() {

@@ -2,12 +2,25 @@ package dev.quorate.change.step.host;
 
 import dev.quorate.cluster.node.DataOwner;
 import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.NodeDirectory;
+import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.kernel.plan.ForwardingStep;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
+import java.util.List;
 
 /** Skips a step that prepares the account or the directories of a member if its {@link DataOwner} is made at each start. */
 public record UnlessAllocated(Node node, Step wrapped) implements ForwardingStep {
+
+    public static Step account(NodeLayout layout) {
+        return new UnlessAllocated(
+                layout.node(),
+                new CreateUser(layout.host(), layout.spec().service().account()));
+    }
+
+    public static Step directories(NodeLayout layout, List<NodeDirectory> directories) {
+        return new UnlessAllocated(layout.node(), new PrepareDirectories(layout.host(), directories));
+    }
 
     @Override
     public StepState inspect() throws InterruptedException {
