@@ -90,7 +90,7 @@ final class DownMembers implements PlanListener {
             return Optional.of("run 'recover %s' and follow its advice".formatted(name));
         }
         boolean rolling = kind == LockKind.ROLLING || kind == LockKind.RESUMED;
-        return Optional.of("run 'cluster %s %s'".formatted(rolling ? "resume" : "up", name));
+        return Optional.of((rolling ? "run 'cluster resume %s'" : "run 'cluster up %s'").formatted(name));
     }
 
     private List<String> describe(Map<NodeSpec, Future<Optional<String>>> answers) {

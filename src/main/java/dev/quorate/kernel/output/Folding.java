@@ -16,7 +16,7 @@ public final class Folding {
     private static final Pattern NAME = Pattern.compile(
             "[(\\[]?(?:\\w+=)?(?:\\w+://\\S+|[~.]{0,2}/\\S+|[\\w@./-]+[.:]\\w{1,5}|[\\[\\]:\\p{XDigit}]+|SHA256:\\S+)[)\\].,;:]*");
 
-    private static final Pattern INDENTATION = Pattern.compile(" *+(?:\\d{1,3}\\. )?");
+    private static final Pattern INDENTATION = Pattern.compile(" *+(?:\\d{1,3}\\. |(?:do|or|then): )?");
 
     private static final int LONGEST_NAME = 255;
     private static final String WORD_ENDS = " ,";
@@ -89,7 +89,7 @@ public final class Folding {
         return lines;
     }
 
-    /** Like {@link #fold}, but all lines keep the indentation of {@code text}. In a numbered list, they begin below its first word. */
+    /** Like {@link #fold}, but all lines keep the indentation of {@code text}. In a list of steps or options, they begin below its first word. */
     public static List<String> paragraph(String text, int width) {
         Matcher start = INDENTATION.matcher(text);
         int indent = start.lookingAt() && 2 * start.end() < width ? start.end() : 0;

@@ -5,35 +5,59 @@ import dev.quorate.diagnosis.advice.AdviceOrder;
 import dev.quorate.diagnosis.advice.AdviceText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Lays out advice for a person. An option in which the operator runs other programs or sets variables has numbered steps. */
 public final class AdviceLines {
 
+    /** After a semicolon that is not in parentheses. */
+    private static final Pattern CLAUSE_END = Pattern.compile("(?<=;) (?![^()]*\\))");
+
     private AdviceLines() {}
 
     public static List<String> of(List<Advice> advice) {
+        return of(advice, false);
+    }
+
+    /** @param spaced for a terminal: an empty line precedes each option, and each clause has its own line */
+    static List<String> of(List<Advice> advice, boolean spaced) {
         List<String> lines = new ArrayList<>();
         for (List<Advice> option : AdviceOrder.options(advice)) {
             String lead = lines.isEmpty() ? "do: " : "or: ";
             boolean procedure = option.stream()
                     .anyMatch(
                             step -> !step.shell().isEmpty() || !step.settings().isEmpty());
-            lines.addAll(procedure ? numbered(lead, option) : plain(lead, option));
+            if (spaced) {
+                lines.add("");
+            }
+            lines.addAll(procedure ? numbered(lead, option) : plain(lead, option, spaced));
         }
         return lines;
     }
 
-    private static List<String> plain(String lead, List<Advice> option) {
+    private static List<String> plain(String lead, List<Advice> option, boolean spaced) {
         List<String> lines = new ArrayList<>();
         for (Advice step : option) {
-            lines.add((lines.isEmpty() ? lead : "then: ")
-                    + (step.command().isEmpty() ? "(manually) " : "")
-                    + step.instruction());
-            if (!step.command().isEmpty()) {
-                lines.add("    " + step.effect());
+            String start = lines.isEmpty() ? lead : "then: ";
+            List<String> effect = spaced ? clauses(step) : List.of(step.effect());
+            boolean manual = step.command().isEmpty();
+            if (manual) {
+                lines.add(start + "(manually) " + (spaced ? effect.getFirst() : step.instruction()));
+            } else {
+                lines.add(start + step.instruction());
             }
+            effect.stream().skip(manual ? 1 : 0).forEach(clause -> lines.add("    " + clause));
         }
         return lines;
+    }
+
+    private static List<String> clauses(Advice step) {
+        var text = new AdviceText(step);
+        return Stream.concat(
+                        step.conditional() ? Stream.of(text.condition() + ":") : Stream.empty(),
+                        CLAUSE_END.splitAsStream(text.outcome()))
+                .toList();
     }
 
     private static List<String> numbered(String lead, List<Advice> option) {

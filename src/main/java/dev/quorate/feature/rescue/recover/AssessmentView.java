@@ -108,7 +108,8 @@ public record AssessmentView(Assessment assessment) implements View {
 
     @Override
     public Table forPerson(Table table) {
-        return table.withCells("condition", text -> text.replaceFirst("^serves", "serving"));
+        return table.withCells("condition", text -> text.replaceFirst("^serves", "serving"))
+                .withCaption(String.join("\n", text(true)));
     }
 
     private List<String> row(MemberEvidence member) {
@@ -153,6 +154,10 @@ public record AssessmentView(Assessment assessment) implements View {
     }
 
     private List<String> text() {
+        return text(false);
+    }
+
+    private List<String> text(boolean spaced) {
         List<String> lines = new ArrayList<>();
         lines.add(evidence().cluster() + ": " + diagnosis().condition().text());
         diagnosis().reasons().forEach(reason -> lines.add("  " + reason));
@@ -160,7 +165,7 @@ public record AssessmentView(Assessment assessment) implements View {
         if (evidence().members().stream().anyMatch(AssessmentView::hasRevisionRange)) {
             lines.add("  (a revision is shown as a range if the exact one is known only after etcd has started)");
         }
-        lines.addAll(AdviceLines.of(diagnosis().advice()));
+        lines.addAll(AdviceLines.of(diagnosis().advice(), spaced));
         Runbook.named(diagnosis().condition().runbook()).ifPresent(book -> lines.add("more: runbook " + book.name()));
         return lines;
     }
