@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
 /** The version of etcd that each member runs, and its known problems: {@code version --cluster}. */
@@ -52,19 +51,15 @@ public record ClusterVersions(Sessions sessions, Connections connections) {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
+    /** Like {@link #worst}, but only for a release that must not be run. {@code doctor} reports the other bugs. */
+    static Optional<String> urgent(ClusterState state) {
+        return advisories(state).stream().anyMatch(advisory -> advisory.severity() == Advisory.Severity.NEVER_RUN)
+                ? worst(state)
+                : Optional.empty();
+    }
+
     /** The most severe advisory in one line, and how many more there are. */
     static Optional<String> worst(ClusterState state) {
-        return worst(state, (versions, severity) -> "etcd " + versions + ", " + severity);
-    }
-
-    /** Like {@link #worst}, with the word that {@code doctor} has for it. */
-    static Optional<String> worstAsFinding(ClusterState state) {
-        return worst(
-                state,
-                (versions, severity) -> (severity.warns() ? "warning" : "note") + ": known bug of etcd " + versions);
-    }
-
-    private static Optional<String> worst(ClusterState state, BiFunction<String, Advisory.Severity, String> heading) {
         List<Advisory> advisories = advisories(state);
         if (advisories.isEmpty()) {
             return Optional.empty();
@@ -77,8 +72,8 @@ public record ClusterVersions(Sessions sessions, Connections connections) {
                 .filter(worst::concerns)
                 .map(EtcdVersion::toString)
                 .collect(Collectors.joining(", "));
-        return Optional.of(
-                heading.apply(versions, worst.severity()) + ": " + worst.what() + ", fixed in " + worst.fixed() + more);
+        return Optional.of("etcd " + versions + ", " + worst.severity() + ": " + worst.what() + ", fixed in "
+                + worst.fixed() + more);
     }
 
     /** @param advisories that apply to a version in use, the most severe first */

@@ -33,7 +33,7 @@ public record StatusCommands(ClusterStatus status, RecordWarnings records) imple
     private void show(Invocation line) throws InterruptedException {
         Instant asked = records.clock().instant();
         StatusReport report = status.look();
-        line.print(report.view(line));
+        line.print(report.view());
         status.warning().ifPresent(line::note);
         report.problems().forEach(line::note);
         records.unfinishedRecovery().ifPresent(line::note);

@@ -30,7 +30,7 @@ public record StatusFeature(SharedServices shared, BiFunction<String, Long, Opti
     /** Prints the status of the cluster that later lines will use. */
     public void print(Invocation line) throws Exception {
         StatusReport report = status().lookFromNowOn();
-        line.print(report.view(line));
+        line.print(report.view());
         report.problems().forEach(line::note);
     }
 

@@ -2,8 +2,6 @@ package dev.quorate.feature.observe.status;
 
 import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.diagnosis.result.Diagnosis;
-import dev.quorate.kernel.command.Invocation;
-import dev.quorate.kernel.output.OutputFormat;
 import dev.quorate.kernel.output.View;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,13 +31,6 @@ sealed interface StatusReport permits MembersReport, UnreachableReport {
             lines.add("next: " + found.next());
         }
         return lines;
-    }
-
-    /** The view for the output of {@code line}. */
-    default View view(Invocation line) {
-        return line.format() == OutputFormat.AUTO && view() instanceof StatusView status
-                ? status.forTerminal()
-                : view();
     }
 
     /** Why members do not answer or are not ready, one line each. */

@@ -14,16 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-record StatusView(MembersReport report, List<MemberRow> rows, boolean atTerminal) implements View {
-
-    StatusView(MembersReport report, List<MemberRow> rows) {
-        this(report, rows, false);
-    }
-
-    /** The same, but a known bug of etcd is rated as {@code doctor} rates it, not as a state of this cluster. */
-    StatusView forTerminal() {
-        return new StatusView(report, rows, true);
-    }
+record StatusView(MembersReport report, List<MemberRow> rows) implements View {
 
     @Override
     public Tree tree() {
@@ -128,7 +119,7 @@ record StatusView(MembersReport report, List<MemberRow> rows, boolean atTerminal
 
     private String caption() {
         String space = space().map(text -> text + "\n").orElse("")
-                + (atTerminal ? ClusterVersions.worstAsFinding(report.state()) : ClusterVersions.worst(report.state()))
+                + ClusterVersions.urgent(report.state())
                         .map(text -> text + "\n")
                         .orElse("");
         String backups =

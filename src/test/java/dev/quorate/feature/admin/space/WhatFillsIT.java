@@ -148,10 +148,8 @@ class WhatFillsIT {
     }
 
     @Test
-    void statusRatesAKnownBugAsDoctorDoes() {
-        assertThat(program().atTerminal().run("status").output())
-                .contains("warning: known bug of etcd")
-                .doesNotContain("critical");
+    void statusLeavesKnownBugsToDoctor() {
+        assertThat(program().atTerminal().run("status").output()).doesNotContain("known bug", "critical");
         assertThat(program().run("status", "-w", "json").output()).contains("critical");
     }
 
