@@ -17,6 +17,7 @@ public final class CheckPackage implements CheckStep {
     private static final Duration LIMIT = Duration.ofMinutes(5);
     private static final ShellScript OFFERED = ShellScript.file("offered-package", "look up the package");
     private static final int NOT_OFFERED = 3;
+    private static final int NOT_UPDATED = 4;
 
     private final Node node;
     private final String name;
@@ -56,9 +57,23 @@ public final class CheckPackage implements CheckStep {
             CommandResult result = node.host()
                     .run(OFFERED.reads(node.program().version(), name).within(LIMIT));
             offer = Optional.of(
-                    result.status() == NOT_OFFERED ? refusal(result.text().strip()) : StepState.done());
+                    switch (result.status()) {
+                        case NOT_OFFERED -> refusal(result.text().strip());
+                        case NOT_UPDATED -> notUpdated(result.text().strip());
+                        default -> StepState.done();
+                    });
         }
         return offer.orElseThrow();
+    }
+
+    private StepState notUpdated(String known) {
+        return StepState.blocked(
+                "the package lists of the host cannot be updated, and the present ones "
+                        + (known.isEmpty()
+                                ? "do not have " + name
+                                : "offer %s %s, not %s"
+                                        .formatted(name, known, node.program().version())),
+                "check that the host can reach its package repositories (apt-get update), or set \"source: release\" under etcd in the cluster file");
     }
 
     private StepState refusal(String offered) {
