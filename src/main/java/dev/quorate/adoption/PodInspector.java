@@ -39,7 +39,7 @@ record PodInspector(Host host) {
                 ? OperatorException.of(
                         ExitCode.INVALID_INPUT,
                         host.name() + " has no systemd unit named etcd",
-                        "specify the unit that starts etcd: --unit NAME")
+                        "specify the unit that starts etcd: --unit NAME; if etcd ran in containers that have been removed, create them again without starting them: docker compose up --no-start")
                 : OperatorException.of(
                         ExitCode.INVALID_INPUT, "on " + host.name() + ", " + missing.reason(), missing.remedy());
     }
