@@ -11,6 +11,7 @@ public record Readiness(State state, String reason) {
 
     public static final Readiness READY = new Readiness(State.READY, "");
     public static final Readiness NOT_OFFERED = new Readiness(State.NOT_OFFERED, "");
+    public static final Readiness ONLY_GRPC = new Readiness(State.ONLY_GRPC, "");
     public static final Readiness UNKNOWN = new Readiness(State.UNKNOWN, "");
 
     /** What the checks have shown. */
@@ -19,6 +20,8 @@ public record Readiness(State state, String reason) {
         NOT_READY,
         /** The member has no such checks: it is older than etcd 3.4.29 or 3.5.11. */
         NOT_OFFERED,
+        /** The member serves all its HTTP pages on another port. */
+        ONLY_GRPC,
         /** The checks could not be read. */
         UNKNOWN
     }

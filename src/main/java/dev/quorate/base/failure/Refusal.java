@@ -6,6 +6,12 @@ public enum Refusal {
     NONE,
     /** Not a refusal: etcd accepts connections but did not answer in time. A retry may succeed. */
     UNANSWERED,
+    /** Not a refusal by etcd: the TLS handshake failed, and waiting will not change that. */
+    TLS_FAILED,
+
+    /** Not a refusal by etcd: the port serves only gRPC, as with {@code --listen-client-http-urls}. */
+    ONLY_GRPC,
+
     /** Not a refusal: a write got no answer, or timed out in etcd. It may be sent again only if it is safe to repeat. */
     IN_DOUBT,
     /** Not a refusal by etcd: the request would change something, and a dry run does not send it. */

@@ -5,9 +5,11 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Refusal;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.ProtocolException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -18,6 +20,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +34,9 @@ final class PageReader implements AutoCloseable {
     private static final int LONGEST_PAGE = 1 << 26;
 
     private static final int NOT_FOUND = 404;
+
+    /** What a gRPC server answers to a request that is not gRPC. */
+    private static final Set<Integer> GRPC_ANSWERS = Set.of(405, 415);
 
     private final HttpPages pages;
     private final Duration timeout;
@@ -61,10 +67,15 @@ final class PageReader implements AutoCloseable {
             if (answer.statusCode() == NOT_FOUND) {
                 return Optional.empty();
             }
+            if (GRPC_ANSWERS.contains(answer.statusCode())) {
+                throw onlyGrpc(page);
+            }
             if (answer.statusCode() != 200) {
                 throw failed(page, "HTTP status " + answer.statusCode(), null);
             }
             return Optional.of(text(answer));
+        } catch (ProtocolException _) { // without TLS, gRPC answers with a frame of HTTP/2
+            throw onlyGrpc(page);
         } catch (IOException e) {
             throw failed(page, String.valueOf(e.getMessage()), e);
         } catch (InterruptedException e) {
@@ -94,6 +105,14 @@ final class PageReader implements AutoCloseable {
     public synchronized void close() {
         clients.values().forEach(HttpClient::shutdownNow);
         clients.clear();
+    }
+
+    private static OperatorException onlyGrpc(URI page) {
+        return new OperatorException(new Failure(
+                "cannot read " + page + ": this port does not serve HTTP pages",
+                "check listen-client-http-urls and listen-metrics-urls",
+                ExitCode.BAD_CONNECTION,
+                Refusal.ONLY_GRPC));
     }
 
     private static OperatorException failed(URI page, String reason, @Nullable Throwable cause) {

@@ -6,6 +6,7 @@ import dev.quorate.adapter.etcd.EtcdSettings.Timeouts;
 import dev.quorate.adapter.etcd.MemberList;
 import dev.quorate.adapter.etcd.Readiness;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Refusal;
 import dev.quorate.base.time.Sleeper;
 import dev.quorate.diagnosis.rules.Assessment;
 import dev.quorate.feature.observe.doctor.reading.DataReadings;
@@ -52,11 +53,15 @@ record Examination(
                 .toList();
         Answers answers = new Answers(answering, timeouts.dial().plus(timeouts.command()));
         long start = System.nanoTime();
-        Map<Endpoint, Metrics> before = answers.of(endpoint -> Metrics.parse(client.metrics(endpoint)));
+        List<Reply<Metrics>> first = answers.ask(endpoint -> Metrics.parse(client.metrics(endpoint)));
+        Map<Endpoint, Metrics> before = Answers.values(first);
         Map<Endpoint, MemberList> lists =
                 answers.of(endpoint -> client.at(endpoint).membership().list(false));
         Map<Endpoint, Optional<X509Certificate>> certificates = answers.of(client::serverCertificate);
         Map<Endpoint, Readiness> readiness = answers.of(endpoint -> client.readiness(endpoint, timeouts.dial()));
+        first.stream()
+                .filter(reply -> reply.failedWith(Refusal.ONLY_GRPC))
+                .forEach(reply -> readiness.put(reply.endpoint(), Readiness.ONLY_GRPC));
         Optional<Boolean> authentication = state.quorum() ? authentication(client) : Optional.empty();
         DataReadings ofData =
                 data.read(client, state, diagnosed.evidence().client().serving().hashes());
@@ -94,8 +99,16 @@ record Examination(
     /** Queries the members that respond, all at the same time. */
     private record Answers(List<Endpoint> endpoints, Duration patience) {
         <T> Map<Endpoint, T> of(Function<Endpoint, T> question) throws InterruptedException {
+            return values(ask(question));
+        }
+
+        <T> List<Reply<T>> ask(Function<Endpoint, T> question) throws InterruptedException {
+            return EndpointQuery.ask(endpoints, patience, question);
+        }
+
+        static <T> Map<Endpoint, T> values(List<Reply<T>> replies) {
             Map<Endpoint, T> answers = new HashMap<>();
-            for (Reply<T> reply : EndpointQuery.ask(endpoints, patience, question)) {
+            for (Reply<T> reply : replies) {
                 reply.value().ifPresent(answer -> answers.put(reply.endpoint(), answer));
             }
             return answers;

@@ -34,6 +34,18 @@ enum CheckInput {
     SCHEDULES;
 
     List<CheckGap> gaps(ExaminedCluster cluster) {
+        boolean needsPages =
+                this == READINESS || this == METRICS || this == REQUEST_METRICS || this == QUOTA || this == V2_KEYS;
+        boolean elsewhere = needsPages
+                && !cluster.members().isEmpty()
+                && cluster.members().stream().allMatch(MemberReadings::servesOnlyGrpc);
+        List<CheckGap> gaps = missing(cluster);
+        return elsewhere && (this == READINESS || !gaps.isEmpty())
+                ? List.of(CheckGap.skipped("etcd serves its HTTP pages on another port than its client URL"))
+                : gaps;
+    }
+
+    private List<CheckGap> missing(ExaminedCluster cluster) {
         return switch (this) {
             case MEMBERS ->
                 members(cluster, _ -> true, "").stream()

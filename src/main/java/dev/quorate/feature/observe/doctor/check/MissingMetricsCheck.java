@@ -14,7 +14,9 @@ final class MissingMetricsCheck implements DoctorCheck {
                 findings.note(
                         member.name(),
                         "the metrics cannot be read, so latencies and error rates were not checked",
-                        "increase --command-timeout, and check that /metrics is available at the member's client URL");
+                        member.servesOnlyGrpc()
+                                ? "its client port serves only gRPC; collect /metrics from listen-client-http-urls or listen-metrics-urls with Prometheus"
+                                : "increase --command-timeout, and check that /metrics is available at the member's client URL");
             }
         }
     }

@@ -27,6 +27,11 @@ public record MemberReadings(
         return new MemberReadings(state, Optional.empty(), Optional.empty(), Optional.empty(), Readiness.UNKNOWN);
     }
 
+    /** Whether it responds, but serves its metrics and health checks on another port. */
+    public boolean servesOnlyGrpc() {
+        return readiness.equals(Readiness.ONLY_GRPC);
+    }
+
     public String name() {
         return state.name();
     }
