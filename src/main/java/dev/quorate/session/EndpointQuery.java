@@ -5,6 +5,7 @@ import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.base.concurrent.Daemons;
 import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.model.spec.ContainerSpec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -88,7 +89,7 @@ public final class EndpointQuery {
         List<Endpoint> late =
                 replies.stream().filter(Reply::late).map(Reply::endpoint).toList();
         return ask(late, LONGEST_PROBE, client::listens).stream()
-                .filter(reply -> reply.value().orElse(false))
+                .filter(reply -> reply.value().orElseGet(() -> reply.late() && isTunnel(reply.endpoint())))
                 .map(Reply::endpoint)
                 .toList();
     }
@@ -105,6 +106,11 @@ public final class EndpointQuery {
                         first.stream().filter(reply -> !asked.contains(reply.endpoint())),
                         again.stream().map(reply -> latest(before.get(reply.endpoint()), reply.after(waited))))
                 .toList();
+    }
+
+    /** Opening a tunnel takes a login and a command on its host, which may take longer than a probe. */
+    private static boolean isTunnel(Endpoint endpoint) {
+        return endpoint.socket().isEmpty() && endpoint.host().endsWith(ContainerSpec.TUNNEL_DOMAIN);
     }
 
     private static <T> Reply<T> latest(@Nullable Reply<T> before, Reply<T> now) {

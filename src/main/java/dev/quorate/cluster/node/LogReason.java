@@ -28,6 +28,18 @@ public final class LogReason {
 
     private static final Pattern FIELD = Pattern.compile("\"(msg|error)\":\"((?:[^\"\\\\]++|\\\\.)*+)\"");
 
+    /** A frame of a Go stack trace. The first line of a long trace is no longer among the last lines of the log. */
+    private static final Pattern FRAME = Pattern.compile("\\.go:\\d+ \\+0x\\p{XDigit}+");
+
+    private static final String CRASH = "etcd crashed with a stack trace";
+
+    private static final Pattern ABOUT_DATA = Pattern.compile("(?i)panic|" + CRASH
+            + "|\\bwal|snap|backend|database|\\bdb\\b|bolt|mvcc|raft|corrupt|checksum|crc|unmarshal|unexpected EOF");
+
+    /** Errors of the operating system and of TLS, which new data would meet too. */
+    private static final Pattern ABOUT_HOST = Pattern.compile(
+            "(?i)permission denied|not permitted|read-only file system|no space left|quota exceeded|too many open files|file too large|allocate memory|out of memory|already locked|temporarily unavailable|\\bbind: |\\btls: |x509: ");
+
     private static final int LAST_LINES = 50;
 
     private LogReason() {}
@@ -43,7 +55,16 @@ public final class LogReason {
     }
 
     static Optional<String> fatal(List<String> lines) {
-        return last(lastRun(lines), GRAVE).map(LogReason::shorten);
+        return grave(lastRun(lines)).map(LogReason::shorten);
+    }
+
+    private static Optional<String> grave(List<String> run) {
+        return last(run, GRAVE).or(() -> last(run, FRAME).map(_ -> CRASH));
+    }
+
+    /** Whether {@code reason}, which etcd gave when it exited, points to its data and not to its host or its settings. */
+    public static boolean blamesData(String reason) {
+        return ABOUT_DATA.matcher(reason).find() && !ABOUT_HOST.matcher(reason).find() && !isRefusedSetting(reason);
     }
 
     /** Whether {@code reason}, a result of {@link #fatal}, says that etcd did not accept its configuration. */
@@ -58,7 +79,7 @@ public final class LogReason {
         if (spoken.isEmpty()) {
             return "its log gives no reason";
         }
-        return shorten(last(spoken, GRAVE).or(() -> last(spoken, ERROR)).orElseGet(spoken::getLast));
+        return shorten(grave(spoken).or(() -> last(spoken, ERROR)).orElseGet(spoken::getLast));
     }
 
     /** The lines of the last run. If systemd has just restarted etcd after a failure, those of the run that failed. */

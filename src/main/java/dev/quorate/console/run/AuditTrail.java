@@ -19,7 +19,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -81,18 +80,27 @@ public final class AuditTrail {
 
     /** Only for commands that run a plan: the errors of others may quote values. */
     private static List<String> whyAPlanFailed(ParsedCommand line, Exception thrown) {
+        if (thrown instanceof FailureException declined && declined.failure().refusal() == Refusal.NOT_CONFIRMED) {
+            return List.of(AuditNote.CAUSE.of(Refusal.NOT_CONFIRMED.name()));
+        }
         if (!(thrown instanceof FailureException failed)
-                || !line.command().flags().contains(PlanHash.APPROVE)
-                || failed.failure().refusal() == Refusal.NOT_CONFIRMED) {
+                || !line.command().flags().contains(PlanHash.APPROVE)) {
             return List.of();
         }
         Failure failure = failed.failure();
         List<String> notes = new ArrayList<>(List.of(AuditNote.ERROR.of(failure.what())));
-        Optional.ofNullable(failure.hint()).map(AuditNote.HINT::of).ifPresent(notes::add);
-        // The failure of a plan wraps that of its step.
-        boolean exited = Stream.<Throwable>iterate(failed, Objects::nonNull, Throwable::getCause)
-                .anyMatch(cause -> cause instanceof OperatorException step
-                        && step.failure().refusal() == Refusal.PROCESS_EXITED);
+        // The failure of a plan wraps that of its step, and adds a hint to run the plan again, which repairs nothing.
+        List<Failure> wrapped = Stream.<Throwable>iterate(failed, Objects::nonNull, Throwable::getCause)
+                .flatMap(cause -> cause instanceof FailureException step ? Stream.of(step.failure()) : Stream.empty())
+                .toList();
+        wrapped.stream()
+                .skip(wrapped.size() > 1 ? 1 : 0)
+                .map(Failure::hint)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .map(AuditNote.HINT::of)
+                .ifPresent(notes::add);
+        boolean exited = wrapped.stream().anyMatch(step -> step.refusal() == Refusal.PROCESS_EXITED);
         if (exited) {
             notes.add(AuditNote.CAUSE.of(Refusal.PROCESS_EXITED.name()));
         }

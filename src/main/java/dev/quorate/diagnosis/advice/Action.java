@@ -10,7 +10,8 @@ public enum Action {
     // Find out more.
     DIAGNOSE("recover{self}", "finds the cause and recommends a repair, without changing anything"),
     DIAGNOSE_RECOVERED("recover{self}", "finds out why the recovered cluster is not available"),
-    DIAGNOSE_SLOWLY("recover --command-timeout {0}{self}", "gives busy members more time to respond"),
+    DIAGNOSE_SLOWLY(
+            "recover --dial-timeout {0} --command-timeout {0}{self}", "gives busy members more time to respond"),
     COMPARE_SLOWLY("recover --command-timeout {0}{self}", "gives the members more time to hash and compare their data"),
     COMPARE_AS_ROOT(
             "recover --user root{context}", "authentication is enabled, so only root can compare the members' data"),
@@ -65,7 +66,17 @@ public enum Action {
     MAKE_READABLE("", "make the files of {members} readable, then run recover again"),
     FOLLOW_LOG_REMEDY("", "{0}"),
     FIX_FAILURE("", "fix the cause of that failure: {0}"),
+    FIND_CAUSE(
+            "",
+            "Quorate cannot explain this{0}; read etcd's log with host logs --explain{context}, and the kernel's log on the host"),
+    REDUCE_DATA(
+            "",
+            "run space{context} to see which keys fill the database, delete those that are not needed, and then recover the space; or raise quota-backend-bytes and restart the members one at a time"),
+    REPAIR_CONNECTION("", "{0}; then run recover again"),
     REMOVE_OBSTACLE("", "for {members}: {0}; then run recover again"),
+    REMOVE_FORCE_FLAG(
+            "",
+            "for {members}: remove force-new-cluster from {0} (if that is a unit, also run systemctl daemon-reload); then run recover again"),
     USE_OTHER_SYSTEM("", "{0}"),
     START_AND_ADOPT(
             "",
@@ -94,8 +105,7 @@ public enum Action {
             "rewrites the configuration of {members} from the cluster file, and restarts etcd; {loss}"),
     REPAIR_OWNER(
             "host exec --hosts {hosts} --sudo {0}{context}",
-            "gives the data files of {members} back to the user that runs etcd; {loss}; afterwards,"
-                    + " run recover again"),
+            "gives the data files of {members} back to the user that runs etcd; {loss}"),
     REPLACE_MEMBER("member replace {member}{scope}", "{0}rebuilds {members} with data from the other members; {loss}"),
     REPLACE_HOST("member replace {member}{scope} --host ADDRESS", "moves {members} to a new host; {loss}"),
     REBUILD_MEMBER("recover member {member}{scope}", "rebuilds {members} with data from the majority; {loss}"),

@@ -44,9 +44,9 @@ public record Assessments(
     private Assessment of(AssessedCluster cluster, Optional<RestorableSnapshot> snapshot, boolean alwaysLogged)
             throws InterruptedException {
         Instant start = auditor.clock().instant();
-        ClusterEvidence evidence = endpoints.addTo(collector.of(cluster), snapshot);
+        ClusterEvidence evidence = endpoints.addTo(cluster, collector.of(cluster), snapshot);
         Assessment found = DiagnosisRules.assess(evidence);
-        if (!found.diagnosis().healthy()) {
+        if (!found.diagnosis().healthy() || !found.diagnosis().steps().isEmpty()) {
             // The audit log is large, so it is read only if there is something to repair.
             LocalRecords records = evidence.records();
             found = DiagnosisRules.assess(

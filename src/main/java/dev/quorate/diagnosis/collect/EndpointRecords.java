@@ -1,11 +1,13 @@
 package dev.quorate.diagnosis.collect;
 
+import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.backup.snapshot.LastSnapshot;
 import dev.quorate.backup.snapshot.OpenedSnapshot;
 import dev.quorate.backup.snapshot.SnapshotDirectory;
 import dev.quorate.cluster.records.Replacement;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.RestorableSnapshot;
+import dev.quorate.session.EndpointQuery;
 import dev.quorate.session.StateDirectory;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +29,8 @@ public record EndpointRecords(
     }
 
     /** Without a {@code chosen} snapshot, the newest one of the context is used if no member answers. */
-    ClusterEvidence addTo(ClusterEvidence evidence, Optional<RestorableSnapshot> chosen) {
+    ClusterEvidence addTo(AssessedCluster cluster, ClusterEvidence evidence, Optional<RestorableSnapshot> chosen)
+            throws InterruptedException {
         if (evidence.hosts()) {
             return evidence;
         }
@@ -35,8 +38,23 @@ public record EndpointRecords(
                 .flatMap(state ->
                         Replacement.of(home, state.clusterId()).stream().filter(record -> record.isUnderWay(state)))
                 .toList();
-        boolean silent = evidence.state().isEmpty() && evidence.loginRefusal().isEmpty();
-        return evidence.with(evidence.records().with(open, chosen.isEmpty() && silent ? newest(evidence) : chosen));
+        return evidence.with(evidence.records()
+                .with(open, chosen.isEmpty() && isGone(cluster, evidence) ? newest(evidence) : chosen));
+    }
+
+    /** A member that accepts connections may have newer data, and only lack the quorum that a login or its start needs. */
+    private static boolean isGone(AssessedCluster cluster, ClusterEvidence evidence) throws InterruptedException {
+        if (evidence.state().isPresent() || evidence.loginRefusal().isPresent()) {
+            return false;
+        }
+        Optional<EtcdClient> client = cluster.client();
+        return client.isEmpty()
+                || EndpointQuery.ask(
+                                client.get().endpoints(),
+                                cluster.settings().timeouts().dial(),
+                                client.get()::listens)
+                        .stream()
+                        .noneMatch(reply -> reply.value().orElse(false));
     }
 
     private Optional<RestorableSnapshot> newest(ClusterEvidence evidence) {

@@ -44,6 +44,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -113,7 +114,7 @@ public record EvidenceCollector(
 
             try (var closer = HostAnswers.ask(broken, working, layout -> {
                 HostEvidence first = answer(found, layout).value().orElseThrow();
-                return MemberFindings.of(layout, first.service(), cluster, clock);
+                return MemberFindings.of(layout, first.service(), cluster, answering, clock);
             })) {
                 Map<String, Answer<MemberFindings>> findings = closer.within(LONGEST);
                 List<MemberEvidence> members = layouts.stream()
@@ -289,7 +290,8 @@ public record EvidenceCollector(
                 endpoints.serving());
         var past = new PastData(
                 clusterId.map(sizes::of).orElse(List.of()), highest, snapshot(assessed, endpoints, members, highest));
-        var mode = new CollectionMode(true, assessed.settings().timeouts().command());
+        EtcdSettings.Timeouts timeouts = assessed.settings().timeouts();
+        var mode = new CollectionMode(true, Collections.min(List.of(timeouts.dial(), timeouts.command())));
         return new ClusterEvidence(
                 assessed.subject(), client, members, found, past, records(assessed, endpoints), mode);
     }

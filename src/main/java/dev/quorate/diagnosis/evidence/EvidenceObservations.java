@@ -75,8 +75,9 @@ public record EvidenceObservations(ClusterEvidence evidence) {
 
     private Observation uncompared(UncomparedMember member) {
         if (member.reason() == UncomparedMember.Reason.NOT_ASKED) {
-            String reason =
-                    evidence.quorum() ? "Quorate has no client connection to the cluster" : "there is no quorum";
+            String reason = evidence.quorum() || (evidence.state().isEmpty() && !evidence.tooFewRun())
+                    ? "Quorate has no client connection to the cluster"
+                    : "there is no quorum";
             return Observation.skipped(Subject.DATA_HASHES, "", evidence.examined() ? reason : ENDPOINTS_ONLY);
         }
         boolean impossible = member.reason() == UncomparedMember.Reason.LEARNER

@@ -3,6 +3,7 @@ package dev.quorate.diagnosis.evidence;
 import dev.quorate.adapter.etcd.KnownLogLine;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Refusal;
+import dev.quorate.cluster.node.StartObstacle;
 import dev.quorate.kernel.command.CommandParser;
 import dev.quorate.session.audit.AuditEntry;
 import dev.quorate.session.audit.AuditEvent.Kind;
@@ -20,11 +21,21 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A command that was run a short while ago and failed, according to the audit log, which all consoles of this machine share.
+ * A command that was run a short while ago and may not have helped, according to the audit log, which all consoles of this machine share.
  *
  * @param run its entry, with the error and the hint if it is a command that runs a plan
  */
-public record FailedRepair(AuditEntry run, CommandParser parser) {
+public record FailedRepair(AuditEntry run, Outcome outcome, CommandParser parser) {
+
+    /** How the command ended. */
+    public enum Outcome {
+        FAILED,
+        /** It reported success without running a plan, and the cluster is as it was before. */
+        NO_EFFECT,
+        /** It was the last change, and succeeded. That may still not have been enough. */
+        COMPLETED
+    }
+
     private static final Duration RECENT = Duration.ofMinutes(30);
 
     /** Flags that change the repair. Others, such as {@code --yes}, do not make it another command. */
@@ -48,7 +59,7 @@ public record FailedRepair(AuditEntry run, CommandParser parser) {
             if (entry.event().kind() == Kind.DONE && !isPartOfFailure(entry, own)) {
                 break;
             }
-            var repair = new FailedRepair(entry, parser);
+            var repair = new FailedRepair(entry, Outcome.FAILED, parser);
             if (entry.event().kind() == Kind.CHANGE
                     && repair.meaning(entry.event().text()).filter(seen::add).isPresent()
                     && hasFailed(entry)
@@ -56,7 +67,26 @@ public record FailedRepair(AuditEntry run, CommandParser parser) {
                 failures.add(repair);
             }
         }
+        lastSuccess(own, fingerprint(evidence), parser).ifPresent(failures::add);
         return failures;
+    }
+
+    private static Optional<FailedRepair> lastSuccess(List<AuditEntry> log, String fingerprint, CommandParser parser) {
+        Optional<AuditEntry> last = log.reversed().stream()
+                .filter(entry -> entry.event().kind() == Kind.CHANGE)
+                .findFirst()
+                .filter(entry -> entry.status() == ExitCode.OK.status());
+        return last.map(run -> {
+            // A plan verifies its own result, so a fault that follows one is new.
+            boolean unchanged = log.subList(0, log.lastIndexOf(run)).reversed().stream()
+                    .map(AuditEntry::event)
+                    .filter(event -> event.kind() == Kind.DONE || event.kind() == Kind.ASSESSMENT)
+                    .findFirst()
+                    .flatMap(AuditNote.STATE::in)
+                    .filter(fingerprint::equals)
+                    .isPresent();
+            return new FailedRepair(run, unchanged ? Outcome.NO_EFFECT : Outcome.COMPLETED, parser);
+        });
     }
 
     /** A plan that only skipped members has done the rest, so it counts as failed only if the cluster is also as it was before. */
@@ -94,6 +124,7 @@ public record FailedRepair(AuditEntry run, CommandParser parser) {
                     member.host().map(HostEvidence::clockWrong),
                     member.known().map(KnownLogLine::text),
                     member.findings().map(found -> found.installation().canRun()),
+                    member.obstacles().stream().map(StartObstacle::what).toList(),
                     member.findings()
                             .map(found -> found.certificates().rejected().size())));
         }
@@ -110,7 +141,8 @@ public record FailedRepair(AuditEntry run, CommandParser parser) {
     /** A line that was declined, interrupted or mistyped has not been tried. */
     private static boolean hasFailed(AuditEntry run) {
         return Stream.of(ExitCode.OK, ExitCode.INTERRUPTED, ExitCode.BAD_ARGUMENTS)
-                .noneMatch(code -> code.status() == run.status());
+                        .noneMatch(code -> code.status() == run.status())
+                && !AuditNote.CAUSE.in(run.event()).equals(Optional.of(Refusal.NOT_CONFIRMED.name()));
     }
 
     /** The command with its decisive flags, and without the name of the cluster. */

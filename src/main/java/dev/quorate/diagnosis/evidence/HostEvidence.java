@@ -2,6 +2,7 @@ package dev.quorate.diagnosis.evidence;
 
 import dev.quorate.adapter.remote.ServiceStatus.State;
 import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.step.host.CheckClocks;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
@@ -19,8 +20,9 @@ import java.util.List;
  * @param free bytes that are free for its data or its write-ahead log, whichever has less; -1 if not known
  * @param ahead how far the clock is ahead of this machine's at least, in whole seconds
  * @param strayFiles those that fill its data directory
+ * @param forcedBy what gives the member {@code force-new-cluster}
  */
-public record HostEvidence(State service, long free, Duration ahead, StrayFiles strayFiles) {
+public record HostEvidence(State service, long free, Duration ahead, StrayFiles strayFiles, List<String> forcedBy) {
 
     private static final long UNKNOWN = -1;
 
@@ -38,7 +40,23 @@ public record HostEvidence(State service, long free, Duration ahead, StrayFiles 
         long free =
                 node.stateDirectories().size() > 1 ? Math.min(forData, free(room(node, node.logDirectory()))) : forData;
         return new HostEvidence(
-                service, free, ahead, forData == UNKNOWN ? StrayFiles.NONE : StrayFiles.filling(node, forData));
+                service,
+                free,
+                ahead,
+                forData == UNKNOWN ? StrayFiles.NONE : StrayFiles.filling(node, forData),
+                forcedBy(layout, service));
+    }
+
+    /** A member that is down may have no definition any more, which other checks report. */
+    private static List<String> forcedBy(NodeLayout layout, State service) throws InterruptedException {
+        try {
+            return layout.runtime().risks(layout).forcedBy();
+        } catch (OperatorException e) {
+            if (service == State.RUNNING) {
+                throw e;
+            }
+            return List.of();
+        }
     }
 
     private static List<String> room(Node node, Path directory) throws InterruptedException {

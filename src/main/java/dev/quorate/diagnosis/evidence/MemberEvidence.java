@@ -3,6 +3,7 @@ package dev.quorate.diagnosis.evidence;
 import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.KnownLogLine;
 import dev.quorate.adapter.remote.ServiceStatus.State;
+import dev.quorate.cluster.node.StartObstacle;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.session.health.MemberState;
 import dev.quorate.session.health.ProbeResult;
@@ -101,11 +102,10 @@ public record MemberEvidence(
 
     private boolean isGone(KnownLogLine line) {
         if (line.reportsFullDisk()) {
-            return host.filter(HostEvidence::knowsFree).isPresent() && !diskFull();
+            return obstacles().isEmpty() && host.filter(HostEvidence::knowsFree).isPresent() && !diskFull();
         }
         return line.reportsUsedPort()
-                && findings.stream()
-                        .allMatch(found -> found.installation().portHolders().isEmpty());
+                && findings.stream().noneMatch(found -> found.installation().has(StartObstacle.Kind.PORT));
     }
 
     /** Whether its configuration or unit is not as the cluster file wants it. */
@@ -124,6 +124,11 @@ public record MemberEvidence(
     /** A member of which only the answer of its endpoint is known. */
     public static MemberEvidence withoutHost(MemberState state) {
         return new MemberEvidence(state.name(), Optional.of(state), true, Optional.empty(), "", Optional.empty());
+    }
+
+    /** What keeps it from starting, as far as its host was checked. */
+    public List<StartObstacle> obstacles() {
+        return findings.map(found -> found.installation().obstacles()).orElse(List.of());
     }
 
     /** What other systems have to do with it. */

@@ -37,16 +37,18 @@ public record MemberFindings(
         differences = List.copyOf(differences);
     }
 
-    public static MemberFindings of(NodeLayout layout, State service, KnownCluster cluster, Clock clock)
+    public static MemberFindings of(
+            NodeLayout layout, State service, KnownCluster cluster, List<NodeLayout> peers, Clock clock)
             throws InterruptedException {
         Node node = layout.node();
         Optional<DataDirectory> data = MemberData.of(node);
+        List<String> differences = cluster.isNew() ? List.of() : differences(layout);
         return new MemberFindings(
                 data,
                 service == State.DEAD ? LogReason.fatal(node).orElse("") : "",
-                cluster.isNew() ? List.of() : differences(layout),
+                differences,
                 CertificateFindings.of(layout, cluster.pki(clock), clock.instant()),
-                MemberInstallation.of(node, service),
+                MemberInstallation.of(layout, data.isPresent() && differences.isEmpty(), cluster.pki(clock), peers),
                 ScheduleStatus.of(layout).flatMap(ScheduleStatus::age).map(clock.instant()::minus),
                 ExternalManagement.of(layout, data));
     }

@@ -54,7 +54,8 @@ public record Cause(Kind kind, String member, boolean observed, String text) {
         REPLACEMENT_OPEN,
         SNAPSHOT,
         REPAIR_FAILED,
-        FOUND_EARLIER;
+        FOUND_EARLIER,
+        FORCE_FLAG;
 
         public String id() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');

@@ -111,6 +111,14 @@ public enum ClusterCondition {
             "",
             Outage.NO_QUORUM,
             null),
+    CANNOT_START(
+            "cannot-start",
+            BLOCKER,
+            "no quorum: problems on their hosts keep members from starting or joining",
+            "",
+            "",
+            Outage.NO_QUORUM,
+            null),
     MOVED(
             "moved",
             BLOCKER,
@@ -210,6 +218,8 @@ public enum ClusterCondition {
             "",
             Outage.NO_QUORUM,
             null),
+    TLS_FAILED(
+            "tls-failed", BLOCKER, "unknown: the TLS handshake with the members fails", "", "", Outage.NO_ANSWER, null),
     UNKNOWN("unknown", BLOCKER, "unknown: nothing is responding", "", "", Outage.NO_ANSWER, null),
     ALMOST_FULL(
             "almost-full",
@@ -227,6 +237,14 @@ public enum ClusterCondition {
             "CLOCK-WRONG",
             Outage.NONE,
             Subject.CLOCK),
+    FORCE_FLAG(
+            "force-new-cluster-flag",
+            BLOCKER,
+            "the cluster is available, but the next restart of a member will split it",
+            "",
+            "",
+            Outage.NONE,
+            null),
     PEER_UNREACHABLE(
             "peer-unreachable",
             WARNING,

@@ -44,8 +44,8 @@ public final class DiagnosisRules {
             withoutQuorum(QuorumRules::moved),
             withoutQuorum(QuorumRules::diskFull),
             withoutQuorum(QuorumRules::misconfigured),
+            withoutQuorum(StartRules::cannotStart),
             withoutQuorum(QuorumRules::leaderless),
-            withoutQuorum(QuorumRules::wrongOwner),
             withoutQuorum(QuorumRules::stopped),
             withoutQuorum(LostDataRules::unreadable),
             withoutQuorum(LostDataRules::quorumLost),
@@ -62,6 +62,8 @@ public final class DiagnosisRules {
             withQuorum(ServingRules::slowLeader),
             withQuorum(ServingRules::healthy),
             // What applies in addition.
+            also(StartRules::obstacles),
+            also(StartRules::forceFlag),
             then(RecordRules::foundEarlier),
             then(RecoveryRules::unfinished),
             then(LostDataRules::roomForRecovery),

@@ -27,6 +27,13 @@ final class KubernetesNodeRules {
                         || (evidence.quorum() && isBlank(member)));
     }
 
+    /** Whether {@code member} is a reinstalled node that cannot join until the others have recovered their quorum. */
+    static boolean joinsLater(ClusterEvidence evidence, MemberEvidence member) {
+        return isBlank(member)
+                && !evidence.votesAtBest().present()
+                && evidence.survivor().isPresent();
+    }
+
     private static boolean isBlank(MemberEvidence member) {
         return member.custody().lacksManifest() && member.data().isEmpty();
     }
@@ -48,7 +55,7 @@ final class KubernetesNodeRules {
 
     static Optional<Verdict> reinstalled(ClusterEvidence evidence) {
         List<Cause> causes = evidence.members().stream()
-                .filter(member -> needsJoin(evidence, member) && isBlank(member))
+                .filter(member -> (needsJoin(evidence, member) && isBlank(member)) || joinsLater(evidence, member))
                 .map(member -> Cause.fact(
                         Cause.Kind.HOST_OBSTACLE, member.name(), "the node has no etcd manifest and no data"))
                 .toList();

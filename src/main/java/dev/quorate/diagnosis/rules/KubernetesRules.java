@@ -81,7 +81,7 @@ final class KubernetesRules {
         List<Cause> causes = new ArrayList<>();
         List<Advice> advice = new ArrayList<>();
         for (MemberEvidence member : evidence.members()) {
-            if (KubernetesNodeRules.needsJoin(evidence, member)) {
+            if (KubernetesNodeRules.needsJoin(evidence, member) || KubernetesNodeRules.joinsLater(evidence, member)) {
                 continue;
             }
             member.custody().obstacle().ifPresent(obstacle -> {

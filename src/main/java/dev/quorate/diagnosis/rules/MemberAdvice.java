@@ -8,13 +8,10 @@ import dev.quorate.diagnosis.advice.Precondition;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.MemberCondition;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
-import dev.quorate.kernel.output.Quoting;
 import dev.quorate.session.health.Role;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
 /** What to do about one member while the others have a quorum. */
@@ -131,24 +128,7 @@ record MemberAdvice(ClusterEvidence evidence) {
         if (member.diskFull()) {
             return evidence.advise(Action.FREE_DISK_SPACE, List.of(member.name()));
         }
-        return member.known()
-                .map(line -> known(member.name(), line))
-                .or(() -> repairOwners(List.of(member)).stream().findFirst())
-                .orElseGet(this::startStopped);
-    }
-
-    /** For those of {@code members} that are down and have data that another user owns. Equal commands are combined. */
-    List<Advice> repairOwners(List<MemberEvidence> members) {
-        Map<String, List<String>> hosts = new LinkedHashMap<>();
-        for (MemberEvidence member : members) {
-            member.findings()
-                    .flatMap(found -> found.installation().ownerRepair())
-                    .ifPresent(chown -> hosts.computeIfAbsent(chown.line(), _ -> new ArrayList<>())
-                            .add(member.name()));
-        }
-        return hosts.entrySet().stream()
-                .map(each -> evidence.advise(Action.REPAIR_OWNER, each.getValue(), Quoting.of(each.getKey())))
-                .toList();
+        return member.known().map(line -> known(member.name(), line)).orElseGet(this::startStopped);
     }
 
     private Advice known(String member, KnownLogLine line) {

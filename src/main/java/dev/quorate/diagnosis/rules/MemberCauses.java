@@ -1,6 +1,7 @@
 package dev.quorate.diagnosis.rules;
 
 import dev.quorate.cluster.node.LogReason;
+import dev.quorate.cluster.node.StartObstacle;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.HostEvidence;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
@@ -102,16 +103,11 @@ final class MemberCauses {
                         text -> text
                                 + "; if you keep another snapshot elsewhere, fetch it with snapshot copy, then run recover again")
                 .ifPresent(text -> causes.add(Cause.fact(Kind.DATA_DAMAGED, name, text)));
-        for (String holder : found.installation().portHolders()) {
-            causes.add(Cause.fact(
-                    Kind.PORT_IN_USE, name, "its port is in use by " + holder + "; stop that process first"));
-        }
+        found.installation()
+                .obstacles()
+                .forEach(obstacle -> causes.add(Cause.fact(kindOf(obstacle), name, obstacle.what())));
         if (found.installation().version().isEmpty()) {
             causes.add(Cause.fact(Kind.PROGRAM_MISSING, name, "its etcd binary is missing or cannot be run"));
-        }
-        if (found.installation().ownerRepair().isPresent()) {
-            causes.add(Cause.fact(
-                    Kind.WRONG_OWNER, name, "some of its data files are not owned by the user that runs etcd"));
         }
         if (!found.differences().isEmpty()) {
             causes.add(Cause.fact(
@@ -121,5 +117,14 @@ final class MemberCauses {
                             + " on the host"));
         }
         return causes;
+    }
+
+    private static Kind kindOf(StartObstacle obstacle) {
+        return switch (obstacle.kind()) {
+            case OWNER -> Kind.WRONG_OWNER;
+            case PORT -> Kind.PORT_IN_USE;
+            case CERTIFICATE, OWN_CERTIFICATE -> Kind.CERTIFICATE_REJECTED;
+            case STORAGE, PERMISSION, LOCK -> Kind.HOST_OBSTACLE;
+        };
     }
 }

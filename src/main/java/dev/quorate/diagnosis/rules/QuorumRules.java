@@ -1,5 +1,7 @@
 package dev.quorate.diagnosis.rules;
 
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.Refusal;
 import dev.quorate.diagnosis.advice.Action;
 import dev.quorate.diagnosis.advice.Advice;
 import dev.quorate.diagnosis.advice.Loss;
@@ -28,6 +30,10 @@ final class QuorumRules {
             return Optional.empty();
         }
         Advice hosts = new MemberAdvice(evidence).checkHosts();
+        Optional<Advice> connection = repairConnection(evidence);
+        if (connection.isPresent()) {
+            return Verdict.of(ClusterCondition.TLS_FAILED, connection.get(), hosts);
+        }
         if (evidence.state().isEmpty()) {
             return Verdict.of(ClusterCondition.UNKNOWN, hosts, evidence.advise(Action.EXPLAIN_CONTEXT));
         }
@@ -64,6 +70,10 @@ final class QuorumRules {
             return Optional.empty();
         }
         Advice logs = new MemberAdvice(evidence).readLogs(List.of(), "shows the errors in the members' logs");
+        Optional<Advice> connection = repairConnection(evidence);
+        if (connection.isPresent()) {
+            return Verdict.of(ClusterCondition.TLS_FAILED, connection.get(), logs);
+        }
         if (evidence.inquiry().waited().compareTo(LONGER_TIMEOUT) >= 0) {
             return Verdict.of(ClusterCondition.UNANSWERED, logs);
         }
@@ -71,6 +81,15 @@ final class QuorumRules {
                 ClusterCondition.UNANSWERED,
                 evidence.advise(Action.DIAGNOSE_SLOWLY, LONGER_TIMEOUT.toSeconds() + "s"),
                 logs);
+    }
+
+    /** Neither more time nor a restore helps if a member answers, but the handshake with it fails. */
+    private static Optional<Advice> repairConnection(ClusterEvidence evidence) {
+        return evidence.client()
+                .silence()
+                .filter(failure -> failure.refusal() == Refusal.TLS_FAILED)
+                .map(Failure::hint)
+                .map(hint -> evidence.advise(Action.REPAIR_CONNECTION, hint));
     }
 
     /** A member's address is changed through a quorum, which the members that kept theirs must have. */
@@ -133,14 +152,6 @@ final class QuorumRules {
         return Verdict.of(
                 ClusterCondition.LEADERLESS,
                 members.readLogs(List.of(), "the logs may show why the members cannot elect a leader"));
-    }
-
-    static Optional<Verdict> wrongOwner(ClusterEvidence evidence) {
-        List<Advice> repairs =
-                new MemberAdvice(evidence).repairOwners(evidence.members(MemberCondition.STOPPED::equals));
-        return canStart(evidence) && !repairs.isEmpty()
-                ? Verdict.of(ClusterCondition.MISCONFIGURED, List.of(), Advice.inOrder(repairs))
-                : Optional.empty();
     }
 
     static Optional<Verdict> stopped(ClusterEvidence evidence) {

@@ -8,6 +8,7 @@ import dev.quorate.diagnosis.advice.Loss;
 import dev.quorate.diagnosis.advice.Precondition;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.MemberCondition;
+import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.evidence.MemberFindings;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.kernel.output.Quoting;
@@ -133,9 +134,12 @@ record RebuildAdvice(ClusterEvidence evidence) {
         return evidence.names(MemberCondition.HOST_SILENT);
     }
 
-    /** The flags that exclude the {@link #silent} members. */
+    /** The flags that exclude the {@link #silent} members, and nodes that have no definition of etcd. */
     String without() {
-        return without(silent());
+        Stream<String> blank = evidence.members().stream()
+                .filter(member -> KubernetesNodeRules.joinsLater(evidence, member))
+                .map(MemberEvidence::name);
+        return without(Stream.concat(silent().stream(), blank).toList());
     }
 
     static String without(List<String> members) {

@@ -2,6 +2,7 @@ package dev.quorate.diagnosis.rules;
 
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.base.time.DurationText;
+import dev.quorate.cluster.node.LogReason;
 import dev.quorate.diagnosis.advice.Action;
 import dev.quorate.diagnosis.advice.Advice;
 import dev.quorate.diagnosis.advice.Precondition;
@@ -10,6 +11,7 @@ import dev.quorate.diagnosis.evidence.EvidenceObservations;
 import dev.quorate.diagnosis.evidence.FailedRepair;
 import dev.quorate.diagnosis.evidence.MemberCondition;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
+import dev.quorate.diagnosis.evidence.MemberFindings;
 import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.diagnosis.result.Diagnosis;
@@ -21,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Rules for what this machine has on record: earlier findings, and repairs that have failed. */
 final class RecordRules {
@@ -76,20 +79,14 @@ final class RecordRules {
         for (Advice step : soFar.advice()) {
             Optional<FailedRepair> failure = evidence.records().failures().stream()
                     .filter(failed -> !step.command().isEmpty() && failed.matches(step.command()))
-                    // Without an error of its plan, a recovery was interrupted, and only its own command continues it.
-                    .filter(failed -> failed.error().isPresent() || soFar.condition() != ClusterCondition.RECOVERING)
+                    .filter(failed -> counts(failed, step, soFar))
                     .findFirst();
             if (failure.isPresent()) {
-                String text = "'%s' failed %s ago%s"
-                        .formatted(
-                                step.command(),
-                                DurationText.rough(
-                                        failure.get().age(evidence.records().now())),
-                                failure.get().error().map(what -> ": " + what).orElse(""));
+                Cause cause = Cause.fact(Cause.Kind.REPAIR_FAILED, text(evidence, step, failure.get()));
                 boolean first = step.equals(soFar.advice().getFirst());
                 return Verdict.of(
                         ClusterCondition.HEALTHY,
-                        List.of(Cause.fact(Cause.Kind.REPAIR_FAILED, text)),
+                        List.of(cause),
                         first ? instead(evidence, soFar.advice(), failure.get()) : soFar.advice(),
                         Verdict.Placement.INSTEAD);
             }
@@ -97,30 +94,75 @@ final class RecordRules {
         return Optional.empty();
     }
 
+    private static boolean counts(FailedRepair failed, Advice step, Diagnosis soFar) {
+        return switch (failed.outcome()) {
+            // Without an error of its plan, a recovery was interrupted, and only its own command continues it.
+            case FAILED -> failed.error().isPresent() || soFar.condition() != ClusterCondition.RECOVERING;
+            case NO_EFFECT -> true;
+            // A second run frees nothing more, unless there is a new alarm to clear.
+            case COMPLETED -> step.action() == Action.RECOVER_SPACE && soFar.condition() != ClusterCondition.NO_SPACE;
+        };
+    }
+
+    private static String text(ClusterEvidence evidence, Advice step, FailedRepair failed) {
+        String age = DurationText.rough(failed.age(evidence.records().now()));
+        return failed.outcome() == FailedRepair.Outcome.FAILED
+                ? "'%s' failed %s ago%s"
+                        .formatted(
+                                step.command(),
+                                age,
+                                failed.error().map(what -> ": " + what).orElse(""))
+                : "'%s' was run %s ago, and the problem is still there".formatted(step.command(), age);
+    }
+
     private static List<Advice> instead(ClusterEvidence evidence, List<Advice> usual, FailedRepair failed) {
+        if (failed.outcome() != FailedRepair.Outcome.FAILED && usual.getFirst().action() == Action.RECOVER_SPACE) {
+            return Stream.concat(
+                            Stream.of(evidence.advise(Action.REDUCE_DATA)),
+                            usual.stream().skip(1))
+                    .toList();
+        }
         List<String> crashing = usual.getFirst().action() == Action.START_MEMBERS && failed.etcdExited()
-                ? rebuildable(evidence)
+                ? rebuildable(evidence, failed)
                 : List.of();
         List<Advice> advice = new ArrayList<>(new MemberAdvice(evidence).rebuildEach(crashing));
         if (crashing.isEmpty()) {
-            String how = failed.hint()
-                    .orElse("read etcd's log with host logs --explain"
-                            + evidence.target().context());
-            advice.add(evidence.advise(Action.FIX_FAILURE, how));
+            advice.add(failed.hint()
+                    .map(how -> evidence.advise(Action.FIX_FAILURE, how))
+                    .orElseGet(() -> unexplained(evidence)));
         }
         advice.add(usual.getFirst().onlyIf(Precondition.Kind.CAUSE_FIXED).further(crashing.isEmpty()));
         advice.addAll(usual.subList(1, usual.size()));
         return advice;
     }
 
-    /** While the others have a quorum, a member that crashes on every start can get their data, unless its host is the cause. */
-    private static List<String> rebuildable(ClusterEvidence evidence) {
+    private static Advice unexplained(ClusterEvidence evidence) {
+        List<String> clear = MemberEvidence.names(evidence.members(MemberCondition.STOPPED::equals).stream()
+                .filter(member -> member.findings()
+                        .filter(found -> found.installation().canRun())
+                        .isPresent())
+                .toList());
+        String checked = clear.isEmpty()
+                ? ""
+                : "; it found no problem with the program, the data directory, or its owner and permissions on "
+                        + String.join(", ", clear);
+        return evidence.advise(Action.FIND_CAUSE, checked);
+    }
+
+    /** While the others have a quorum, a member that crashes on every start can get their data, if etcd blames its own. */
+    private static List<String> rebuildable(ClusterEvidence evidence, FailedRepair failed) {
         if (!evidence.quorum()) {
             return List.of();
         }
         return MemberEvidence.names(evidence.members(MemberCondition.STOPPED::equals).stream()
                 .filter(member -> member.host()
                         .filter(host -> host.service() == ServiceStatus.State.DEAD)
+                        .isPresent())
+                .filter(member -> member.findings()
+                        .map(MemberFindings::reason)
+                        .filter(reason -> !reason.isEmpty())
+                        .or(failed::error)
+                        .filter(LogReason::blamesData)
                         .isPresent())
                 .filter(member -> !member.misconfigured()
                         && member.findings().stream()

@@ -175,9 +175,14 @@ public final class BrokenCluster {
     BrokenCluster servingAhead(Duration time) {
         return add(
                 Optional.of(status(1)),
-                Optional.of(new HostEvidence(State.RUNNING, ROOM, time, StrayFiles.NONE)),
+                Optional.of(new HostEvidence(State.RUNNING, ROOM, time, StrayFiles.NONE, List.of())),
                 "",
                 Optional.empty());
+    }
+
+    BrokenCluster servingWithForceFlag() {
+        var host = new HostEvidence(State.RUNNING, ROOM, Duration.ZERO, StrayFiles.NONE, List.of("/etc/etcd.yml"));
+        return add(Optional.of(status(1)), Optional.of(host), "", Optional.empty());
     }
 
     BrokenCluster servingOnFullDisk() {

@@ -144,7 +144,7 @@ class DiagnosisRulesTest {
         expect(
                 new BrokenCluster().unanswering().unanswering().stopped(2, 9),
                 ClusterCondition.UNANSWERED,
-                "recover --command-timeout 30s prod");
+                "recover --dial-timeout 30s --command-timeout 30s prod");
     }
 
     @Test

@@ -65,7 +65,7 @@ final class MemberFixtures {
     }
 
     static HostEvidence host(State service, long free) {
-        return new HostEvidence(service, free, Duration.ZERO, StrayFiles.NONE);
+        return new HostEvidence(service, free, Duration.ZERO, StrayFiles.NONE, List.of());
     }
 
     static MemberFindings findings(Optional<DataDirectory> data, String reason, List<String> differences) {
@@ -74,7 +74,7 @@ final class MemberFixtures {
                 reason,
                 differences,
                 new CertificateFindings(List.of(), List.of()),
-                new MemberInstallation(EtcdVersion.parse("3.5.30"), 0, List.of(), Optional.empty()),
+                new MemberInstallation(EtcdVersion.parse("3.5.30"), 0, List.of()),
                 Optional.empty(),
                 ExternalManagement.OWN);
     }

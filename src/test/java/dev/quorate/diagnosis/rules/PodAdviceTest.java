@@ -78,6 +78,22 @@ class PodAdviceTest {
                 .contains("kubeadm init phase etcd local");
     }
 
+    @Test
+    void withoutAQuorumAReinstalledNodeIsNotToldToJoin() {
+        var blank = new ExternalManagement(
+                Optional.of(MemberManifest.missing()), false, Optional.empty(), false, Optional.empty());
+
+        assertThat(advice(new BrokenCluster()
+                        .leaderless(2, 10)
+                        .off()
+                        .withoutData()
+                        .in(blank)))
+                .satisfiesExactly(
+                        first -> assertThat(first).startsWith("start the host of etcd2"),
+                        second -> assertThat(second)
+                                .isEqualTo("recover force-new-cluster prod --without etcd2 --without etcd3"));
+    }
+
     private static ExternalManagement restoredByHand() {
         var restore = new SeparateRestore(Path.of("/var/lib/etcd-from-backup"), Path.of("/var/lib/etcd"));
         return new ExternalManagement(Optional.empty(), false, Optional.empty(), false, Optional.of(restore));

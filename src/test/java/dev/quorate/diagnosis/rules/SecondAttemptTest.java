@@ -14,6 +14,7 @@ import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.FailedRepair;
 import dev.quorate.diagnosis.evidence.LocalRecords;
 import dev.quorate.diagnosis.result.Cause;
+import dev.quorate.diagnosis.result.Diagnosis;
 import dev.quorate.kernel.command.CommandParser;
 import dev.quorate.session.audit.AuditEntry;
 import dev.quorate.session.audit.AuditEvent;
@@ -110,7 +111,7 @@ class SecondAttemptTest {
         BrokenCluster busy = new BrokenCluster().unanswering();
 
         assertThat(busy.after(Duration.ofSeconds(29)).diagnosis().next())
-                .isEqualTo("recover --command-timeout 30s prod");
+                .isEqualTo("recover --dial-timeout 30s --command-timeout 30s prod");
         assertThat(busy.after(Duration.ofSeconds(30)).diagnosis().next()).startsWith("host logs --explain");
     }
 
@@ -133,6 +134,49 @@ class SecondAttemptTest {
         assertThat(after(stopped).diagnosis().steps())
                 .extracting(Advice::action)
                 .containsExactly(Action.FIX_FAILURE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"exit status 1", "cannot open database: too many open files", "open wal: permission denied"})
+    void rebuildsNoMemberWhoseErrorDoesNotPointToItsData(String error) {
+        record(
+                AuditEvent.of(
+                        Kind.CHANGE,
+                        "cluster up",
+                        List.of(AuditNote.ERROR.of(error), AuditNote.CAUSE.of(Refusal.PROCESS_EXITED.name()))),
+                1);
+
+        Diagnosis next = after(stopped).diagnosis();
+
+        assertThat(next.advice()).extracting(Advice::action).containsExactly(Action.FIND_CAUSE, Action.START_MEMBERS);
+        assertThat(next.reasons().getFirst()).endsWith(error);
+    }
+
+    @Test
+    void doesNotRepeatACommandThatHadNoEffect() {
+        record(after(stopped).event(), 0);
+        record(AuditEvent.of(Kind.CHANGE, "cluster up", List.of()), 0);
+
+        assertThat(after(stopped).diagnosis().steps())
+                .extracting(Advice::action)
+                .containsExactly(Action.FIND_CAUSE);
+    }
+
+    @Test
+    void repeatsAPlanThatWorkedIfTheFaultReturns() {
+        record(after(stopped).event(), 0);
+        record(AuditEvent.of(Kind.DONE, "cluster up", List.of()), 0);
+        record(AuditEvent.of(Kind.CHANGE, "cluster up", List.of()), 0);
+
+        assertThat(after(stopped).diagnosis()).isEqualTo(stopped.diagnosis());
+    }
+
+    @Test
+    void aCommandThatWasNotConfirmedHasNotFailed() {
+        record(AuditEvent.of(Kind.CHANGE, "cluster up", List.of(AuditNote.CAUSE.of(Refusal.NOT_CONFIRMED.name()))), 1);
+
+        assertThat(after(stopped).diagnosis()).isEqualTo(stopped.diagnosis());
     }
 
     private void failToStart(String error, String... more) {

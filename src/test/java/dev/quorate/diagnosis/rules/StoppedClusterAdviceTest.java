@@ -3,6 +3,7 @@ package dev.quorate.diagnosis.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.cluster.node.StartObstacle;
 import dev.quorate.diagnosis.advice.Advice;
 import dev.quorate.diagnosis.evidence.ExternalManagement;
 import dev.quorate.diagnosis.evidence.MemberFindings;
@@ -63,7 +64,8 @@ class StoppedClusterAdviceTest {
                 .extracting(Advice::command)
                 .containsExactly(
                         "host exec --hosts etcd1,etcd3 --sudo 'chown -R etcd /data' --context prod",
-                        "host exec --hosts etcd2 --sudo 'chown -R 1001 /data' --context prod");
+                        "host exec --hosts etcd2 --sudo 'chown -R 1001 /data' --context prod",
+                        "cluster up prod");
     }
 
     private static MemberFindings at(long member, long revision, long index) {
@@ -78,7 +80,10 @@ class StoppedClusterAdviceTest {
                 "",
                 List.of(),
                 usual.certificates(),
-                new MemberInstallation(usual.installation().version(), 0, List.of(), Optional.of(chown)),
+                new MemberInstallation(
+                        usual.installation().version(),
+                        0,
+                        List.of(new StartObstacle(StartObstacle.Kind.OWNER, "not owned", "", List.of(chown)))),
                 Optional.empty(),
                 ExternalManagement.OWN);
     }

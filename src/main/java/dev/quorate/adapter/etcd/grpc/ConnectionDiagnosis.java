@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -31,9 +32,12 @@ record ConnectionDiagnosis(TransportSecurity security, Duration dialTimeout) {
 
     /** The failure that says why none of the probed endpoints can be reached. */
     OperatorException failure(Map<Endpoint, EndpointProblem> findings) {
-        boolean late = findings.values().stream().anyMatch(finding -> finding.kind() != EndpointProblem.Kind.FAULT);
+        Set<EndpointProblem.Kind> kinds =
+                findings.values().stream().map(EndpointProblem::kind).collect(Collectors.toSet());
+        boolean late = kinds.contains(EndpointProblem.Kind.UNANSWERED) || kinds.contains(EndpointProblem.Kind.MAY_PASS);
+        Refusal fault = kinds.contains(EndpointProblem.Kind.TLS) ? Refusal.TLS_FAILED : Refusal.NONE;
         return new OperatorException(new Failure(
-                what(findings), hint(findings), ExitCode.BAD_CONNECTION, late ? Refusal.UNANSWERED : Refusal.NONE));
+                what(findings), hint(findings), ExitCode.BAD_CONNECTION, late ? Refusal.UNANSWERED : fault));
     }
 
     /**

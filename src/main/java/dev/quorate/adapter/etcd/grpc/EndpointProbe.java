@@ -129,9 +129,13 @@ final class EndpointProbe {
             tls.startHandshake();
             return greeted(tls);
         } catch (SocketTimeoutException e) {
-            return frozen();
+            // Members whose certificates have expired have no quorum, and then do not answer a handshake at all.
+            return new TlsFailures(endpoint, security)
+                    .ownFault()
+                    .map(EndpointProblem::inTls)
+                    .orElseGet(EndpointProbe::frozen);
         } catch (SSLException e) {
-            return speaksPlain() ? plainText() : new TlsFailures(endpoint, security).explain(e, peek());
+            return (speaksPlain() ? plainText() : new TlsFailures(endpoint, security).explain(e, peek())).inTls();
         } catch (IOException e) {
             return speaksPlain() ? plainText() : cutOff(e, attempts);
         }

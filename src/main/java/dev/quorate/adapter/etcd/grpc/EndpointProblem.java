@@ -11,6 +11,8 @@ record EndpointProblem(String cause, String hint, Kind kind) {
     enum Kind {
         /** Lasts until somebody fixes it. */
         FAULT,
+        /** A fault of a certificate or of the TLS settings. */
+        TLS,
         /** The endpoint accepts connections but does not answer: it hangs or is overloaded. */
         UNANSWERED,
         /** A second attempt may succeed at once: nothing is wrong any more, or the probe took too long. */
@@ -19,6 +21,10 @@ record EndpointProblem(String cause, String hint, Kind kind) {
 
     EndpointProblem(String cause, String hint) {
         this(cause, hint, Kind.FAULT);
+    }
+
+    EndpointProblem inTls() {
+        return new EndpointProblem(cause, hint, Kind.TLS);
     }
 
     boolean mayPass() {

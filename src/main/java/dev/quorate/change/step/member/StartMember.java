@@ -12,6 +12,7 @@ import dev.quorate.cluster.node.LogReason;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.cluster.node.StartGuard;
+import dev.quorate.cluster.node.StartRequirements;
 import dev.quorate.kernel.plan.InformedStep;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
@@ -138,8 +139,12 @@ public final class StartMember extends InformedStep<StartMember.Found> implement
     @Override
     protected StepState judge(Found found) throws InterruptedException {
         if (started && (found.state() == State.DEAD || found.state() == State.STOPPED)) {
-            throw new OperatorException(new Failure(
-                    node.name() + " has exited: " + LogReason.of(node), null, ExitCode.ERROR, Refusal.PROCESS_EXITED));
+            throw new StartRequirements(node)
+                    .explain(new OperatorException(new Failure(
+                            node.name() + " has exited: " + LogReason.of(node),
+                            null,
+                            ExitCode.ERROR,
+                            Refusal.PROCESS_EXITED)));
         }
         if (found.refusal().isPresent()) {
             return found.refusal().get();
@@ -163,7 +168,11 @@ public final class StartMember extends InformedStep<StartMember.Found> implement
             return;
         }
         new StartGuard(node).allowStart();
-        services.start(node.service());
+        try {
+            services.start(node.service());
+        } catch (OperatorException e) {
+            throw new StartRequirements(node).explain(e);
+        }
         started = true;
     }
 }

@@ -58,10 +58,7 @@ record Examination(
         Map<Endpoint, MemberList> lists =
                 answers.of(endpoint -> client.at(endpoint).membership().list(false));
         Map<Endpoint, Optional<X509Certificate>> certificates = answers.of(client::serverCertificate);
-        Map<Endpoint, Readiness> readiness = answers.of(endpoint -> client.readiness(endpoint, timeouts.dial()));
-        first.stream()
-                .filter(reply -> reply.failedWith(Refusal.ONLY_GRPC))
-                .forEach(reply -> readiness.put(reply.endpoint(), Readiness.ONLY_GRPC));
+        Map<Endpoint, Readiness> readiness = readiness(client, answers, first, timeouts.dial());
         Optional<Boolean> authentication = state.quorum() ? authentication(client) : Optional.empty();
         DataReadings ofData =
                 data.read(client, state, diagnosed.evidence().client().serving().hashes());
@@ -84,6 +81,17 @@ record Examination(
                 clock.instant(),
                 ofData,
                 ofHosts);
+    }
+
+    /** @param metrics show which members serve no HTTP pages at their client URL */
+    private static Map<Endpoint, Readiness> readiness(
+            EtcdClient client, Answers answers, List<Reply<Metrics>> metrics, Duration timeout)
+            throws InterruptedException {
+        Map<Endpoint, Readiness> readiness = answers.of(endpoint -> client.readiness(endpoint, timeout));
+        metrics.stream()
+                .filter(reply -> reply.failedWith(Refusal.ONLY_GRPC))
+                .forEach(reply -> readiness.put(reply.endpoint(), Readiness.ONLY_GRPC));
+        return readiness;
     }
 
     /** The name of the cluster in use or, if it has none, its endpoints. */

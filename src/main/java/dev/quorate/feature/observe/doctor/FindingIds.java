@@ -17,6 +17,7 @@ final class FindingIds {
                             .filter(condition -> condition != ClusterCondition.HEALTHY)
                             .map(ClusterCondition::id),
                     DoctorChecks.ids().stream())
+            .distinct()
             .toList();
 
     static final ValueType<String> TYPE = new ValueType<>("id", ALL, CompletionKind.CHOICE, FindingIds::parse);

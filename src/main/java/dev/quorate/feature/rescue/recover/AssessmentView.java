@@ -3,6 +3,7 @@ package dev.quorate.feature.rescue.recover;
 import dev.quorate.diagnosis.advice.Advice;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.HostEvidence;
+import dev.quorate.diagnosis.evidence.MemberCondition;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.diagnosis.result.ClusterCondition;
@@ -166,7 +167,7 @@ public record AssessmentView(Assessment assessment) implements View {
             lines.add("  (a revision is shown as a range if the exact one is known only after etcd has started)");
         }
         lines.addAll(AdviceLines.of(diagnosis().advice(), spaced));
-        Runbook.named(diagnosis().condition().runbook()).ifPresent(book -> lines.add("more: runbook " + book.name()));
+        Runbook.named(runbook()).ifPresent(book -> lines.add("more: runbook " + book.name()));
         return lines;
     }
 
@@ -177,6 +178,13 @@ public record AssessmentView(Assessment assessment) implements View {
         return unchecked.stream()
                 .filter(each -> !full || each.subject() != Observation.Subject.DELETIONS)
                 .toList();
+    }
+
+    /** The usual one for a member that is down says to start it, which a member without its data must not do. */
+    private String runbook() {
+        boolean lostData = diagnosis().condition() == ClusterCondition.DEGRADED
+                && !evidence().members(MemberCondition::needsData).isEmpty();
+        return lostData ? "disk-lost" : diagnosis().condition().runbook();
     }
 
     @Override

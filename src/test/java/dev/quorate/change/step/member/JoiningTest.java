@@ -10,6 +10,7 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
 import dev.quorate.base.time.Polling;
 import dev.quorate.cluster.node.JoiningMember;
+import dev.quorate.cluster.node.StorageProblem;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
@@ -150,7 +151,10 @@ class JoiningTest {
                         "etcd.service: Failed with result 'exit-code'.",
                         "Starting etcd...");
 
-        assertThatThrownBy(step::inspect).hasMessage("etcd4 has exited: " + reason);
+        host.answering(StorageProblem.command(newcomer(3, 5).node()).line(), "read-only /var/lib/etcd\n");
+
+        assertThatThrownBy(step::inspect)
+                .hasMessage("etcd4 has exited: " + reason + "; the file system of /var/lib/etcd is read-only");
     }
 
     @Test

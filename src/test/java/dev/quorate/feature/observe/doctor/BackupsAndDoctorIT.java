@@ -57,11 +57,17 @@ class BackupsAndDoctorIT {
     @Test
     @Order(0)
     void recoverGivesDataThatRootOwnsBackToEtcd() {
-        hosts.run("etcd2", "sh", "-ec", "systemctl stop etcd; chown root /var/lib/etcd/member/snap/db");
+        hosts.run(
+                "etcd2",
+                "sh",
+                "-ec",
+                "systemctl stop etcd; chown root /var/lib/etcd /var/lib/etcd/member/snap/db; chmod 400 /var/lib/etcd/member/snap/db");
 
         String advice = prod().run("recover").output().replaceFirst("(?s).*\ndo: ([^\n]+).*", "$1");
 
-        assertThat(advice).startsWith("host exec --hosts etcd2 --sudo 'chown -R etcd:etcd /var/lib/etcd/member'");
+        assertThat(advice)
+                .startsWith(
+                        "host exec --hosts etcd2 --sudo 'chown etcd:etcd /var/lib/etcd && chown -R etcd:etcd /var/lib/etcd/member && chmod");
         assertThat(program()
                         .run("-c", advice + " --yes; cluster up prod --yes; get key")
                         .output())

@@ -285,7 +285,8 @@ class DoctorTest {
                         ServiceStatus.State.RUNNING,
                         20_000_000L,
                         Duration.ofSeconds(-90),
-                        new StrayFiles(Map.of("/data/core", 90_000_000L), Optional.empty()))),
+                        new StrayFiles(Map.of("/data/core", 90_000_000L), Optional.empty()),
+                        List.of())),
                 List.of(),
                 Map.of(),
                 Optional.of(schedule));

@@ -65,6 +65,7 @@ public record RuleFindings(Assessment assessment, ExaminedCluster cluster) {
                         "recover"));
             }
         }
+        found.remove(ClusterCondition.FORCE_FLAG); // ForceFlagCheck has the same ID, and a finding for each member
         ALWAYS_LISTED.forEach(condition -> found.putIfAbsent(condition, List.of()));
         List<CheckOutcome> outcomes = new ArrayList<>();
         found.forEach((condition, findings) -> {

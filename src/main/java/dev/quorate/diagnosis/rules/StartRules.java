@@ -1,0 +1,111 @@
+package dev.quorate.diagnosis.rules;
+
+import dev.quorate.adapter.etcd.Quorum;
+import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.cluster.node.StartObstacle;
+import dev.quorate.diagnosis.advice.Action;
+import dev.quorate.diagnosis.advice.Advice;
+import dev.quorate.diagnosis.evidence.ClusterEvidence;
+import dev.quorate.diagnosis.evidence.HostEvidence;
+import dev.quorate.diagnosis.evidence.MemberCondition;
+import dev.quorate.diagnosis.evidence.MemberEvidence;
+import dev.quorate.diagnosis.result.Cause;
+import dev.quorate.diagnosis.result.ClusterCondition;
+import dev.quorate.kernel.output.Quoting;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Rules for what {@link StartRequirements} has found, and for what the next start of a member would do. */
+final class StartRules {
+
+    private StartRules() {}
+
+    /** Too few members can start for a quorum, although enough of them have their data. */
+    static Optional<Verdict> cannotStart(ClusterEvidence evidence) {
+        Quorum best = evidence.votesAtBest();
+        long blocked = evidence.members(MemberCondition::canVote).stream()
+                .filter(member -> member.votes() && !obstacles(evidence, member).isEmpty())
+                .count();
+        return best.present() && best.healthy() - blocked < best.needed()
+                ? Verdict.of(ClusterCondition.CANNOT_START, new MemberAdvice(evidence).startStopped())
+                : Optional.empty();
+    }
+
+    /** Every other repair of such a member fails until these are done. */
+    static Optional<Verdict> obstacles(ClusterEvidence evidence) {
+        Map<String, List<String>> byCommand = new LinkedHashMap<>();
+        List<Advice> steps = new ArrayList<>();
+        for (MemberEvidence member : evidence.members()) {
+            List<StartObstacle> found = obstacles(evidence, member);
+            String manual = found.stream()
+                    .filter(each -> each.commands().isEmpty())
+                    .map(StartObstacle::remedy)
+                    .distinct()
+                    .collect(Collectors.joining("; "));
+            List<ShellCommand> commands =
+                    found.stream().flatMap(each -> each.commands().stream()).toList();
+            if (!manual.isEmpty()) {
+                steps.add(evidence.advise(Action.REMOVE_OBSTACLE, List.of(member.name()), manual));
+            }
+            if (!commands.isEmpty()) {
+                byCommand
+                        .computeIfAbsent(StartObstacle.shellText(commands), _ -> new ArrayList<>())
+                        .add(member.name());
+            }
+        }
+        byCommand.forEach(
+                (command, names) -> steps.add(evidence.advise(Action.REPAIR_OWNER, names, Quoting.of(command))));
+        return steps.isEmpty()
+                ? Optional.empty()
+                : Verdict.of(ClusterCondition.HEALTHY, List.of(), Advice.inOrder(steps), Verdict.Placement.BEFORE);
+    }
+
+    /**
+     * Those that no other advice removes. A rebuild writes new files with the right owner and permissions, and other rules
+     * have the advice for certificates that are known to be expired or rejected.
+     */
+    private static List<StartObstacle> obstacles(ClusterEvidence evidence, MemberEvidence member) {
+        if (member.custody().foreign() || !evidence.created()) {
+            return List.of();
+        }
+        boolean renewed = !evidence.allExpired().isEmpty()
+                || member.findings().stream()
+                        .anyMatch(found -> !found.certificates().rejected().isEmpty());
+        boolean rebuilt = evidence.conditionOf(member).needsData();
+        return member.obstacles().stream()
+                .filter(obstacle -> switch (obstacle.kind()) {
+                    case STORAGE -> !member.diskFull();
+                    case CERTIFICATE -> !renewed;
+                    case OWN_CERTIFICATE -> false;
+                    case OWNER -> !rebuilt;
+                    case PERMISSION -> !rebuilt || obstacle.commands().isEmpty();
+                    case LOCK, PORT -> evidence.site().recovery().isEmpty();
+                })
+                .toList();
+    }
+
+    /** A recovery in place sets the flag itself, for one start. */
+    static Optional<Verdict> forceFlag(ClusterEvidence evidence) {
+        if (evidence.site().recovery().isPresent()) {
+            return Optional.empty();
+        }
+        List<Cause> causes = new ArrayList<>();
+        List<Advice> steps = new ArrayList<>();
+        for (MemberEvidence member : evidence.members()) {
+            List<String> places = member.host().map(HostEvidence::forcedBy).orElse(List.of());
+            places.forEach(place -> causes.add(Cause.fact(
+                    Cause.Kind.FORCE_FLAG,
+                    member.name(),
+                    place + " sets force-new-cluster, so each start of this member removes all other members")));
+            if (!places.isEmpty()) {
+                steps.add(evidence.advise(
+                        Action.REMOVE_FORCE_FLAG, List.of(member.name()), String.join(" and ", places)));
+            }
+        }
+        return Verdict.ifAny(ClusterCondition.FORCE_FLAG, causes, Advice.inOrder(steps), Verdict.Placement.BEFORE);
+    }
+}

@@ -1,0 +1,100 @@
+package dev.quorate.diagnosis.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.cluster.node.StartObstacle;
+import dev.quorate.diagnosis.advice.Action;
+import dev.quorate.diagnosis.advice.Advice;
+import dev.quorate.diagnosis.evidence.ExternalManagement;
+import dev.quorate.diagnosis.evidence.MemberFindings;
+import dev.quorate.diagnosis.evidence.MemberInstallation;
+import dev.quorate.diagnosis.result.ClusterCondition;
+import dev.quorate.diagnosis.result.Diagnosis;
+import dev.quorate.format.datadir.DataDirectory;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class StartRulesTest {
+
+    private static final StartObstacle READ_ONLY = new StartObstacle(
+            StartObstacle.Kind.STORAGE, "the file system of /data is read-only", "mount it read-write");
+
+    @Test
+    void anObstacleIsRemovedBeforeTheMemberIsStarted() {
+        Diagnosis diagnosis = new BrokenCluster()
+                .serving()
+                .serving()
+                .stopped(blocked(MemberFixtures.data(2, 9, Optional.empty())))
+                .diagnosis();
+
+        assertThat(diagnosis.reasons()).contains("etcd3: the file system of /data is read-only");
+        assertThat(diagnosis.steps())
+                .extracting(Advice::action)
+                .containsExactly(Action.REMOVE_OBSTACLE, Action.START_MEMBERS);
+    }
+
+    @Test
+    void aDiskIsCheckedBeforeAMemberWithoutDataIsReplaced() {
+        Diagnosis diagnosis = new BrokenCluster()
+                .serving()
+                .serving()
+                .stopped(blocked(Optional.empty()))
+                .diagnosis();
+
+        assertThat(diagnosis.steps())
+                .extracting(Advice::action)
+                .containsExactly(Action.REMOVE_OBSTACLE, Action.REPLACE_MEMBER);
+    }
+
+    @Test
+    void membersAreSaidToBeStartableOnlyIfAQuorumOfThemIs() {
+        MemberFindings blocked = blocked(MemberFixtures.data(2, 9, Optional.empty()));
+
+        assertThat(new BrokenCluster()
+                        .stopped(2, 9)
+                        .stopped(blocked)
+                        .stopped(blocked)
+                        .diagnosis()
+                        .condition())
+                .isEqualTo(ClusterCondition.CANNOT_START);
+        assertThat(new BrokenCluster()
+                        .stopped(2, 9)
+                        .stopped(2, 9)
+                        .stopped(blocked)
+                        .diagnosis()
+                        .condition())
+                .isEqualTo(ClusterCondition.STOPPED);
+    }
+
+    @Test
+    void aForgottenForceFlagIsNotHealthyAndIsRemovedFirst() {
+        assertThat(new BrokenCluster()
+                        .servingWithForceFlag()
+                        .serving()
+                        .serving()
+                        .diagnosis()
+                        .condition())
+                .isEqualTo(ClusterCondition.FORCE_FLAG);
+        assertThat(new BrokenCluster()
+                        .servingWithForceFlag()
+                        .serving()
+                        .withoutData()
+                        .diagnosis()
+                        .steps())
+                .extracting(Advice::action)
+                .containsExactly(Action.REMOVE_FORCE_FLAG, Action.REPLACE_MEMBER);
+    }
+
+    private static MemberFindings blocked(Optional<DataDirectory> data) {
+        MemberFindings usual = MemberFixtures.findings(data, "", List.of());
+        return new MemberFindings(
+                data,
+                "",
+                List.of(),
+                usual.certificates(),
+                new MemberInstallation(usual.installation().version(), 0, List.of(READ_ONLY)),
+                Optional.empty(),
+                ExternalManagement.OWN);
+    }
+}
