@@ -58,7 +58,10 @@ class GeneratedPagesTest {
 
     @Test
     void showsTheFileThatClusterInitWrites() throws IOException {
-        requireShown(CLUSTER_FILE, "example", "```yaml\n" + clusterFile() + "```\n");
+        String withoutComments = clusterFile().replaceAll("(?m) *#.*", "").replaceAll("\n+", "\n");
+        String withoutEmptySections = withoutComments.replaceAll("(?m)^\\w+:\n(  \\w+:\n)?(?! )", "");
+
+        requireShown(CLUSTER_FILE, "example", "```yaml" + withoutEmptySections + "```\n");
     }
 
     @Test
