@@ -53,10 +53,8 @@ record ReplaceCommands(MemberChanges changes, EndpointReplacement withoutHosts) 
     private void replaceOnHosts(Invocation line) throws Exception {
         KnownCluster cluster = changes.choice().cluster(line);
         NodeSpec old = cluster.member(line.get(MemberChanges.MEMBER));
-        line.get(HOST).ifPresent(_ -> MemberOwner.require(OwnerTask.MOVE, cluster.spec()));
-        KnownCluster changed = line.get(HOST)
-                .map(host -> cluster.with(text -> text.withAddress(old.name(), host)))
-                .orElse(cluster);
+        KnownCluster changed =
+                line.get(HOST).map(host -> moved(cluster, old, host)).orElse(cluster);
         ReplaceMember replacement = new ReplaceMember(
                 "member replace", old, changed.member(old.name()), changes.options(line), changes.snapshots());
         changes.operations().get().run(line, changed, replacement);
@@ -64,5 +62,10 @@ record ReplaceCommands(MemberChanges changes, EndpointReplacement withoutHosts) 
             changes.updateConnection(line, changed);
         }
         changes.backups().get().run(line, changed, old.name());
+    }
+
+    private static KnownCluster moved(KnownCluster cluster, NodeSpec member, String host) {
+        MemberOwner.require(OwnerTask.MOVE, cluster.spec());
+        return cluster.with(text -> text.withAddress(member.name(), host));
     }
 }

@@ -100,11 +100,11 @@ record ScheduleCommands(
             installAgent(line, cluster);
             return;
         }
+        boolean everyMember = line.get(MEMBERS).isEmpty();
         change(
                 line,
                 cluster,
-                Optional.of(ScheduleArguments.schedule(
-                        line, cluster.spec().name(), line.get(MEMBERS).isEmpty())));
+                Optional.of(ScheduleArguments.schedule(line, cluster.spec().name(), everyMember)));
     }
 
     private void installAgent(Invocation line, KnownCluster cluster) throws Exception {
