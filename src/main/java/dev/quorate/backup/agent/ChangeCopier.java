@@ -99,4 +99,26 @@ record ChangeCopier(
         });
         tools.note().accept("stopped after revision " + last.position().revision());
     }
+
+    /**
+     * Keeps the memory of a backup agent small. The serial collector grows the heap up to its maximum before it collects old objects,
+     * and changes that wait for their write become old.
+     */
+    private static final class HeapLimit {
+
+        private static final long MOST_GARBAGE = 24 << 20;
+
+        private long live;
+
+        void enforce() {
+            if (used() > live + MOST_GARBAGE) {
+                System.gc();
+                live = used();
+            }
+        }
+
+        private static long used() {
+            return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+        }
+    }
 }

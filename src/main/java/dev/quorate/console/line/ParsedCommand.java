@@ -109,30 +109,15 @@ public record ParsedCommand(
 
     /** The same line with the filters of {@code others} instead of its own. */
     public ParsedCommand filteredBy(Pipeline others) {
-        return new ParsedCommand(
-                source,
-                command,
-                flags,
-                flagWords,
-                arguments,
-                settings,
-                positionals,
-                wordsAfterDashes,
-                new Pipeline(others.filters(), Optional.empty()),
-                remark);
+        return with(new Pipeline(others.filters(), Optional.empty()), remark);
     }
 
     ParsedCommand withRemark(String newRemark) {
+        return with(pipeline, Optional.of(newRemark));
+    }
+
+    private ParsedCommand with(Pipeline after, Optional<String> note) {
         return new ParsedCommand(
-                source,
-                command,
-                flags,
-                flagWords,
-                arguments,
-                settings,
-                positionals,
-                wordsAfterDashes,
-                pipeline,
-                Optional.of(newRemark));
+                source, command, flags, flagWords, arguments, settings, positionals, wordsAfterDashes, after, note);
     }
 }

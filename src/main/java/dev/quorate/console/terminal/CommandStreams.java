@@ -1,6 +1,7 @@
 package dev.quorate.console.terminal;
 
 import dev.quorate.base.failure.Interruption;
+import dev.quorate.base.time.DurationText;
 import dev.quorate.console.run.ExternalPager;
 import dev.quorate.console.run.OperatorTerminal;
 import dev.quorate.console.run.Questions;
@@ -13,6 +14,7 @@ import dev.quorate.kernel.output.Surface;
 import dev.quorate.kernel.output.VisibleOutput;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -206,6 +208,35 @@ final class CommandStreams implements OperatorTerminal {
                 waiting.end();
                 terminal.output().flush();
             }
+        }
+    }
+
+    /** Shows how long a line has been running, until the line itself uses the terminal. */
+    static final class WaitNotice {
+
+        private final Terminal terminal;
+        private boolean shown;
+        private boolean ended;
+
+        WaitNotice(Terminal terminal) {
+            this.terminal = terminal;
+            this.ended = PlainReader.suits(terminal);
+        }
+
+        synchronized void show(Duration elapsed) {
+            if (!ended) {
+                shown = true;
+                TerminalText.status(terminal, "(" + DurationText.seconds(elapsed) + ", Ctrl-C cancels) ");
+            }
+        }
+
+        /** Erases it. It is not shown again. */
+        synchronized void end() {
+            if (shown) {
+                TerminalText.status(terminal, "");
+            }
+            shown = false;
+            ended = true;
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.quorate.format.datadir;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.adapter.remote.FileFacts;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
@@ -220,6 +221,24 @@ public final class DataDirectories {
             return new DataDirectory(log, Optional.empty(), damage.or(() -> Optional.of("the database " + e.what())));
         } catch (NoSuchFileException e) {
             return new DataDirectory(log, Optional.empty(), damage.or(() -> Optional.of("the database is missing")));
+        }
+    }
+
+    /** The files of a host, read in parts, so that a database of any size is no more work than a small one. */
+    private record HostDirectoryFiles(Host host) implements DirectoryFiles {
+
+        @Override
+        public List<String> names(Path directory) throws InterruptedException {
+            return host.files().list(directory);
+        }
+
+        @Override
+        public SeekableByteChannel open(Path file) throws IOException, InterruptedException {
+            FileFacts facts = host.files()
+                    .stat(file)
+                    .filter(FileFacts::isFile)
+                    .orElseThrow(() -> new NoSuchFileException(file.toString()));
+            return new HostFileChannel(host, file, facts.size());
         }
     }
 }

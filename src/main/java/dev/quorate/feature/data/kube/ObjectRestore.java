@@ -8,7 +8,11 @@ import dev.quorate.feature.data.kube.RestoredObjects.Entry;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Confirmation;
 import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.Quoting;
+import dev.quorate.kernel.output.Table;
+import dev.quorate.kernel.output.Tree;
+import dev.quorate.kernel.output.View;
 import dev.quorate.session.undo.KeyRestore;
 import java.util.List;
 import java.util.Set;
@@ -116,6 +120,29 @@ record ObjectRestore(RestoredObjects objects, List<String> warnings, String from
         if (writes.getFirst().earlier().isNamespace() && writes.getFirst().action() == Action.REPLACE) {
             line.note("if Kubernetes was still deleting objects in the namespace, run the command again with the"
                     + " same source");
+        }
+    }
+
+    /** How many objects {@code kube restore} has written. */
+    private record RestoreResultView(long restored) implements View {
+
+        static String objects(long count) {
+            return count + (count == 1 ? " object" : " objects");
+        }
+
+        @Override
+        public Tree tree() {
+            return Tree.fields().put("restored", restored).build();
+        }
+
+        @Override
+        public Table table() {
+            return Table.leftAligned(List.of("restored"), List.of(List.of(Long.toString(restored))));
+        }
+
+        @Override
+        public void lines(LineSink out) {
+            out.line(objects(restored) + " restored");
         }
     }
 }

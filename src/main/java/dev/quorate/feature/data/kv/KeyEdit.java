@@ -22,11 +22,13 @@ import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.ValueTypes;
 import dev.quorate.kernel.output.Quoting;
 import dev.quorate.kernel.output.RawText;
+import dev.quorate.model.spec.file.PlainYaml;
 import dev.quorate.session.Connections;
 import dev.quorate.session.undo.UndoJournal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -187,5 +189,34 @@ record KeyEdit(Connections connections, UndoJournal journal, EditorProgram edito
     private static String extension(String key) {
         Matcher extension = EXTENSION.matcher(key);
         return extension.find() ? extension.group() : "";
+    }
+
+    /** The syntax that a value must still have after {@code edit}. */
+    enum ValueSyntax {
+        JSON,
+        YAML;
+
+        /** Much text is valid YAML by chance, so without a file extension it takes several lines of the form {@code name: value}. */
+        private static final Pattern YAML_FIELD = Pattern.compile("(?m)^ *+[\\w.-]++:( |$)");
+
+        /** Empty for other text, and for a value that is already invalid, such as a template. An empty value is that of a new key. */
+        static Optional<ValueSyntax> of(String key, String value) {
+            String name = key.toLowerCase(Locale.ROOT);
+            boolean yamlName = name.endsWith(".yaml") || name.endsWith(".yml");
+            if (JsonValue.of(value).isPresent() || (value.isEmpty() && name.endsWith(".json"))) {
+                return Optional.of(JSON);
+            }
+            boolean yaml =
+                    yamlName || YAML_FIELD.matcher(value).results().limit(2).count() == 2;
+            return yaml && YAML.fault(value).isEmpty() ? Optional.of(YAML) : Optional.empty();
+        }
+
+        /** Why {@code text} does not have this syntax. */
+        Optional<String> fault(String text) {
+            return switch (this) {
+                case JSON -> JsonValue.fault(text);
+                case YAML -> PlainYaml.syntaxError(text);
+            };
+        }
     }
 }

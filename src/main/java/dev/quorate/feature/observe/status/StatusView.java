@@ -2,16 +2,23 @@ package dev.quorate.feature.observe.status;
 
 import dev.quorate.adapter.etcd.Alarm;
 import dev.quorate.adapter.etcd.EndpointStatus;
+import dev.quorate.adapter.etcd.EndpointStatus.DowngradeInfo;
 import dev.quorate.adapter.etcd.Quorum;
+import dev.quorate.kernel.output.ByteSize;
 import dev.quorate.kernel.output.GoText;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.Tree;
 import dev.quorate.kernel.output.View;
+import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberState;
+import dev.quorate.session.health.QuotaUse;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 record StatusView(MembersReport report, List<MemberRow> rows) implements View {
@@ -156,5 +163,107 @@ record StatusView(MembersReport report, List<MemberRow> rows) implements View {
         report.backups().lines().forEach(text -> out.line("\"backup\" : " + GoText.quote(text)));
         out.line("\"verdict\" : " + GoText.quote(QuorumSummary.of(report.state())));
         out.line("\"next\" : " + GoText.quote(report.diagnosis().next()));
+    }
+
+    /**
+     * The revision of a cluster and how full its databases are.
+     *
+     * @param revision the highest that any member reports
+     * @param fullest the fullest database among the members whose quota is known
+     * @param unknown names of the members that do not report their quota
+     * @param exceeded whether the NOSPACE alarm is raised
+     */
+    private record DatabaseSpace(long revision, Optional<QuotaUse> fullest, List<String> unknown, boolean exceeded) {
+
+        /** Empty if no member answers. */
+        static Optional<DatabaseSpace> of(MembersReport report) {
+            ClusterState state = report.state();
+            List<MemberState> answering = state.members().stream()
+                    .filter(member -> member.status().isPresent())
+                    .toList();
+            Optional<QuotaUse> fullest = QuotaUse.fullest(state, report.quotas());
+            List<String> unknown = answering.stream()
+                    .filter(member -> report.quota(member).isEmpty())
+                    .map(MemberState::name)
+                    .toList();
+            boolean exceeded = state.raised(Alarm.Type.NOSPACE);
+            return answering.stream()
+                    .flatMap(member -> member.status().stream())
+                    .map(status -> status.header().revision())
+                    .max(Comparator.naturalOrder())
+                    .map(revision -> new DatabaseSpace(revision, fullest, unknown, exceeded));
+        }
+
+        String text() {
+            return "revision " + revision + "; " + fullest.map(this::known).orElseGet(this::nothingKnown);
+        }
+
+        private String known(QuotaUse fill) {
+            String others = unknown.isEmpty() ? "" : "; quota of " + String.join(", ", unknown) + " unknown";
+            return "database %d %% full (%s of %s at %s)%s"
+                    .formatted(
+                            fill.percent(),
+                            ByteSize.text(fill.size()),
+                            ByteSize.text(fill.quota()),
+                            fill.member(),
+                            others);
+        }
+
+        private String nothingKnown() {
+            return exceeded
+                    ? "the quota is unknown, but has been reached: the NOSPACE alarm is active"
+                    : "the quota is unknown, because no member reports it";
+        }
+    }
+
+    /**
+     * The storage version of each member, which members report since etcd 3.6. The versions differ while a cluster is being
+     * upgraded or downgraded.
+     *
+     * @param members names of the members, by the version they use
+     * @param target version to which the cluster is being downgraded
+     */
+    private record StorageFormat(Map<String, List<String>> members, Optional<String> target) {
+
+        static StorageFormat of(ClusterState state) {
+            Map<String, List<String>> members = state.members().stream()
+                    .filter(member -> !version(member).isEmpty())
+                    .collect(Collectors.groupingBy(
+                            StorageFormat::version,
+                            TreeMap::new,
+                            Collectors.mapping(MemberState::name, Collectors.toList())));
+            Optional<String> target = state.members().stream()
+                    .flatMap(member -> member.status().stream())
+                    .flatMap(status -> status.storage().downgrade().stream())
+                    .filter(DowngradeInfo::enabled)
+                    .map(DowngradeInfo::target)
+                    .findFirst();
+            return new StorageFormat(members, target);
+        }
+
+        static String version(MemberState member) {
+            return member.status()
+                    .map(EndpointStatus::storage)
+                    .map(EndpointStatus.Storage::version)
+                    .orElse("");
+        }
+
+        /** Empty if no member reports a version. */
+        String text() {
+            String downgrade =
+                    target.map(version -> ", being downgraded to " + version).orElse("");
+            return versions()
+                    .map(versions -> "storage version " + versions + downgrade)
+                    .orElse("");
+        }
+
+        private Optional<String> versions() {
+            if (members.size() < 2) {
+                return members.keySet().stream().findFirst();
+            }
+            return Optional.of(members.entrySet().stream()
+                    .map(entry -> entry.getKey() + " on " + String.join(", ", entry.getValue()))
+                    .collect(Collectors.joining(" and ")));
+        }
     }
 }

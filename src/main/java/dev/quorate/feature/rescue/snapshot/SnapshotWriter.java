@@ -3,9 +3,15 @@ package dev.quorate.feature.rescue.snapshot;
 import dev.quorate.backup.snapshot.SnapshotCompression;
 import dev.quorate.backup.snapshot.WorkDirectory;
 import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.output.Compat;
+import dev.quorate.kernel.output.LineSink;
+import dev.quorate.kernel.output.Table;
+import dev.quorate.kernel.output.Tree;
+import dev.quorate.kernel.output.View;
 import dev.quorate.session.StateDirectory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /** Runs {@code snapshot save}: writes the snapshot and its manifest, compressed on request. */
 record SnapshotWriter(SnapshotSaver saver, ManifestWriter manifests, StateDirectory home) {
@@ -34,6 +40,40 @@ record SnapshotWriter(SnapshotSaver saver, ManifestWriter manifests, StateDirect
             manifests.write(plain, saved, line::note);
             SnapshotCompression.compress(plain, file);
             line.print(new SavedView(file.toString(), saved));
+        }
+    }
+
+    /** Prints the same lines in every format, as etcdctl does. */
+    private record SavedView(String file, Saved saved) implements View {
+
+        @Override
+        public boolean sameInEveryFormat() {
+            return true;
+        }
+
+        @Override
+        public Tree tree() {
+            return Tree.fields()
+                    .put("file", file)
+                    .put("endpoint", saved.endpoint().text())
+                    .put("size", saved.size())
+                    .put("sha256", saved.sha256())
+                    .build();
+        }
+
+        @Override
+        public Table table() {
+            return new Table(
+                    List.of("file", "endpoint", "size", "SHA-256"),
+                    List.of(List.of(file, saved.endpoint().text(), Long.toString(saved.size()), saved.sha256())));
+        }
+
+        @Override
+        public void lines(LineSink out) {
+            out.line("Snapshot saved at " + file);
+            if (!saved.storageVersion().isEmpty() && out.compat() != Compat.V3_5) {
+                out.line("Server version " + saved.storageVersion());
+            }
         }
     }
 }
