@@ -29,8 +29,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Inspects the etcd of one host. Changes nothing, and reads only the PEM headers of keys. */
-final class MemberInspector {
+/**
+ * Inspects the etcd of one host. Changes nothing, and reads only the PEM headers of keys.
+ *
+ * @param version the version of the etcd there
+ */
+record MemberInspector(Host host, EtcdVersion version) {
 
     private static final List<Setting> CERTIFICATES =
             List.of(Setting.CERT_FILE, Setting.PEER_CERT_FILE, Setting.TRUSTED_CA_FILE, Setting.PEER_TRUSTED_CA_FILE);
@@ -39,15 +43,6 @@ final class MemberInspector {
             List.of(ServiceSpec.STATIC_PODS.file(), Path.of("/etc/kubernetes/etcd.yaml.stopped"));
 
     private static final long LARGEST_SCRIPT = 64 * 1024;
-
-    private final Host host;
-    private final EtcdVersion version;
-
-    /** @param version the version of the etcd there */
-    MemberInspector(Host host, EtcdVersion version) {
-        this.host = host;
-        this.version = version;
-    }
 
     /** @param unit the unit that starts etcd; searched for if empty */
     FoundMember at(NodeSpec member, Optional<String> unit) throws InterruptedException {

@@ -10,17 +10,11 @@ import dev.quorate.session.Connections;
 import java.util.List;
 
 /** {@code access …}. */
-public final class AccessCommands implements CommandGroup {
+public record AccessCommands(Connections connections) implements CommandGroup {
 
     private static final Argument<Right> RIGHT =
             Argument.required("right", ValueTypes.choice(Right.class), "type of access to check");
     private static final PermittedKeys KEYS = PermittedKeys.named("checks");
-
-    private final Connections connections;
-
-    public AccessCommands(Connections connections) {
-        this.connections = connections;
-    }
 
     @Override
     public List<CommandSpec> commands() {

@@ -26,19 +26,13 @@ import java.util.List;
 import java.util.Optional;
 
 /** {@code cluster migrate}: moves members to other hosts. */
-final class MigrateCommands implements CommandGroup {
+record MigrateCommands(MemberChanges changes) implements CommandGroup {
 
     private static final Argument<List<String>> MEMBERS = Argument.rest(
             "members",
             ValueTypes.TEXT.named("name=address").completing(CompletionKind.HOST),
             "the members to move, each with the address of its new host, followed by the cluster"
                     + " (default: the current cluster)");
-
-    private final MemberChanges changes;
-
-    MigrateCommands(MemberChanges changes) {
-        this.changes = changes;
-    }
 
     @Override
     public List<CommandSpec> commands() {

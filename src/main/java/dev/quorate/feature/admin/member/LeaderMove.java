@@ -18,13 +18,7 @@ import java.util.stream.Collectors;
  * Transfers leadership to another member. Only the leader can do this, so it is found first, whatever endpoints the session
  * has.
  */
-final class LeaderMove {
-
-    private final Connections connections;
-
-    LeaderMove(Connections connections) {
-        this.connections = connections;
-    }
+record LeaderMove(Connections connections) {
 
     LeaderMovedView to(long target) throws InterruptedException {
         EtcdClient client = connections.client();

@@ -20,13 +20,7 @@ import java.util.Optional;
  * Shows the operator how a membership change affects the quorum, and asks for confirmation at a terminal. Scripts get the
  * behaviour of etcdctl and the checks of etcd itself, plus the checks here that etcd lacks.
  */
-final class VoteGuard {
-
-    private final Connections connections;
-
-    VoteGuard(Connections connections) {
-        this.connections = connections;
-    }
+record VoteGuard(Connections connections) {
 
     /** Checks the quorum, because a new voter counts from the moment it is added, whether it ever starts or not. */
     void beforeAdding(Invocation line, String name, boolean learner, PeerUrls urls) throws InterruptedException {
