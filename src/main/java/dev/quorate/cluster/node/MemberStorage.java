@@ -1,5 +1,6 @@
 package dev.quorate.cluster.node;
 
+import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.FileFacts;
@@ -42,7 +43,7 @@ public record MemberStorage(Node node, Path path, Kind kind, String mark) {
     /** The data directory of {@code node}, then that of its write-ahead log if it is elsewhere. */
     public static List<MemberStorage> of(Node node, String mark) throws InterruptedException {
         List<MemberStorage> directories = new ArrayList<>();
-        for (Path path : node.stateDirectories()) {
+        for (Path path : logInData(node).isPresent() ? List.of(node.dataDirectory()) : node.stateDirectories()) {
             Path real = real(node.host(), path);
             boolean mounted = node.runtime().isIsolated()
                     || node.host()
@@ -52,6 +53,24 @@ public record MemberStorage(Node node, Path path, Kind kind, String mark) {
             directories.add(new MemberStorage(node, real, mounted ? Kind.MOUNTED : unmounted, mark));
         }
         return directories;
+    }
+
+    /** The path of the member's {@code wal-dir} within its data directory; empty unless it is there, by its name or through a link. */
+    public static Optional<Path> logInData(Node node) throws InterruptedException {
+        Optional<Path> log = node.settings().path(Setting.WAL_DIR);
+        if (node.stateDirectories().size() == 1) {
+            return log.map(node.dataDirectory()::relativize);
+        }
+        List<Path> real = node.host()
+                .run(ShellCommand.reads("readlink", "-m", "--", node.dataDirectory(), log.orElseThrow()))
+                .orThrow()
+                .text()
+                .lines()
+                .map(Path::of)
+                .toList();
+        return real.getLast().startsWith(real.getFirst())
+                ? Optional.of(real.getFirst().relativize(real.getLast()))
+                : Optional.empty();
     }
 
     /** A file or a directory of the member that is known to be neither a mount point nor a link to follow. */

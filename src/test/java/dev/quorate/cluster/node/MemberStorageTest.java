@@ -2,6 +2,8 @@ package dev.quorate.cluster.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.model.nodeconfig.NodeSettings;
+import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.local.LocalHost;
 import dev.quorate.adapter.remote.local.LocalService;
@@ -79,6 +81,20 @@ class MemberStorageTest {
                 .containsOnly(StepState.blocked(
                         node.dataDirectory() + " is a symbolic link to a directory that does not exist",
                         "mount the disk that the link points to, or correct the link"));
+    }
+
+    @Test
+    void aLogThatALinkLeadsIntoTheDataDirectoryIsMovedWithIt() throws Exception {
+        Path data = Files.createDirectories(directory.resolve("etcd"));
+        Path link = Files.createSymbolicLink(directory.resolve("linked"), data);
+        Node node = TestNode.on(
+                new LocalHost("etcd1", stoppedEtcd()),
+                NodeSettings.NONE.with(Setting.DATA_DIR, data).with(Setting.WAL_DIR, link.resolve("wal")));
+
+        assertThat(MemberStorage.of(node, "now"))
+                .extracting(MemberStorage::path)
+                .containsExactly(data);
+        assertThat(MemberStorage.logInData(node)).contains(Path.of("wal"));
     }
 
     @Test

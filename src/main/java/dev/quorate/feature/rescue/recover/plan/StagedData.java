@@ -7,7 +7,6 @@ import dev.quorate.cluster.node.DataOwner;
 import dev.quorate.cluster.node.MemberStorage;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.kernel.plan.Change;
-import dev.quorate.model.nodeconfig.Setting;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,10 +87,7 @@ final class StagedData {
     Optional<Path> log() throws InterruptedException {
         Optional<Path> outside =
                 directories().stream().skip(1).map(StagedData::restored).findFirst();
-        Path data = data();
-        return outside.or(() -> node.settings()
-                .path(Setting.WAL_DIR)
-                .map(log -> data.resolve(node.dataDirectory().relativize(log))));
+        return outside.isPresent() ? outside : MemberStorage.logInData(node).map(data()::resolve);
     }
 
     private static Path restored(MemberStorage directory) {
