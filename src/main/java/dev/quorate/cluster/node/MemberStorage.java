@@ -1,6 +1,5 @@
 package dev.quorate.cluster.node;
 
-import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.FileFacts;
@@ -8,6 +7,7 @@ import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.kernel.plan.Change;
+import dev.quorate.model.nodeconfig.Setting;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,8 +2,6 @@ package dev.quorate.cluster.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.model.nodeconfig.NodeSettings;
-import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.local.LocalHost;
 import dev.quorate.adapter.remote.local.LocalService;
@@ -12,6 +10,8 @@ import dev.quorate.base.time.Sleeper;
 import dev.quorate.change.step.member.MoveDataAside;
 import dev.quorate.change.step.member.PurgeData;
 import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.nodeconfig.NodeSettings;
+import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.testing.TestNode;
 import java.io.IOException;
 import java.nio.file.Files;

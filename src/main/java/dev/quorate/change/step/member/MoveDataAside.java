@@ -1,6 +1,7 @@
 package dev.quorate.change.step.member;
 
 import dev.quorate.adapter.remote.ServiceStatus;
+import dev.quorate.cluster.node.DataOwner;
 import dev.quorate.cluster.node.MemberStorage;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.OpenFiles;
@@ -60,8 +61,13 @@ public final class MoveDataAside implements Step {
     @Override
     public void apply() throws InterruptedException {
         moved = MemberStorage.filled(node, mark);
+        DataOwner user = DataOwner.of(node);
         for (MemberStorage storage : moved) {
             storage.park();
+        }
+        if (!user.allocated() && !user.owner().equals(node.owner())) {
+            // Only the old directory showed as whom etcd runs.
+            node.host().files().makeDirectory(node.dataDirectory(), user.directory());
         }
     }
 

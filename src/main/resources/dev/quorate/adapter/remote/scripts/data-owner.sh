@@ -12,6 +12,7 @@ dynamic,* | *, | *,root | *,0)
     directory=$2
     until [ -e "$directory" ]; do directory=$(dirname -- "$directory"); done
     owner=$(stat -L -c %u:%g -- "$directory") || exit
+    [ "$owner" != 0:0 ] || owner=root:root
     ;;
 *) owner=$user:${group:-$(id -gn -- "$user" 2>/dev/null || echo "$user")} ;;
 esac

@@ -4,14 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.Program;
 import dev.quorate.testing.SeedList;
-import dev.quorate.testing.Waits;
-import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.hosts.HostedCluster;
-import dev.quorate.testing.hosts.TestHosts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
@@ -29,36 +25,19 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("hosts")
 class GeneratedUnitsIT {
 
-    private static final String RESET = """
-            systemctl stop etcd 2>/dev/null; systemctl reset-failed
-            rm -rf /etc/systemd/system/etcd.service* /etc/etcd.* /var/lib/etcd* /var/lib/private/etcd* /var/lib/quorate* /var/lib/linked
-            id keeper >/dev/null 2>&1 || useradd --system keeper
-            install -d -o keeper -g keeper /var/lib/etcd /var/lib/etcd/logs /var/lib/etcd/logs/logs
-            ln -s etcd /var/lib/linked
-            """;
-
-    private static TestHosts hosts;
+    private static UnitHosts hosts;
 
     @TempDir
     private Path home;
 
     @BeforeAll
     static void boot() throws IOException {
-        hosts = TestHosts.fresh(1);
-        for (Path program : List.of(
-                EtcdBinaries.etcd(EtcdBinaries.V3_6),
-                EtcdBinaries.etcdctl(EtcdBinaries.V3_6),
-                EtcdBinaries.etcdutl(EtcdBinaries.V3_6))) {
-            Files.copy(
-                    program,
-                    hosts.disk("etcd1").resolve("usr/local/bin").resolve(program.getFileName()),
-                    StandardCopyOption.COPY_ATTRIBUTES);
-        }
+        hosts = UnitHosts.fresh(1);
     }
 
     @AfterAll
     static void stop() {
-        shell("systemctl stop etcd || true");
+        hosts.stop();
     }
 
     static List<Long> seeds() {
@@ -117,21 +96,7 @@ class GeneratedUnitsIT {
     }
 
     private HostedCluster start(UnitVariant variant) throws IOException {
-        HostedCluster cluster = new HostedCluster(home, hosts, 1);
-        cluster.allowSsh();
-        shell(RESET);
-        variant.files(cluster.address(1))
-                .forEach((path, text) -> hosts.run(
-                        "etcd1",
-                        "sh",
-                        "-c",
-                        "mkdir -p \"${1%/*}\" && printf %s \"$2\" >\"$1\" && chmod 755 \"$1\"",
-                        "sh",
-                        path,
-                        text));
-        shell("systemctl daemon-reload && systemctl enable --now etcd");
-        etcdctl("put kept 1");
-        return cluster;
+        return hosts.start(variant, home);
     }
 
     private Optional<String> restore(HostedCluster cluster) {
@@ -154,15 +119,10 @@ class GeneratedUnitsIT {
     }
 
     private static String etcdctl(String words) {
-        return Waits.await("etcdctl " + words)
-                .ignoreException(IllegalStateException.class)
-                .until(
-                        () -> shell(
-                                "etcdctl --endpoints %s:2379 %s 2>/dev/null".formatted(hosts.address("etcd1"), words)),
-                        _ -> true);
+        return hosts.etcdctl("etcd1", words);
     }
 
     private static String shell(String script) {
-        return hosts.run("etcd1", "sh", "-c", script);
+        return hosts.shell("etcd1", script);
     }
 }

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A unit and the settings of a single member, in one of the ways that etcd and systemd accept. It does not say where etcd will keep its
+ * A unit and the settings of a member, in one of the ways that etcd and systemd accept. It does not say where etcd will keep its
  * files: only the running etcd does.
  */
 record UnitVariant(Account account, Form form, Start start, String dataDirectory, Optional<String> logDirectory) {
@@ -69,9 +69,13 @@ record UnitVariant(Account account, Form form, Start start, String dataDirectory
         return choices.get(random.nextInt(choices.size()));
     }
 
-    private Map<String, String> settings(String address) {
+    /** @param peers the value of {@code initial-cluster} */
+    record Member(String name, String address, String peers) {}
+
+    private Map<String, String> settings(Member member) {
+        String address = member.address();
         Map<String, String> settings = new LinkedHashMap<>();
-        settings.put("name", "one");
+        settings.put("name", member.name());
         if (!dataDirectory.isEmpty()) {
             settings.put("data-dir", dataDirectory);
         }
@@ -80,12 +84,12 @@ record UnitVariant(Account account, Form form, Start start, String dataDirectory
                 .forEach(name -> settings.put(name, "http://" + address + ":2379"));
         Stream.of("listen-peer-urls", "initial-advertise-peer-urls")
                 .forEach(name -> settings.put(name, "http://" + address + ":2380"));
-        settings.put("initial-cluster", "one=http://" + address + ":2380");
+        settings.put("initial-cluster", member.peers());
         return settings;
     }
 
-    private String each(String address, BinaryOperator<String> line) {
-        return settings(address).entrySet().stream()
+    private String each(Member member, BinaryOperator<String> line) {
+        return settings(member).entrySet().stream()
                 .map(setting -> line.apply(setting.getKey(), setting.getValue()))
                 .collect(Collectors.joining());
     }
@@ -95,23 +99,21 @@ record UnitVariant(Account account, Form form, Start start, String dataDirectory
     }
 
     /** The files to write on the host, by their paths. */
-    Map<String, String> files(String address) {
+    Map<String, String> files(Member member) {
         Map<String, String> files = new TreeMap<>();
-        String variables = each(address, (name, value) -> "Environment=\"%s=%s\"\n".formatted(variable(name), value));
+        String variables = each(member, (name, value) -> "Environment=\"%s=%s\"\n".formatted(variable(name), value));
         String command = "/usr/local/bin/etcd"
                 + switch (form) {
-                    case FLAGS_WITH_EQUALS -> each(address, (name, value) -> " --%s=%s".formatted(name, value));
-                    case FLAGS_WITH_SPACES -> each(address, (name, value) -> " --%s \"%s\"".formatted(name, value));
+                    case FLAGS_WITH_EQUALS -> each(member, (name, value) -> " --%s=%s".formatted(name, value));
+                    case FLAGS_WITH_SPACES -> each(member, (name, value) -> " --%s \"%s\"".formatted(name, value));
                     case YAML -> " --config-file /etc/etcd.yml";
                     case ENVIRONMENT, ENVIRONMENT_FILE, DROP_IN -> "";
                 };
         switch (form) {
-            case YAML ->
-                files.put("/etc/etcd.yml", each(address, (name, value) -> "%s: '%s'\n".formatted(name, value)));
+            case YAML -> files.put("/etc/etcd.yml", each(member, (name, value) -> "%s: '%s'\n".formatted(name, value)));
             case ENVIRONMENT_FILE ->
                 files.put(
-                        "/etc/etcd.env",
-                        each(address, (name, value) -> "%s=\"%s\"\n".formatted(variable(name), value)));
+                        "/etc/etcd.env", each(member, (name, value) -> "%s=\"%s\"\n".formatted(variable(name), value)));
             case DROP_IN -> files.put("/etc/systemd/system/etcd.service.d/override.conf", "[Service]\n" + variables);
             case FLAGS_WITH_EQUALS, FLAGS_WITH_SPACES, ENVIRONMENT -> {}
         }
