@@ -110,7 +110,8 @@ record HostSurvey(List<NodeLayout> members, List<Stage> stages, List<StepOutcome
                 .collect(Collectors.toSet());
         StepState warning = StepState.done(
                 "skipped",
-                List.of("skipped because the host cannot be reached. Run 'cluster up' if the host comes back"));
+                List.of(
+                        "skipped because the host cannot be reached, so nothing is changed there. If it comes back, run 'cluster up'"));
         return new HostSurvey(
                 members.stream()
                         .filter(layout -> !out.contains(layout.host().name()))

@@ -1,5 +1,6 @@
 package dev.quorate.session.audit;
 
+import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.time.DurationText;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.TableView;
@@ -23,14 +24,43 @@ public record AuditView(List<AuditEntry> entries) implements TableView {
                 .withExpendable(List.of("took", "user", "kind"));
     }
 
+    /** With the exit statuses in words. */
+    @Override
+    public Table forPerson(Table table) {
+        return new Table(
+                        table.columns(),
+                        entries.stream().map(entry -> row(entry, result(entry))).toList(),
+                        table.alignment(),
+                        table.caption(),
+                        table.expendable())
+                .withHeading("status", "result");
+    }
+
+    private static String result(AuditEntry entry) {
+        if (entry.event().kind() == AuditEvent.Kind.START) {
+            return "unknown";
+        }
+        if (entry.status() == ExitCode.OK.status()) {
+            return "ok";
+        }
+        boolean ofCommand = entry.event().kind() != AuditEvent.Kind.HOST;
+        return ofCommand && entry.status() == ExitCode.INTERRUPTED.status()
+                ? "cancelled or refused"
+                : "failed (" + entry.status() + ")";
+    }
+
     private static List<String> row(AuditEntry entry) {
+        return row(entry, Integer.toString(entry.status()));
+    }
+
+    private static List<String> row(AuditEntry entry, String status) {
         return List.of(
                 time(entry),
                 entry.user(),
                 entry.cluster(),
                 entry.event().kind().word(),
                 what(entry.event()),
-                Integer.toString(entry.status()),
+                status,
                 DurationText.seconds(entry.took()));
     }
 

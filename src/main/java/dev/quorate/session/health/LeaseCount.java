@@ -26,6 +26,9 @@ public record LeaseCount(int all, int looked, int unused) {
     }
 
     public String text() {
+        if (unused == 0 && looked == all) {
+            return "%d lease%s".formatted(all, all == 1 ? "" : "s");
+        }
         String of = looked < all ? " of the first " + looked : "";
         return "%d lease%s, of which %d%s %s no keys"
                 .formatted(all, all == 1 ? "" : "s", unused, of, unused == 1 ? "has" : "have");

@@ -153,7 +153,8 @@ public final class RestartMember extends InformedStep<StepState> implements Retu
         QuorumPolicy.Decision stop = QuorumPolicy.mayStop(state, self.get().name());
         if (!stop.allowed() && !rules.outage()) {
             return expected.next(state)
-                    .map(step -> StepState.waiting(why + "; the steps before this one keep the quorum", step))
+                    .map(step -> StepState.waiting(
+                            why + "; one at a time, once the earlier steps have made that safe", step))
                     .orElseGet(() -> stop.refusalOfOutage(why));
         }
         changes.set(changes.indexOf(restart), stop.change(restart.text()));

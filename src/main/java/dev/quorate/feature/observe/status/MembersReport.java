@@ -58,7 +58,7 @@ record MembersReport(
         return member.endpoint().map(uptimes::get);
     }
 
-    /** The members that were started within the last hour: {@code started: etcd1, etcd3 12 min ago; etcd2 just now}. */
+    /** The members that were started within the last hour: {@code started: etcd1, etcd3 12 min ago; etcd2 5 min ago}. */
     Optional<String> recentStarts() {
         Map<Long, String> names = new TreeMap<>(Comparator.reverseOrder());
         for (MemberState member : state.members()) {
@@ -68,8 +68,8 @@ record MembersReport(
                             time -> names.merge(time.toMinutes(), member.name(), (some, more) -> some + ", " + more));
         }
         return names.entrySet().stream()
-                .map(group ->
-                        group.getValue() + (group.getKey() == 0 ? " just now" : " " + group.getKey() + " min ago"))
+                .map(group -> group.getValue()
+                        + (group.getKey() == 0 ? " less than 1 min ago" : " " + group.getKey() + " min ago"))
                 .reduce((some, more) -> some + "; " + more)
                 .map(text -> "recently started members: " + text);
     }

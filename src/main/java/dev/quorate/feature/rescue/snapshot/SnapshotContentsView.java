@@ -105,14 +105,37 @@ record SnapshotContentsView(SnapshotContents contents) implements View {
 
     @Override
     public Table table() {
+        return table(false);
+    }
+
+    @Override
+    public Table forPerson(Table table) {
+        return table(true);
+    }
+
+    private Table table(boolean forPerson) {
         List<List<String>> rows = new ArrayList<>();
         addFigures(rows);
         addCluster(rows);
         for (KeyGroups.Group group : contents.groups()) {
-            String prefix = group.prefix().isEmpty() ? "keys without /" : "keys in " + shown(group);
-            rows.add(List.of(prefix, String.format(Locale.ROOT, "%,d, %s", group.keys(), ByteSize.text(group.size()))));
+            String prefix = group.prefix().isEmpty()
+                    ? "keys without /"
+                    : (forPerson && hasSubgroups(group) ? "other keys in " : "keys in ") + shown(group);
+            rows.add(List.of(
+                    prefix,
+                    String.format(
+                            Locale.ROOT,
+                            forPerson ? "%,d (%s)" : "%,d, %s",
+                            group.keys(),
+                            ByteSize.text(group.size()))));
         }
         return Table.leftAligned(List.of("what", "value"), rows);
+    }
+
+    /** The keys of a longer prefix are counted only in its own row. */
+    private boolean hasSubgroups(KeyGroups.Group group) {
+        return contents.groups().stream()
+                .anyMatch(other -> !other.equals(group) && other.prefix().startsWith(group.prefix()));
     }
 
     private static String shown(KeyGroups.Group group) {

@@ -141,7 +141,8 @@ class RestartMemberTest {
 
         assertThat(step.inspect())
                 .isEqualTo(StepState.waiting(
-                        "its unit changed; the steps before this one keep the quorum", "start member on etcd2"));
+                        "its unit changed; one at a time, once the earlier steps have made that safe",
+                        "start member on etcd2"));
         assertThatThrownBy(step::apply).hasMessageContaining("the step 'start member on etcd2'");
         assertThat(host.changes()).isEmpty();
     }
@@ -164,7 +165,8 @@ class RestartMemberTest {
 
         assertThat(step.inspect())
                 .isEqualTo(StepState.waiting(
-                        "its unit changed; the steps before this one keep the quorum", "promote member on etcd3"));
+                        "its unit changed; one at a time, once the earlier steps have made that safe",
+                        "promote member on etcd3"));
         assertThatThrownBy(step::apply).hasMessageContaining("the step 'promote member on etcd3'");
         assertThat(host.changes()).isEmpty();
     }

@@ -105,7 +105,7 @@ class StatusViewsTest {
                                 KnownBackups.NONE,
                                 DiagnosisRules.diagnose(state))
                         .recentStarts())
-                .contains("recently started members: etcd3 12 min ago; etcd1 just now");
+                .contains("recently started members: etcd3 12 min ago; etcd1 less than 1 min ago");
     }
 
     private static FakeCluster three() {
