@@ -32,7 +32,7 @@ public record MirrorCommands(Sessions sessions, Connections connections, EtcdCli
 
     private void mirror(Invocation line) throws InterruptedException {
         MirrorRequest request = MirrorArguments.request(line);
-        var settings = MirrorArguments.destination(line, sessions.current().etcd());
+        EtcdSettings settings = MirrorArguments.destination(line, sessions.current().etcd());
         EtcdClient source = connections.client();
         try (EtcdClient client = clients.connect(settings)) {
             new SelfCheck(request, source, client).requireAnotherCluster();
@@ -40,8 +40,12 @@ public record MirrorCommands(Sessions sessions, Connections connections, EtcdCli
                 line.note("would mirror to " + settings.endpoints());
                 return;
             }
-            Destination destination = new Destination(client, Sleeper.real(), line::note);
-            new Mirror(request, source, destination, count -> line.print(new CountView(count)), line::note).run();
+            copy(line, request, source, client);
         }
+    }
+
+    private static void copy(Invocation line, MirrorRequest request, EtcdClient source, EtcdClient target) throws InterruptedException {
+        Destination destination = new Destination(target, Sleeper.real(), line::note);
+        new Mirror(request, source, destination, count -> line.print(new CountView(count)), line::note).run();
     }
 }
