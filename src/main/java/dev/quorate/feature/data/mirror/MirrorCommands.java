@@ -2,6 +2,7 @@ package dev.quorate.feature.data.mirror;
 
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdClientFactory;
+import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.base.time.Sleeper;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
@@ -32,7 +33,8 @@ public record MirrorCommands(Sessions sessions, Connections connections, EtcdCli
 
     private void mirror(Invocation line) throws InterruptedException {
         MirrorRequest request = MirrorArguments.request(line);
-        EtcdSettings settings = MirrorArguments.destination(line, sessions.current().etcd());
+        EtcdSettings settings =
+                MirrorArguments.destination(line, sessions.current().etcd());
         EtcdClient source = connections.client();
         try (EtcdClient client = clients.connect(settings)) {
             new SelfCheck(request, source, client).requireAnotherCluster();
@@ -44,7 +46,8 @@ public record MirrorCommands(Sessions sessions, Connections connections, EtcdCli
         }
     }
 
-    private static void copy(Invocation line, MirrorRequest request, EtcdClient source, EtcdClient target) throws InterruptedException {
+    private static void copy(Invocation line, MirrorRequest request, EtcdClient source, EtcdClient target)
+            throws InterruptedException {
         Destination destination = new Destination(target, Sleeper.real(), line::note);
         new Mirror(request, source, destination, count -> line.print(new CountView(count)), line::note).run();
     }

@@ -133,14 +133,15 @@ record ScheduleCommands(
         schedule.flatMap(_ -> ScheduleChange.warning(cluster.spec())).ifPresent(line::note);
         Set<String> members = cluster.members(line.get(MEMBERS));
         operations.get().run(line, cluster, new ScheduleChange(members, schedule));
-        if (!line.dryRun()) {
-            var installed = new InstalledServices(cluster.home());
-            schedule.ifPresentOrElse(
-                    wanted -> installed.record(
-                            InstalledServices.Kind.TIMER, members, wanted.values(), ScheduleArguments.sources(line)),
-                    () -> installed.forget(members));
-            askAndRecord(cluster);
+        if (line.dryRun()) {
+            return;
         }
+        var installed = new InstalledServices(cluster.home());
+        schedule.ifPresentOrElse(
+                wanted -> installed.record(
+                        InstalledServices.Kind.TIMER, members, wanted.values(), ScheduleArguments.sources(line)),
+                () -> installed.forget(members));
+        askAndRecord(cluster);
     }
 
     private void status(Invocation line) throws InterruptedException {
