@@ -175,7 +175,7 @@ public enum Action {
     RESET_K3S(
             "",
             "stop the service on all servers (for RKE2, also run rke2-killall.sh, because its etcd keeps running, and"
-                    + " write rke2 instead of k3s below). On {0}, copy /var/lib/rancher/k3s/server/db to a safe place, and remove the"
+                    + " write rke2 instead of k3s below). On {0}, copy /var/lib/rancher/k3s/server/db to a safe location, and remove the"
                     + " 'server' setting from /etc/rancher/k3s/config.yaml. Then reset the cluster there, adding the flags that are"
                     + " only in the unit, such as --data-dir and --node-ip; {loss}",
             "k3s server --cluster-reset{1}"),
