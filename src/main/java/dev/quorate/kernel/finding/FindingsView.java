@@ -159,7 +159,9 @@ public record FindingsView(String file, List<Finding> findings, String allWell, 
                     + message
                     + id.map(word -> " [" + word + "]").orElse("");
             List<String> finding = List.of(severity.word(), text);
-            return remedy.isEmpty() ? List.of(finding) : List.of(finding, List.of("", "What to do: " + remedy));
+            return remedy.isEmpty()
+                    ? List.of(finding)
+                    : List.of(finding, List.of("", "What to do: " + (remedy.contains(" ") ? "" : "run ") + remedy));
         }
     }
 

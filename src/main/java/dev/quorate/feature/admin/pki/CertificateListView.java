@@ -71,24 +71,31 @@ record CertificateListView(List<Row> rows, Instant now) implements TableView {
         return columns().table(rows).withUpperCaseColumns();
     }
 
-    /** Without the subject, the key, the serial number and the paths, which {@code pki show} and {@code -w table} have. */
+    /** Without empty columns, and without the subject, the key, the serial number and the paths, which {@code -w table} has. */
     @Override
     public Table forPerson(Table table) {
-        return new RowLayout<Row>()
-                .text("name", Row::name)
-                .text("profile", Row::profile)
-                .texts("valid for", ", ", row -> row.names(AlternativeName::value))
-                .number("days left", row -> row.certificate().validity().daysLeft(now))
-                .text("state", Row::state)
-                .texts(
-                        "installed on",
-                        " ",
-                        row -> row.installed().stream()
-                                .map(where -> where.replaceFirst(":/.*", ""))
-                                .distinct()
-                                .toList())
-                .text("issued by", Row::authority)
-                .table(rows)
-                .withExpendable(List.of("issued by", "installed on", "profile"));
+        if (rows.isEmpty()) {
+            return Table.leftAligned(List.of(), List.of());
+        }
+        List<String> issuers = rows.stream().map(Row::authority).distinct().toList();
+        RowLayout<Row> layout = new RowLayout<Row>().text("name", Row::name).text("profile", Row::profile);
+        if (rows.stream().anyMatch(row -> !row.certificate().names().isEmpty())) {
+            layout = layout.texts("hosts (sans)", ", ", row -> row.names(AlternativeName::value));
+        }
+        layout = layout.number("days left", row -> row.certificate().validity().daysLeft(now))
+                .text("state", Row::state);
+        if (rows.stream().anyMatch(row -> !row.installed().isEmpty())) {
+            layout = layout.texts(
+                    "installed",
+                    " ",
+                    row -> row.installed().stream()
+                            .map(where -> where.replaceFirst(":/.*", ""))
+                            .distinct()
+                            .toList());
+        }
+        return (issuers.size() == 1
+                        ? layout.table(rows).withCaption("issued by " + issuers.getFirst())
+                        : layout.text("issued by", Row::authority).table(rows))
+                .withExpendable(List.of("installed", "profile"));
     }
 }
