@@ -18,6 +18,7 @@ import dev.quorate.kernel.plan.StepState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,6 +35,9 @@ public final class WriteUnit extends InformedStep<Optional<PresentFile>> {
     private static final String LIMIT = "Limit=";
 
     private static final ShellScript SHOW = ShellScript.file("show-unit", "read the unit from systemd");
+
+    /** The states of a unit that {@code systemctl enable} does not change. Only somebody else's unit has them. */
+    private static final Set<String> CANNOT_BE_ENABLED = Set.of("static", "indirect", "generated", "transient");
 
     private final Host host;
     private final ServiceUnit unit;
@@ -91,10 +95,18 @@ public final class WriteUnit extends InformedStep<Optional<PresentFile>> {
                                     .collect(Collectors.joining()),
                     "move that file away, or choose a different path for the unit");
         }
+        return judgeLoaded(shown, state.equals(StepState.done()));
+    }
+
+    /** @param literal whether the file has exactly the text that Quorate writes */
+    private StepState judgeLoaded(List<String> shown, boolean literal) {
+        if (values(shown, "UnitFileState=").stream().anyMatch(CANNOT_BE_ENABLED::contains)) {
+            return StepState.done("has no [Install] section, so it starts at boot only if another unit requires it");
+        }
         if (!shown.contains("UnitFileState=enabled")) {
             return StepState.needed("the unit is not enabled to start at boot", List.of(enable().toString()));
         }
-        boolean literal = state.equals(StepState.done());
+
         if (!literal) {
             return StepState.done("enabled");
         }

@@ -207,6 +207,8 @@ class HostStepsTest {
                         "systemd has not loaded the unit yet", List.of("systemctl enable etcd.service")));
         host.answering(step.shows().line(), shown("no", "enabled"));
         assertThat(step.inspect()).isEqualTo(StepState.done("enabled"));
+        host.answering(step.shows().line(), shown("no", "static"));
+        assertThat(step.inspect()).as("a unit without [Install]").isInstanceOf(StepState.Done.class);
     }
 
     @Test
