@@ -287,7 +287,11 @@ final class EndpointProbe {
     private static boolean greet(Socket socket) throws IOException {
         socket.getOutputStream().write(PREFACE);
         socket.getOutputStream().flush();
-        byte[] answer = socket.getInputStream().readNBytes(FRAME_HEADER);
+        return readsSettingsFrame(socket);
+}
+
+static boolean readsSettingsFrame(Socket socket) throws IOException {
+byte[] answer = socket.getInputStream().readNBytes(FRAME_HEADER);
         return answer.length == FRAME_HEADER && answer[FRAME_TYPE] == SETTINGS;
     }
 

@@ -9,7 +9,9 @@ import dev.quorate.base.failure.Refusal;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.ProtocolException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.http.HttpTimeoutException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -34,6 +36,7 @@ final class PageReader implements AutoCloseable {
     private static final int LONGEST_PAGE = 1 << 26;
 
     private static final int NOT_FOUND = 404;
+private static final int HTTP_PORT = 80;
 
     /** What a gRPC server answers to a request that is not gRPC. */
     private static final Set<Integer> GRPC_ANSWERS = Set.of(405, 415);
@@ -74,9 +77,10 @@ final class PageReader implements AutoCloseable {
                 throw failed(page, "HTTP status " + answer.statusCode(), null);
             }
             return Optional.of(text(answer));
-        } catch (ProtocolException _) { // without TLS, gRPC answers with a frame of HTTP/2
-            throw onlyGrpc(page);
         } catch (IOException e) {
+            if (!(e instanceof HttpTimeoutException) && !pages.secure(endpoint) && answersWithFrame(page)) {
+                throw onlyGrpc(page);
+            }
             throw failed(page, String.valueOf(e.getMessage()), e);
         } catch (InterruptedException e) {
             throw new Interruption(e);
@@ -105,6 +109,19 @@ final class PageReader implements AutoCloseable {
     public synchronized void close() {
         clients.values().forEach(HttpClient::shutdownNow);
         clients.clear();
+    }
+
+    /** Without TLS, a gRPC server answers a request of HTTP/1 with the first frame of HTTP/2, and closes the connection. */
+    private boolean answersWithFrame(URI page) {
+        int millis = Math.clamp(timeout.toMillis(), 1, Integer.MAX_VALUE);
+        try (Socket socket = new Socket()) {
+            socket.connect(new InetSocketAddress(page.getHost(), page.getPort() < 0 ? HTTP_PORT : page.getPort()), millis);
+            socket.setSoTimeout(millis);
+            socket.getOutputStream().write("HEAD / HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+            return EndpointProbe.readsSettingsFrame(socket);
+        } catch (IOException _) {
+            return false;
+        }
     }
 
     private static OperatorException onlyGrpc(URI page) {
