@@ -18,6 +18,9 @@ public enum Refusal {
     DRY_RUN,
     /** Not a refusal by etcd: the operator answered no, or approved another plan. */
     NOT_CONFIRMED,
+
+/** Not a refusal by etcd: the operator could not be asked for a confirmation. */
+NOT_ASKED,
     /** Not a refusal by etcd: its process exited after it was started. */
     PROCESS_EXITED,
 

@@ -53,10 +53,8 @@ public record Confirmation(Invocation line) {
             return;
         }
         if (!line.interactive()) {
-            throw OperatorException.of(
-                    ExitCode.INVALID_INPUT,
-                    "confirmation is required, but there is no terminal (add --yes to confirm): " + risk.consequence(),
-                    "add --yes to confirm");
+            throw new OperatorException(new Failure("confirmation is required, but there is no terminal (add --yes to confirm): " + risk.consequence(),
+                    "add --yes to confirm", ExitCode.INVALID_INPUT, Refusal.NOT_ASKED));
         }
         String answer = answer(risk);
         while (answer.equals("?") && details.isPresent()) {
