@@ -19,8 +19,8 @@ public enum Refusal {
     /** Not a refusal by etcd: the operator answered no, or approved another plan. */
     NOT_CONFIRMED,
 
-/** Not a refusal by etcd: the operator could not be asked for a confirmation. */
-NOT_ASKED,
+    /** Not a refusal by etcd: the operator could not be asked for a confirmation. */
+    NOT_ASKED,
     /** Not a refusal by etcd: its process exited after it was started. */
     PROCESS_EXITED,
 

@@ -80,7 +80,9 @@ public final class AuditTrail {
 
     /** Only for commands that run a plan: the errors of others may quote values. */
     private static List<String> whyAPlanFailed(ParsedCommand line, Exception thrown) {
-        if (thrown instanceof FailureException declined && (declined.failure().refusal() == Refusal.NOT_CONFIRMED || declined.failure().refusal() == Refusal.NOT_ASKED)) {
+        if (thrown instanceof FailureException declined
+                && (declined.failure().refusal() == Refusal.NOT_CONFIRMED
+                        || declined.failure().refusal() == Refusal.NOT_ASKED)) {
             return List.of(AuditNote.CAUSE.of(Refusal.NOT_CONFIRMED.name()));
         }
         if (!(thrown instanceof FailureException failed)

@@ -63,7 +63,7 @@ public final class DiagnosisRules {
             withQuorum(ServingRules::healthy),
             // What applies in addition.
             also(StartRules::obstacles),
-            also(StartRules::forceFlag),
+            then(StartRules::forceFlag),
             then(RecordRules::foundEarlier),
             then(RecoveryRules::unfinished),
             then(LostDataRules::roomForRecovery),

@@ -11,6 +11,7 @@ import dev.quorate.diagnosis.evidence.MemberCondition;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.diagnosis.result.ClusterCondition;
+import dev.quorate.diagnosis.result.Diagnosis;
 import dev.quorate.kernel.output.Quoting;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -88,8 +89,8 @@ final class StartRules {
                 .toList();
     }
 
-    /** A recovery in place sets the flag itself, for one start. */
-    static Optional<Verdict> forceFlag(ClusterEvidence evidence) {
+    /** A recovery in place sets the flag itself, for one start. A rebuild writes the configuration of its member again. */
+    static Optional<Verdict> forceFlag(ClusterEvidence evidence, Diagnosis soFar) {
         if (evidence.site().recovery().isPresent()) {
             return Optional.empty();
         }
@@ -101,7 +102,10 @@ final class StartRules {
                     Cause.Kind.FORCE_FLAG,
                     member.name(),
                     place + " sets force-new-cluster, so each start of this member removes all other members")));
-            if (!places.isEmpty()) {
+            boolean rebuilt = soFar.steps().stream()
+                    .anyMatch(step ->
+                            step.action().rejoinsMember() && step.members().contains(member.name()));
+            if (!places.isEmpty() && !rebuilt) {
                 steps.add(evidence.advise(
                         Action.REMOVE_FORCE_FLAG, List.of(member.name()), String.join(" and ", places)));
             }

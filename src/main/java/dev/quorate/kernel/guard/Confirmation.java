@@ -53,8 +53,11 @@ public record Confirmation(Invocation line) {
             return;
         }
         if (!line.interactive()) {
-            throw new OperatorException(new Failure("confirmation is required, but there is no terminal (add --yes to confirm): " + risk.consequence(),
-                    "add --yes to confirm", ExitCode.INVALID_INPUT, Refusal.NOT_ASKED));
+            throw new OperatorException(new Failure(
+                    "confirmation is required, but there is no terminal (add --yes to confirm): " + risk.consequence(),
+                    "add --yes to confirm",
+                    ExitCode.INVALID_INPUT,
+                    Refusal.NOT_ASKED));
         }
         String answer = answer(risk);
         while (answer.equals("?") && details.isPresent()) {

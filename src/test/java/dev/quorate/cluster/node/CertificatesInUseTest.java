@@ -1,24 +1,25 @@
 package dev.quorate.cluster.node;
 
-import java.nio.file.Path;
-import dev.quorate.testing.etcd.TestCertificates;
-import java.util.List;
-import dev.quorate.model.spec.ClusterSpec;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.quorate.adapter.remote.FileAccess;
+import dev.quorate.model.spec.ClusterCertificates;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.MemberSettings;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.testing.FakeHost;
+import dev.quorate.testing.etcd.TestCertificates;
 import java.io.IOException;
 import java.nio.file.Files;
-import dev.quorate.model.spec.MemberSettings;
-import org.junit.jupiter.api.io.TempDir;
-import dev.quorate.model.spec.NodeSpec;
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
-import dev.quorate.model.spec.ClusterCertificates;
-import dev.quorate.testing.FakeHost;
-
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.io.TempDir;
 
 class CertificatesInUseTest {
 
-    private static final ClusterSpec SPEC = ClusterSpec.of("prod", List.of(NodeSpec.of("etcd1", "127.0.0.1"), NodeSpec.of("etcd2", "127.0.0.2")));
+    private static final ClusterSpec SPEC =
+            ClusterSpec.of("prod", List.of(NodeSpec.of("etcd1", "127.0.0.1"), NodeSpec.of("etcd2", "127.0.0.2")));
 
     @TempDir
     private static Path directory;
@@ -32,17 +33,26 @@ class CertificatesInUseTest {
 
     @Test
     void judgesByTheAuthorityOnThePeersHostsNotByItsOwn() throws Exception {
-        assertThat(obstacles(certificates.foreignClient())).singleElement().asString().contains("is not signed by a CA that the other members (etcd2) trust");
+        assertThat(obstacles(certificates.foreignClient()))
+                .singleElement()
+                .asString()
+                .contains("is not signed by a CA that the other members (etcd2) trust");
     }
 
     @Test
     void findsACertificateForAnotherAddress() throws Exception {
-        assertThat(obstacles(certificates.misnamedServer())).singleElement().asString().contains("is not valid for 127.0.0.1");
+        assertThat(obstacles(certificates.misnamedServer()))
+                .singleElement()
+                .asString()
+                .contains("is not valid for 127.0.0.1");
     }
 
     private List<String> obstacles(TestCertificates.Pair own) throws Exception {
         NodeLayout first = member(0, own);
-        return new CertificatesInUse(first).obstacles(List.of(first, member(1, certificates.peer()))).stream().map(StartObstacle::what).toList();
+        return new CertificatesInUse(first)
+                .obstacles(List.of(first, member(1, certificates.peer()))).stream()
+                        .map(StartObstacle::what)
+                        .toList();
     }
 
     private static NodeLayout member(int index, TestCertificates.Pair pair) throws IOException {

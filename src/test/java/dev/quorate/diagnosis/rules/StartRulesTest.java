@@ -8,6 +8,7 @@ import dev.quorate.diagnosis.advice.Advice;
 import dev.quorate.diagnosis.evidence.ExternalManagement;
 import dev.quorate.diagnosis.evidence.MemberFindings;
 import dev.quorate.diagnosis.evidence.MemberInstallation;
+import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.diagnosis.result.Diagnosis;
 import dev.quorate.format.datadir.DataDirectory;
@@ -84,6 +85,21 @@ class StartRulesTest {
                         .steps())
                 .extracting(Advice::action)
                 .containsExactly(Action.REMOVE_FORCE_FLAG, Action.REPLACE_MEMBER);
+    }
+
+    @Test
+    void theFlagOfAMemberThatIsRebuiltNeedsNoStepOfItsOwn() {
+        Diagnosis diagnosis = new BrokenCluster()
+                .serving()
+                .serving()
+                .servingWithForceFlag()
+                .answering(MemberFixtures.CLUSTER, "etcd1", 500)
+                .answering(MemberFixtures.CLUSTER, "etcd2", 500)
+                .alone(3)
+                .diagnosis();
+
+        assertThat(diagnosis.causes()).extracting(Cause::kind).contains(Cause.Kind.FORCE_FLAG);
+        assertThat(diagnosis.next()).isEqualTo("recover member etcd3 prod");
     }
 
     private static MemberFindings blocked(Optional<DataDirectory> data) {

@@ -288,10 +288,10 @@ final class EndpointProbe {
         socket.getOutputStream().write(PREFACE);
         socket.getOutputStream().flush();
         return readsSettingsFrame(socket);
-}
+    }
 
-static boolean readsSettingsFrame(Socket socket) throws IOException {
-byte[] answer = socket.getInputStream().readNBytes(FRAME_HEADER);
+    static boolean readsSettingsFrame(Socket socket) throws IOException {
+        byte[] answer = socket.getInputStream().readNBytes(FRAME_HEADER);
         return answer.length == FRAME_HEADER && answer[FRAME_TYPE] == SETTINGS;
     }
 

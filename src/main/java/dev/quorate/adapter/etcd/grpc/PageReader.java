@@ -11,12 +11,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.net.http.HttpTimeoutException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
@@ -36,7 +36,7 @@ final class PageReader implements AutoCloseable {
     private static final int LONGEST_PAGE = 1 << 26;
 
     private static final int NOT_FOUND = 404;
-private static final int HTTP_PORT = 80;
+    private static final int HTTP_PORT = 80;
 
     /** What a gRPC server answers to a request that is not gRPC. */
     private static final Set<Integer> GRPC_ANSWERS = Set.of(405, 415);
@@ -115,7 +115,8 @@ private static final int HTTP_PORT = 80;
     private boolean answersWithFrame(URI page) {
         int millis = Math.clamp(timeout.toMillis(), 1, Integer.MAX_VALUE);
         try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(page.getHost(), page.getPort() < 0 ? HTTP_PORT : page.getPort()), millis);
+            socket.connect(
+                    new InetSocketAddress(page.getHost(), page.getPort() < 0 ? HTTP_PORT : page.getPort()), millis);
             socket.setSoTimeout(millis);
             socket.getOutputStream().write("HEAD / HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
             return EndpointProbe.readsSettingsFrame(socket);
