@@ -86,8 +86,17 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
         do {
             next = untried.apply(missing(found).stream().map(NodeSpec::address));
             found.addAll(inspect(next, mainUnit(found), failures));
+            if (next.isEmpty()) {
+                next = untried.apply(resolved(missing(found), found).stream().map(NodeSpec::sshHost));
+                found.addAll(inspect(next, mainUnit(found), failures));
+            }
         } while (!next.isEmpty());
         return adoption(name, found, login, failures);
+    }
+
+    private List<NodeSpec> resolved(List<NodeSpec> members, List<Installed> found) throws InterruptedException {
+        return new ParallelWork(AT_ONCE)
+                .all(members, new NameLookup(hosts.apply(found.getFirst().reached()))::resolved);
     }
 
     /** The unit to prefer on other hosts, where that of another cluster may be the only one that runs. */
@@ -154,11 +163,13 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
                 .orElseThrow();
         Adoption adoption =
                 new RoundTrip(members, inspected).check(Adoption.of(name, members, oldest, ssh.overlaidBy(login)));
-        List<NodeSpec> all = Stream.concat(adoption.spec().members().stream(), missing(found).stream())
+        List<NodeSpec> all = Stream.concat(adoption.spec().members().stream(), resolved(missing(found), found).stream())
                 .map(member -> member.ssh().equals(login) ? member.withSsh(SshSpec.UNSET) : member)
                 .sorted(Comparator.comparing(NodeSpec::name))
                 .toList();
         List<String> remarks = new ArrayList<>(adoption.remarks());
+        // A name that did not resolve here is no failure if the host was then inspected at its address.
+        members.forEach(member -> member.member().names().forEach(failures::remove));
         failures.forEach((address, failure) ->
                 remarks.add(address + " could not be inspected and is assumed to be like the other hosts: "
                         + failure.failure().what()));

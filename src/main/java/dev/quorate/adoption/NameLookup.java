@@ -1,0 +1,45 @@
+package dev.quorate.adoption;
+
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.model.spec.NodeSpec;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Resolves the DNS names in a member list on the host of a member. They often resolve only in the cluster's network, and the cluster
+ * file needs the address on which a member listens even if its host is down.
+ */
+record NameLookup(Host host) {
+
+    /** {@code member} with its IP address, and its DNS name among its names; unchanged if it has an address or does not resolve. */
+    NodeSpec resolved(NodeSpec member) throws InterruptedException {
+        String name = member.address();
+        if (name.contains(":") || name.matches("[0-9.]+")) {
+            return member;
+        }
+        Optional<String> address = host.run(ShellCommand.reads("getent", "ahosts", "--", name))
+                .text()
+                .lines()
+                .map(line -> line.split("\\s", 2)[0])
+                .filter(found ->
+                        found.matches("[0-9a-f]*[.:][0-9a-f.:]+") && !found.startsWith("127.") && !found.equals("::1"))
+                .findFirst();
+        if (address.isEmpty()) {
+            return member;
+        }
+        return member.withAddress(address.get())
+                .withNames(List.of(name))
+                .withHost(resolvesHere(name) ? Optional.of(name) : Optional.empty());
+    }
+
+    private static boolean resolvesHere(String name) {
+        try {
+            return InetAddress.getAllByName(name).length > 0;
+        } catch (UnknownHostException e) {
+            return false;
+        }
+    }
+}
