@@ -2,6 +2,7 @@ package dev.quorate.feature.rescue.backups;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.Program;
+import dev.quorate.backup.destination.Series;
 import dev.quorate.feature.rescue.backups.BackupScenario.Event;
 import dev.quorate.testing.Transcript;
 import dev.quorate.testing.Waits;
@@ -186,6 +187,11 @@ final class BackupRun implements AutoCloseable {
             }
         } finally {
             process.destroyForcibly().waitFor();
+        }
+        // The cluster ID of a series is in its change files, so a series that has none yet cannot be continued.
+        List<Series> series = Series.among(destination.names());
+        if (!series.isEmpty() && series.getLast().files().isEmpty()) {
+            rules.allowGap();
         }
     }
 
