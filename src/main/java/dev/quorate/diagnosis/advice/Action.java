@@ -18,7 +18,9 @@ public enum Action {
     DIAGNOSE_OVER_SSH("recover{0}", "checks the hosts and their data over SSH"),
     LOG_IN("recover --user root{context}", "runs the diagnosis as root, and asks for the password"),
     EXPLAIN_CONTEXT("context explain", "shows where the endpoints come from"),
-    CHECK_HOSTS("host facts{context}", "{0}: check the network and the SSH settings in the cluster file"),
+    CHECK_HOSTS(
+            "host facts{context}",
+            "tests the connection to each host, because {0}; if it fails, check the network and the SSH settings in the cluster file"),
     READ_LOGS("host logs --explain{1}{context}", "{0}"),
     READ_LOGS_ON_HOST("", "{0}"),
     SHOW_DRIFT("cluster drift{scope}", "shows the differences first"),

@@ -132,7 +132,7 @@ final class LostDataRules {
         var rebuild = new RebuildAdvice(evidence);
         MemberEvidence survivor = evidence.survivor().get();
         DataDirectory data = survivor.data().orElseThrow();
-        String part = data.part().map(found -> " with " + found.text()).orElse("");
+        String part = data.part().map(found -> ", using only " + found.text()).orElse("");
         Advice force = evidence.advise(
                         Action.FORCE_NEW_CLUSTER,
                         List.of(survivor.name()),
@@ -175,8 +175,7 @@ final class LostDataRules {
         List<Advice> advice = new ArrayList<>(rebuild.startHosts());
         rebuild.fetchScheduled(false).ifPresent(advice::add);
         advice.add(rebuild.restore()
-                .orElseGet(() -> rebuild.restoreOther(
-                        "restores a snapshot that you keep elsewhere, because there is none on this machine")));
+                .orElseGet(() -> rebuild.restoreOther("this machine has no snapshot, so copy one here first")));
         return Verdict.of(ClusterCondition.DATA_LOST, List.of(), advice);
     }
 

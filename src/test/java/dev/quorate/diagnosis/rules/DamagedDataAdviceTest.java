@@ -26,7 +26,7 @@ class DamagedDataAdviceTest {
                 .containsExactly("recover force-new-cluster prod", "recover restore a.db prod");
         assertThat(assessment.diagnosis().advice().getFirst().effect())
                 .contains(
-                        "from the data of etcd2 with its database",
+                        "from the data of etcd2, using only its database",
                         "at most the writes since 2026-12-18 03:00 UTC, after revision 500");
     }
 
@@ -54,7 +54,7 @@ class DamagedDataAdviceTest {
 
         assertThat(assessment.condition()).isEqualTo(ClusterCondition.QUORUM_LOST);
         assertThat(assessment.diagnosis().advice().getFirst().effect())
-                .contains("from the data of etcd2 with its database");
+                .contains("from the data of etcd2, using only its database");
     }
 
     @Test

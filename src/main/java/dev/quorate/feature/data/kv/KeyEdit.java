@@ -100,7 +100,7 @@ record KeyEdit(Connections connections, UndoJournal journal, EditorProgram edito
                 throw OperatorException.of(
                         ExitCode.INVALID_INPUT,
                         what + "; nothing was written",
-                        "to store something other than " + syntax + ", run put KEY VALUE; " + whereItIs(kept));
+                        whereItIs(kept) + ". To store a value that is not " + syntax + ", run put KEY VALUE");
             }
         }
     }
@@ -160,7 +160,7 @@ record KeyEdit(Connections connections, UndoJournal journal, EditorProgram edito
     }
 
     private static String whereItIs(Path file) {
-        return "your text is saved in " + file + "; edit the key again";
+        return "your text is saved in " + file + "; edit the key again, and copy the text from that file";
     }
 
     private OperatorException editorFailed(EditedFile file) {

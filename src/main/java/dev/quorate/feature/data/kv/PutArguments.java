@@ -55,7 +55,7 @@ final class PutArguments {
         return CommandSpec.named("put", "Puts a key into the store")
                 .sends("KV.Put")
                 .details("""
-                        In the console and in scripts, @ followed by a path stores the contents of that file. The path must begin with ./, ../, ~/ or /, and must not be in quotes. Any other value is stored literally, including @env:NAME and @ask:QUESTION. From a shell, specify --from-file instead. Pressing Tab after the key completes its current value.
+                        In the console and in scripts, @ followed by a path stores the contents of that file. The path must begin with ./, ../, ~/ or /, and must not be in quotes. From a shell, use --from-file to store a file. Any other value is stored as typed, even if it begins with @. Pressing Tab after the key completes its current value.
                         """)
                 .example("put /app/limit 100")
                 .example("put /app/config @./config.json")

@@ -58,7 +58,7 @@ class DamagedDataIT {
         write("first");
         cluster.close();
         Files.write(member("snap/db"), new byte[20_000]);
-        followAdvice("with its log up to index");
+        followAdvice("using only its log up to index");
 
         write("second");
         cluster.host("etcd1").services().stop("etcd");
@@ -68,7 +68,7 @@ class DamagedDataIT {
         cluster.close();
         Files.copy(older, member("snap/db"), StandardCopyOption.REPLACE_EXISTING);
         damageLogAt("second-3");
-        followAdvice("with its database and its log up to index");
+        followAdvice("using only its database and its log up to index");
     }
 
     @Test
