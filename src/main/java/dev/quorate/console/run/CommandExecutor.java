@@ -10,6 +10,7 @@ import dev.quorate.console.line.Binder;
 import dev.quorate.console.line.Lexed;
 import dev.quorate.console.line.ParsedCommand;
 import dev.quorate.console.line.SourceText;
+import dev.quorate.kernel.command.Effect;
 import dev.quorate.kernel.finding.Finding;
 import dev.quorate.session.Session;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Runs lines, wherever they come from: binds the line, applies its options to the session, checks protection, runs the
@@ -24,6 +26,7 @@ import java.util.concurrent.Callable;
  */
 public final class CommandExecutor {
 
+    private final AtomicLong disruptions = new AtomicLong();
     private final Binder binder;
     private final CommandSessions sessions;
     private final FailureReporter reporter;
@@ -84,6 +87,11 @@ public final class CommandExecutor {
         return faults;
     }
 
+    /** How many commands have begun that may stop or start members. */
+    public long disruptions() {
+        return disruptions.get();
+    }
+
     /** Binds and runs {@code line}. Failures are reported on {@code streams}. */
     public Outcome execute(SourceText line, Streams streams) {
         ParsedCommand bound;
@@ -102,6 +110,11 @@ public final class CommandExecutor {
             ParsedCommand line = secrets.resolved(bound);
             session = sessions.overlaid(line);
             session = sessions.narrowed(session, line);
+            if (line.command().effect() == Effect.DISRUPTS
+                    || (line.command().effect() == Effect.DESTROYS
+                            && line.command().longRunning())) {
+                disruptions.incrementAndGet();
+            }
             run(line, new ProtectionGuard(safeguards.protection(), session, false), streams);
             return Outcome.DONE;
         } catch (LeaveException e) {

@@ -31,6 +31,7 @@ final class HealthWatch implements AutoCloseable {
     private final BooleanSupplier paused;
     private final Semaphore wanted = new Semaphore(0);
     private final AtomicLong successes = new AtomicLong();
+    private final AtomicLong epoch = new AtomicLong();
     private volatile @Nullable Seen seen;
     private volatile @Nullable Thread watcher;
 
@@ -38,8 +39,9 @@ final class HealthWatch implements AutoCloseable {
      * The result of a check, and the cluster and user it belongs to.
      *
      * @param successes how many commands had succeeded when the check began
+     * @param epoch how often {@link #forget} had been called by then
      */
-    private record Seen(EtcdSettings cluster, Optional<Login> login, SeenHealth health, long successes) {}
+    private record Seen(EtcdSettings cluster, Optional<Login> login, SeenHealth health, long successes, long epoch) {}
 
     /** @param paused whether a live view hides the prompt, so that no checks are needed */
     HealthWatch(Sessions sessions, HealthSource look, Runnable afterCheck, BooleanSupplier paused) {
@@ -57,7 +59,10 @@ final class HealthWatch implements AutoCloseable {
     Optional<SeenHealth> health() {
         Seen last = seen;
         Session now = sessions.standing();
-        if (last == null || !last.cluster.equals(now.etcd()) || !last.login.equals(now.login())) {
+        if (last == null
+                || last.epoch != epoch.get()
+                || !last.cluster.equals(now.etcd())
+                || !last.login.equals(now.login())) {
             return Optional.empty();
         }
         boolean outdated = last.health instanceof SeenHealth.Silent && last.successes != successes.get();
@@ -67,6 +72,11 @@ final class HealthWatch implements AutoCloseable {
     /** A command has succeeded, so the cluster may have answered it. Earlier checks no longer prove that nothing answers. */
     void commandSucceeded() {
         successes.incrementAndGet();
+    }
+
+    /** A command may have stopped or started members, so checks that began before its end no longer count. */
+    void forget() {
+        epoch.incrementAndGet();
     }
 
     /** Requests another check soon. */
@@ -107,9 +117,10 @@ final class HealthWatch implements AutoCloseable {
         }
         Session session = sessions.standing();
         long before = successes.get();
+        long begun = epoch.get();
         try {
             Optional<SeenHealth> health = look.look();
-            seen = health.map(one -> new Seen(session.etcd(), session.login(), one, before))
+            seen = health.map(one -> new Seen(session.etcd(), session.login(), one, before, begun))
                     .orElse(null);
         } catch (InterruptedException e) {
             throw e;

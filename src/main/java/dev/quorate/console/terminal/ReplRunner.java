@@ -117,6 +117,7 @@ public final class ReplRunner implements InteractiveConsole {
                     watch;
                     countdown) {
                 while (true) {
+                    long disruptions = executor.disruptions();
                     Outcome outcome = read().map(this::runTyped).orElse(new Outcome(ExitCode.OK.status(), true));
                     if (outcome.leave() && new LeaveGuard(terminal, questions, jobs).allows()) {
                         stopJobs().forEach(line -> TerminalText.line(terminal, line));
@@ -124,6 +125,9 @@ public final class ReplRunner implements InteractiveConsole {
                     }
                     if (outcome.succeeded()) {
                         watch.commandSucceeded();
+                    }
+                    if (executor.disruptions() != disruptions) {
+                        watch.forget();
                     }
                     watch.refresh();
                     Memory.giveBack();

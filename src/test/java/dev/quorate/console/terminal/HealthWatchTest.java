@@ -48,6 +48,11 @@ class HealthWatchTest {
             mayEnd.release();
             ended.acquire();
             assertThat(watch.health()).hasValue(new SeenHealth.Silent());
+
+            watch.forget();
+            assertThat(watch.health())
+                    .as("the check before a member was stopped")
+                    .isEmpty();
         }
     }
 }
