@@ -151,7 +151,8 @@ final class BackupRun implements AutoCloseable {
         rules.allowGap();
         cluster.restoreWithEtcdutl(directory.resolve("early.db"));
         cluster.change(2);
-        cluster.lockUntil(random.nextInt(4) > 0 ? revision : 0);
+        boolean reachable = revision - cluster.timeline().current().revision() < 500; // not after a raise
+        cluster.lockUntil(random.nextInt(4) > 0 && reachable ? revision : 0);
     }
 
     /** As after a disaster: the snapshot is a little older than the cluster. */
