@@ -11,7 +11,7 @@ import java.util.function.ToIntFunction;
 /** Lets the running command finish cleanly when a signal ends the process: it releases its locks and flushes its output. */
 final class GracefulShutdown {
 
-    private static final int PATIENCE_SECONDS = 3;
+    private static final int TIMEOUT_SECONDS = 3;
 
     private final CompletableFuture<Integer> ended = new CompletableFuture<>();
     private volatile boolean leftToProgram;
@@ -58,7 +58,7 @@ final class GracefulShutdown {
 
     private int awaitEnd() throws InterruptedException, ExecutionException, TimeoutException {
         try {
-            return ended.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            return ended.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (TimeoutException e) {
             if (leftToProgram) {
                 return ended.get();

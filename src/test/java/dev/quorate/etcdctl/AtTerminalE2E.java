@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class AtTerminalE2E {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final Path real = EtcdBinaries.etcdctl(EtcdBinaries.V3_5);
     private Path folder;
@@ -92,7 +92,7 @@ class AtTerminalE2E {
 
             Ending ending = same(program -> {
                 TerminalDriver waiting = start(program, "lock", "taken");
-                await().atMost(PATIENCE).until(() -> places("taken/") == 2);
+                await().atMost(TIMEOUT).until(() -> places("taken/") == 2);
                 return end(waiting.press(Key.CTRL_C));
             });
 
@@ -178,7 +178,7 @@ class AtTerminalE2E {
         List<String> command = new ArrayList<>(List.of(program.toString()));
         command.addAll(words);
         return TerminalDriver.program(command)
-                .patience(PATIENCE)
+                .timeout(TIMEOUT)
                 .environment("QUORATE_HOME", folder.resolve("home").toString());
     }
 

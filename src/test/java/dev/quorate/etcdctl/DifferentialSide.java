@@ -28,7 +28,7 @@ abstract class DifferentialSide implements AutoCloseable {
     static final String OFFLINE = "etcdutl";
 
     /** How long a watch may take to begin. */
-    private static final long PATIENCE_MILLISECONDS = 20_000;
+    private static final long TIMEOUT_MILLISECONDS = 20_000;
 
     /** How long output may take to come, where there may be none. */
     private static final long OUTPUT_MILLISECONDS = 1_200;
@@ -101,7 +101,7 @@ abstract class DifferentialSide implements AutoCloseable {
             environment.put("ETCDCTL_DIAL_TIMEOUT", "10s");
         }
         if (watched) {
-            metrics.awaitWatches(false, null, PATIENCE_MILLISECONDS);
+            metrics.awaitWatches(false, null, TIMEOUT_MILLISECONDS);
         }
         watched = line.endless() || line.watches() || line.takesTurns();
         Run run = start(words, environment, line.input());
@@ -111,7 +111,7 @@ abstract class DifferentialSide implements AutoCloseable {
             meanwhile(line.meanwhile(), run);
             await(run, () -> DifferentialAnswer.lines(run.soFar()) >= expected);
         }
-        boolean ended = !run.await(line.endless() ? end.toMillis() : PATIENCE_MILLISECONDS);
+        boolean ended = !run.await(line.endless() ? end.toMillis() : TIMEOUT_MILLISECONDS);
         if (ended) {
             run.end();
         }
@@ -129,14 +129,14 @@ abstract class DifferentialSide implements AutoCloseable {
 
     private void awaitBegin(DifferentialCase line, Run run) throws Exception {
         if (line.watches()) {
-            metrics.awaitWatches(true, run, PATIENCE_MILLISECONDS);
+            metrics.awaitWatches(true, run, TIMEOUT_MILLISECONDS);
             return;
         }
         await(run, () -> run.written() > 0);
     }
 
     private static void await(Run run, BooleanSupplier done) throws Exception {
-        long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(PATIENCE_MILLISECONDS);
+        long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MILLISECONDS);
         while (System.nanoTime() < end && !done.getAsBoolean() && !run.await(QUIET_MILLISECONDS / 10)) {
             Thread.onSpinWait();
         }

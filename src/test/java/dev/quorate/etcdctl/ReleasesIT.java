@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ValueSource(strings = {EtcdBinaries.V3_4, EtcdBinaries.V3_5, EtcdBinaries.V3_6, EtcdBinaries.V3_7})
 class ReleasesIT {
 
-    private static final Polling PATIENCE = new Polling(Sleeper.real(), Duration.ofSeconds(30), Duration.ofMillis(50));
+    private static final Polling POLLING = new Polling(Sleeper.real(), Duration.ofSeconds(30), Duration.ofMillis(50));
 
     private static EtcdCluster etcd;
 
@@ -138,10 +138,10 @@ class ReleasesIT {
         fourth.start();
 
         assertThat(added.output()).startsWith("Member ");
-        assertThat(PATIENCE.until(() ->
+        assertThat(POLLING.until(() ->
                         program().run("member", "promote", "etcd4").output().contains(" promoted in cluster ")))
                 .isTrue();
-        assertThat(PATIENCE.until(
+        assertThat(POLLING.until(
                         () -> program().run("status").output().contains("quorum: 4 of 4 voting members are healthy")))
                 .isTrue();
         assertThat(program().run("member", "remove", "etcd4", "--yes").output()).contains(" removed from cluster ");

@@ -53,7 +53,7 @@ final class BackgroundScripts implements AutoCloseable {
     /** {@code script} on a terminal. */
     TerminalDriver atTerminal(String script) throws IOException {
         TerminalDriver.Builder terminal = TerminalDriver.program("bash", "-c", PRELUDE + script)
-                .patience(Duration.ofMinutes(1))
+                .timeout(Duration.ofMinutes(1))
                 .environment("QUORATE", BuiltProgram.PROGRAM)
                 .environment("HOME", program.home().toString())
                 .environment("QUORATE_HOME", program.home().resolve("quorate").toString());

@@ -66,7 +66,7 @@ class ClosedStreamsIT {
                                 closing));
             }
 
-            assertThat(IndependentClient.missing(etcd.patientSettings(), closings))
+            assertThat(IndependentClient.missing(etcd.longTimeoutSettings(), closings))
                     .isEmpty();
         }
     }

@@ -54,7 +54,7 @@ final class OperatorHost {
         asRoot("cp " + receive(EtcdBinaries.etcd(EtcdBinaries.V3_7).getParent()) + "/* /usr/local/bin");
         try (TerminalDriver console = TerminalDriver.program(ssh(exports + "quorate --yes"))
                 .size(100, 50)
-                .patience(Duration.ofMinutes(2))
+                .timeout(Duration.ofMinutes(2))
                 .start()) {
             console.await("›");
             type(console, "sandbox up");

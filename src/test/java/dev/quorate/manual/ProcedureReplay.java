@@ -141,7 +141,7 @@ public final class ProcedureReplay {
                 .formatted(COLUMNS, command, FINISHED);
         try (TerminalDriver terminal = shell.apply(script)
                 .size(400, 150)
-                .patience(Duration.ofMinutes(4))
+                .timeout(Duration.ofMinutes(4))
                 .start()) {
             int answeredRow = -1;
             while (true) {
@@ -163,7 +163,7 @@ public final class ProcedureReplay {
     TerminalDriver open(String command) throws IOException {
         return shell.apply(command)
                 .size(COLUMNS, 150)
-                .patience(Duration.ofMinutes(2))
+                .timeout(Duration.ofMinutes(2))
                 .start();
     }
 

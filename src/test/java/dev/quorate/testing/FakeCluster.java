@@ -389,7 +389,7 @@ public final class FakeCluster extends UnforeseenCalls {
     }
 
     @Override
-    public Readiness readiness(Endpoint endpoint, Duration patience) {
+    public Readiness readiness(Endpoint endpoint, Duration timeout) {
         return Readiness.READY;
     }
 

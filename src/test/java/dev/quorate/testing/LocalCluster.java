@@ -172,8 +172,8 @@ public final class LocalCluster implements AutoCloseable {
 
     /** The cluster as steps see it. */
     public RunningCluster etcd() {
-        Polling patience = new Polling(Thread::sleep, Duration.ofSeconds(60), Duration.ofMillis(100));
-        return new RunningCluster(known().spec().name(), new GrpcClients(), settings(), patience);
+        Polling polling = new Polling(Thread::sleep, Duration.ofSeconds(60), Duration.ofMillis(100));
+        return new RunningCluster(known().spec().name(), new GrpcClients(), settings(), polling);
     }
 
     public EtcdClient connect() {

@@ -113,8 +113,8 @@ public final class CachedClients implements EtcdClientFactory, AutoCloseable {
         }
 
         @Override
-        public Readiness readiness(Endpoint endpoint, Duration patience) {
-            return client.readiness(endpoint, patience);
+        public Readiness readiness(Endpoint endpoint, Duration timeout) {
+            return client.readiness(endpoint, timeout);
         }
 
         @Override

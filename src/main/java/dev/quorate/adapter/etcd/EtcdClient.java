@@ -56,9 +56,9 @@ public interface EtcdClient extends AutoCloseable {
     /**
      * Whether the member at {@code endpoint} is ready to serve clients, according to its own health checks.
      *
-     * @param patience how long to wait for the answer
+     * @param timeout how long to wait for the answer
      */
-    Readiness readiness(Endpoint endpoint, Duration patience);
+    Readiness readiness(Endpoint endpoint, Duration timeout);
 
     @Override
     void close();

@@ -25,7 +25,7 @@ import java.util.concurrent.TimeoutException;
 /** Finds and opens the destinations of continuous backups. */
 public record ContinuousBackups(StateDirectory home, Sessions sessions, SnapshotLocations locations) {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     /**
      * How far each known backup of the cluster in use is.
@@ -64,12 +64,11 @@ public record ContinuousBackups(StateDirectory home, Sessions sessions, Snapshot
         });
         Daemons.start("read backup", task);
         try {
-            return task.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            return task.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         } catch (ExecutionException e) {
             throw e.getCause() instanceof RuntimeException thrown ? thrown : new IllegalStateException(e);
         } catch (TimeoutException e) {
-            throw new OperatorException(
-                    Failure.of(ExitCode.IO, "no response within " + DurationText.text(PATIENCE)), e);
+            throw new OperatorException(Failure.of(ExitCode.IO, "no response within " + DurationText.text(TIMEOUT)), e);
         } finally {
             task.cancel(true);
         }

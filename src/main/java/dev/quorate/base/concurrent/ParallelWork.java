@@ -14,10 +14,10 @@ import java.util.concurrent.TimeUnit;
  */
 public final class ParallelWork {
 
-    private static final Duration USUAL_PATIENCE = Duration.ofSeconds(5);
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);
 
     private final int width;
-    private final Duration patience;
+    private final Duration timeout;
 
     /** The work for one item. */
     @FunctionalInterface
@@ -26,13 +26,13 @@ public final class ParallelWork {
     }
 
     public ParallelWork(int width) {
-        this(width, USUAL_PATIENCE);
+        this(width, DEFAULT_TIMEOUT);
     }
 
-    /** @param patience how long to wait for interrupted work to end */
-    ParallelWork(int width, Duration patience) {
+    /** @param timeout how long to wait for interrupted work to end */
+    ParallelWork(int width, Duration timeout) {
         this.width = width;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     /** For work that only computes: uses as many threads as there are processors. */
@@ -58,7 +58,7 @@ public final class ParallelWork {
             return results(futures);
         } catch (InterruptedException e) {
             threads.shutdownNow();
-            threads.awaitTermination(patience.toMillis(), TimeUnit.MILLISECONDS);
+            threads.awaitTermination(timeout.toMillis(), TimeUnit.MILLISECONDS);
             throw e;
         }
     }

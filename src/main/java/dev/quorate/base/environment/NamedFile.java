@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 /** Opens a file that an operator names. It may be a named pipe, and opening one blocks until another process writes to it. */
 public final class NamedFile {
 
-    private static final int PATIENCE_SECONDS = 3;
+    private static final int TIMEOUT_SECONDS = 3;
 
     private static final int MOST_LINKS = 40;
 
@@ -81,7 +81,7 @@ public final class NamedFile {
         var opening = new FutureTask<>(() -> Files.newInputStream(file));
         Daemons.start("open " + file.getFileName(), opening);
         try {
-            return opening.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            return opening.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (TimeoutException e) {
             throw new IOException("the file is a pipe that no process writes to", e);
         } catch (ExecutionException e) {

@@ -175,6 +175,6 @@ public final class CertificateInstallation {
     public Stage check() {
         return Stage.parallel(
                 distributions.keySet(),
-                layout -> new CheckServed(files.apply(layout), cluster.tools().patience()));
+                layout -> new CheckServed(files.apply(layout), cluster.tools().polling()));
     }
 }

@@ -26,7 +26,7 @@ import java.util.Set;
  * Checks by TLS handshakes that a member serves the certificates it was given, on its client port and its peer port. A port
  * that this machine cannot reach, for example behind a firewall, is only reported.
  */
-record CheckServed(HostCertificates files, Polling patience) implements Step {
+record CheckServed(HostCertificates files, Polling polling) implements Step {
 
     private static final Duration LONGEST = Duration.ofSeconds(3);
 
@@ -73,11 +73,11 @@ record CheckServed(HostCertificates files, Polling patience) implements Step {
 
     @Override
     public void apply() throws InterruptedException {
-        if (!patience.until(() -> inspect() instanceof StepState.Done)) {
+        if (!polling.until(() -> inspect() instanceof StepState.Done)) {
             throw OperatorException.of(
                     ExitCode.ERROR,
                     "the member still presents a different certificate after %d s"
-                            .formatted(patience.limit().toSeconds()),
+                            .formatted(polling.limit().toSeconds()),
                     "check which files its cert-file and peer-cert-file options point to, and run 'pki list"
                             + " --served' to see the certificates it presents");
         }

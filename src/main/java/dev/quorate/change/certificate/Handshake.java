@@ -31,9 +31,9 @@ public final class Handshake {
     private Handshake() {}
 
     /** The certificates that the server at {@code endpoint} sends. */
-    public static CertificateChain chain(Endpoint endpoint, Duration patience) {
+    public static CertificateChain chain(Endpoint endpoint, Duration timeout) {
         Seen seen = new Seen();
-        IOException failure = shake(endpoint, (int) patience.toMillis(), seen);
+        IOException failure = shake(endpoint, (int) timeout.toMillis(), seen);
         X509Certificate[] shown = seen.chain.get();
         if (shown == null) {
             String reason = failure == null ? "the server did not send one" : String.valueOf(failure.getMessage());

@@ -32,9 +32,9 @@ public final class ApiServers {
     /** Looks for them on the hosts that {@code cluster} has reached. Belongs in the survey of an operation. */
     public void survey(OperationContext cluster) throws InterruptedException {
         List<NodeLayout> hosts = MemberRuntime.of(cluster.spec()).hasSshHosts() ? cluster.reached() : List.of();
-        Polling patience = new Polling(cluster.tools().pause(), TO_BECOME_READY, Duration.ofSeconds(1));
+        Polling polling = new Polling(cluster.tools().pause(), TO_BECOME_READY, Duration.ofSeconds(1));
         found = new ParallelWork(HOSTS_AT_ONCE)
-                .all(hosts, layout -> find(layout, patience)).stream()
+                .all(hosts, layout -> find(layout, polling)).stream()
                         .filter(each -> !each.uses.isEmpty())
                         .toList();
     }
@@ -51,9 +51,9 @@ public final class ApiServers {
                 spec.members(), local.member(), spec.configuration().ports().client());
     }
 
-    private static Found find(NodeLayout layout, Polling patience) throws InterruptedException {
+    private static Found find(NodeLayout layout, Polling polling) throws InterruptedException {
         NodeSpec member = layout.member();
-        ControlPlane pods = new ControlPlane(member.name(), layout.host(), patience);
+        ControlPlane pods = new ControlPlane(member.name(), layout.host(), polling);
         ControlPlaneState state = pods.state();
         return new Found(pods, member, state, uses(state, layout));
     }

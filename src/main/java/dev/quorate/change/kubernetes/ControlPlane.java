@@ -12,9 +12,9 @@ import java.util.Optional;
  * API server, controller manager and scheduler on one host.
  *
  * @param name of the member on that host
- * @param patience how long they may take to become ready
+ * @param polling how long they may take to become ready
  */
-record ControlPlane(String name, Host host, Polling patience) {
+record ControlPlane(String name, Host host, Polling polling) {
     private static final ShellScript SHOW = script("search for a Kubernetes API server");
     private static final ShellScript READY = script("ask the API server whether it is ready");
 
@@ -59,14 +59,12 @@ record ControlPlane(String name, Host host, Polling patience) {
 
     /** @throws OperatorException if they are not ready in time */
     void awaitReady() throws InterruptedException {
-        if (!patience.until(() -> problem().isEmpty())) {
+        if (!polling.until(() -> problem().isEmpty())) {
             throw OperatorException.of(
                     ExitCode.ERROR,
                     "the API server on %s is not ready after %d s: %s"
                             .formatted(
-                                    name,
-                                    patience.limit().toSeconds(),
-                                    problem().orElse("it has only just started")),
+                                    name, polling.limit().toSeconds(), problem().orElse("it has only just started")),
                     "the changes to etcd are complete; check the logs in /var/log/pods/kube-system_kube-* and"
                             + " 'journalctl -u kubelet' on that host");
         }

@@ -167,7 +167,7 @@ public record OperationContext(
                 .map(Endpoint::new)
                 .forEach(endpoints::add);
         return new RunningCluster(
-                spec().name(), tools.clients(), settings.withEndpoints(List.copyOf(endpoints)), tools.patience());
+                spec().name(), tools.clients(), settings.withEndpoints(List.copyOf(endpoints)), tools.polling());
     }
 
     /** How a client on this machine connects to {@code members}. */
@@ -244,7 +244,7 @@ public record OperationContext(
     }
 
     public AwaitHealthy awaitHealthy(List<NodeLayout> members) {
-        return new AwaitHealthy(spec().name(), nodes(members), tools.clients(), settings(members), tools.patience());
+        return new AwaitHealthy(spec().name(), nodes(members), tools.clients(), settings(members), tools.polling());
     }
 
     /**

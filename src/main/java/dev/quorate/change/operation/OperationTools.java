@@ -53,11 +53,11 @@ public record OperationTools(
         return TIMESTAMP.format(clock().instant());
     }
 
-    public Polling patience() {
-        return patience(TO_BECOME_HEALTHY);
+    public Polling polling() {
+        return polling(TO_BECOME_HEALTHY);
     }
 
-    public Polling patience(Duration limit) {
+    public Polling polling(Duration limit) {
         return new Polling(pause, limit, LOOK_EVERY);
     }
 }

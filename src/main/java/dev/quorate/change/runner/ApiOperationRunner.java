@@ -79,7 +79,7 @@ public final class ApiOperationRunner {
         PlanConfirmation.requireApprovable(line.command());
         try (CachedClients clients = new CachedClients(tools.clients())) {
             Session session = sessions.current();
-            RunningCluster cluster = new RunningCluster(session.shownName(), clients, settings, tools.patience());
+            RunningCluster cluster = new RunningCluster(session.shownName(), clients, settings, tools.polling());
             ClusterState state = cluster.look();
             Supplier<Plan> plan = () -> Plan.ofCommand(operation.name(), operation.plan(cluster, state));
             PlanConfirmation agreement = new PlanConfirmation(

@@ -112,7 +112,7 @@ public final class ClusterStages {
         Set<Endpoint> endpoints = new LinkedHashSet<>(now.settings().endpoints());
         cluster.saved().to(spec.name()).ifPresent(saved -> endpoints.addAll(saved.endpoints()));
         return new RunningCluster(
-                now.name(), now.clients(), now.settings().withEndpoints(List.copyOf(endpoints)), now.patience());
+                now.name(), now.clients(), now.settings().withEndpoints(List.copyOf(endpoints)), now.polling());
     }
 
     /** Moves aside data of another etcd where a member is to be installed, if the operator allows it. */

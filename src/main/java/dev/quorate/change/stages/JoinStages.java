@@ -45,7 +45,7 @@ public record JoinStages(NodeLayout layout, RunningCluster cluster, OperationCon
                 List.of(
                         Stage.of(StartMember.withNewData(layout.node())),
                         Stage.of(new PromoteMember(
-                                newcomer, cluster.with(context.tools().patience(OperationTools.TO_CATCH_UP))))));
+                                newcomer, cluster.with(context.tools().polling(OperationTools.TO_CATCH_UP))))));
     }
 
     /**

@@ -26,9 +26,9 @@ import java.util.function.Predicate;
 /**
  * A cluster that keeps serving while its members are changed one by one.
  *
- * @param patience how long to wait for a member to take part
+ * @param polling how long to wait for a member to take part
  */
-public record RunningCluster(String name, EtcdClientFactory clients, EtcdSettings settings, Polling patience) {
+public record RunningCluster(String name, EtcdClientFactory clients, EtcdSettings settings, Polling polling) {
 
     private static final Set<Refusal> NOT_NOW = EnumSet.of(Refusal.MEMBERS_NOT_CONNECTED, Refusal.NO_MEMBER);
 
@@ -38,13 +38,13 @@ public record RunningCluster(String name, EtcdClientFactory clients, EtcdSetting
     private static final int MOST_ATTEMPTS = 3;
     private static final Duration TO_APPLY = Duration.ofSeconds(2);
 
-    public RunningCluster with(Polling newPatience) {
-        return new RunningCluster(name, clients, settings, newPatience);
+    public RunningCluster with(Polling newPolling) {
+        return new RunningCluster(name, clients, settings, newPolling);
     }
 
     /** The same cluster, reached at {@code endpoints} only. */
     public RunningCluster at(List<Endpoint> endpoints) {
-        return new RunningCluster(name, clients, settings.withEndpoints(endpoints), patience);
+        return new RunningCluster(name, clients, settings.withEndpoints(endpoints), polling);
     }
 
     public EtcdClient connect() {
@@ -58,7 +58,7 @@ public record RunningCluster(String name, EtcdClientFactory clients, EtcdSetting
      * @param change must be safe to repeat
      */
     public void change(EtcdClient client, Runnable change) throws InterruptedException {
-        if (!patience.until(() -> isLed(client) && isTaken(change))) {
+        if (!polling.until(() -> isLed(client) && isTaken(change))) {
             change.run();
         }
     }
@@ -70,7 +70,7 @@ public record RunningCluster(String name, EtcdClientFactory clients, EtcdSetting
     public void awaitKnown(EtcdClient client, Predicate<List<Member>> changed) throws InterruptedException {
         Function<Endpoint, List<Member>> list =
                 endpoint -> client.at(endpoint).membership().list(false).members();
-        new Polling(patience.pause(), TO_APPLY, TO_APPLY.dividedBy(10))
+        new Polling(polling.pause(), TO_APPLY, TO_APPLY.dividedBy(10))
                 .until(() -> EndpointQuery.ask(client.endpoints(), TO_APPLY, list).stream()
                         .flatMap(reply -> reply.value().stream())
                         .allMatch(changed));
@@ -151,12 +151,12 @@ public record RunningCluster(String name, EtcdClientFactory clients, EtcdSetting
     /** Like {@link #look(EtcdClient)}, but waits some seconds if the members are electing a leader. */
     public ClusterState afterElection(EtcdClient client) throws InterruptedException {
         ClusterState state =
-                stateOf(ClusterProbe.afterElection(client, ProbeTimeouts.of(LONGEST_LOOK), patience.pause()));
+                stateOf(ClusterProbe.afterElection(client, ProbeTimeouts.of(LONGEST_LOOK), polling.pause()));
         if (!state.electing()) {
             return state;
         }
         // A probe that waits for a dead leader outlasts the election, and reports the answers from its beginning.
-        patience.pause().sleep(patience.interval());
+        polling.pause().sleep(polling.interval());
         return look(client);
     }
 

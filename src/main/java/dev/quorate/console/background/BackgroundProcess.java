@@ -33,7 +33,7 @@ public final class BackgroundProcess {
     private static final Duration END_INTERVAL = Duration.ofMillis(20);
 
     /** After a signal. It is less than the shutdown waits, so that the directory is still removed. */
-    private static final Duration END_PATIENCE = Duration.ofSeconds(2);
+    private static final Duration END_TIMEOUT = Duration.ofSeconds(2);
 
     private final ProcessTraits traits;
     private final Path jar;
@@ -69,7 +69,7 @@ public final class BackgroundProcess {
                 } while (!timer.hasExpired() && folder.isIntact() && isCurrent());
                 finish(folder, Duration.ofDays(1));
             } catch (InterruptedException _) {
-                finish(folder, END_PATIENCE);
+                finish(folder, END_TIMEOUT);
             }
         }
     }
@@ -100,10 +100,10 @@ public final class BackgroundProcess {
     }
 
     /** Takes no more lines, and waits for those that run. */
-    private void finish(BackgroundDirectory folder, Duration patience) throws IOException, InterruptedException {
+    private void finish(BackgroundDirectory folder, Duration timeout) throws IOException, InterruptedException {
         timer.close();
         folder.withdraw();
-        new Polling(Sleeper.real(), patience, END_INTERVAL).until(() -> !timer.isBusy());
+        new Polling(Sleeper.real(), timeout, END_INTERVAL).until(() -> !timer.isBusy());
     }
 
     /**

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 final class LauncherLink {
 
     /** As long as a new process waits for its line after a signal. */
-    private static final int PATIENCE_SECONDS = 3;
+    private static final int TIMEOUT_SECONDS = 3;
 
     private static final int SIGNAL_STATUS = 128;
 
@@ -139,7 +139,7 @@ final class LauncherLink {
         if (signal == 0) {
             signal = number;
             line.interrupt();
-            CompletableFuture.delayedExecutor(PATIENCE_SECONDS, TimeUnit.SECONDS)
+            CompletableFuture.delayedExecutor(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                     .execute(() -> exit(ExitCode.INTERRUPTED.status()));
         }
     }

@@ -102,7 +102,7 @@ final class KnownKeys {
 
         private static final int REVISIONS = 100;
         private static final int ENOUGH = 2000;
-        private static final int PATIENCE_MILLISECONDS = 180;
+        private static final int TIMEOUT_MILLISECONDS = 180;
 
         private final Set<Bytes> seen = new ConcurrentSkipListSet<>();
         private final CountDownLatch finished = new CountDownLatch(1);
@@ -119,7 +119,7 @@ final class KnownKeys {
             WatchRequest history = new WatchRequest(KeyRange.all(), first, false, false);
             Watches.Watch watch = client.watches().open(history, answer -> keys.note(answer, now));
             try {
-                keys.finished.await(PATIENCE_MILLISECONDS, TimeUnit.MILLISECONDS);
+                keys.finished.await(TIMEOUT_MILLISECONDS, TimeUnit.MILLISECONDS);
             } finally {
                 watch.close();
             }

@@ -19,23 +19,23 @@ import java.util.function.Consumer;
 public final class Lookups {
 
     /** How long a key press may wait for an answer, so that something is shown within 300 ms. */
-    static final Duration PATIENCE = Duration.ofMillis(170);
+    static final Duration TIMEOUT = Duration.ofMillis(170);
 
     static final Duration FRESH = Duration.ofSeconds(5);
     private static final int KEPT = 200;
 
-    private final Duration patience;
+    private final Duration timeout;
     private final Sessions sessions;
     private final Clock clock;
     private final Map<Topic, Answer> answers = new LinkedHashMap<>();
 
     public Lookups(Sessions sessions, Clock clock) {
-        this(sessions, clock, PATIENCE);
+        this(sessions, clock, TIMEOUT);
     }
 
-    /** @param patience how long a caller waits for an answer */
-    public Lookups(Sessions sessions, Clock clock, Duration patience) {
-        this.patience = patience;
+    /** @param timeout how long a caller waits for an answer */
+    public Lookups(Sessions sessions, Clock clock, Duration timeout) {
+        this.timeout = timeout;
         this.sessions = sessions;
         this.clock = clock;
     }
@@ -97,9 +97,9 @@ public final class Lookups {
             return now.pending() && !before.list().isEmpty() ? new Proposals(before.list(), false, false, true) : now;
         }
 
-        /** Waits until the answer is complete, or until {@code patience} has passed since the query began. */
-        void await(Duration patience) throws InterruptedException {
-            long left = patience.toNanos() - (System.nanoTime() - begin);
+        /** Waits until the answer is complete, or until {@code timeout} has passed since the query began. */
+        void await(Duration timeout) throws InterruptedException {
+            long left = timeout.toNanos() - (System.nanoTime() - begin);
             done.await(Math.max(0, left), TimeUnit.NANOSECONDS);
         }
     }
@@ -113,7 +113,7 @@ public final class Lookups {
     public Proposals ask(String name, Question question) {
         Answer answer = answer(new Topic(sessions.standing().etcd(), name), question);
         try {
-            answer.await(patience);
+            answer.await(timeout);
             return answer.known();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -88,10 +88,10 @@ final class Job {
         }
     }
 
-    /** Returns whether it has ended within {@code patience}. */
-    boolean await(Duration patience) throws InterruptedException {
+    /** Returns whether it has ended within {@code timeout}. */
+    boolean await(Duration timeout) throws InterruptedException {
         Thread running = thread;
-        return running == null || running.join(patience);
+        return running == null || running.join(timeout);
     }
 
     JobStatus status() {

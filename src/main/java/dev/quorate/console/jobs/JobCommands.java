@@ -131,7 +131,7 @@ public record JobCommands(Jobs jobs, Map<String, String> environment) implements
             return;
         }
         job.stop();
-        if (!job.await(Jobs.PATIENCE)) {
+        if (!job.await(Jobs.TIMEOUT)) {
             throw OperatorException.of(
                     ExitCode.ERROR, "job " + job.number() + " has not stopped yet", "to wait for the job, run fg");
         }

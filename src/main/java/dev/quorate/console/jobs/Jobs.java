@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 public final class Jobs {
 
     /** How long a stopped job may take to release its locks and delete its temporary files. */
-    static final Duration PATIENCE = Duration.ofSeconds(6);
+    static final Duration TIMEOUT = Duration.ofSeconds(6);
 
     private static final int ENDED_KEPT = 20;
 
@@ -179,7 +179,7 @@ public final class Jobs {
         running.forEach(Job::stop);
         jobs.clear();
         boolean interrupted = Thread.interrupted();
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         try {
             for (Job job : running) {
                 job.await(Duration.ofNanos(end - System.nanoTime()));

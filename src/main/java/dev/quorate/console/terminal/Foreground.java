@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Foreground {
 
-    private static final Duration PATIENCE = Duration.ofMillis(1500);
+    private static final Duration TIMEOUT = Duration.ofMillis(1500);
     private static final Duration NOTICE_INTERVAL = Duration.ofMillis(300);
 
     private final Terminal terminal;
@@ -59,7 +59,7 @@ final class Foreground {
     private static void end(Thread line) {
         line.interrupt();
         try {
-            line.join(PATIENCE.toMillis());
+            line.join(TIMEOUT.toMillis());
         } catch (InterruptedException _) {
             return;
         }
@@ -82,7 +82,7 @@ final class Foreground {
 
     private Outcome await(Thread thread) throws InterruptedException {
         while (true) {
-            Event event = interruptions == 1 ? events.poll(PATIENCE.toMillis(), TimeUnit.MILLISECONDS) : next();
+            Event event = interruptions == 1 ? events.poll(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS) : next();
             if (event == null) {
                 sayHowToLeave();
                 event = events.take();

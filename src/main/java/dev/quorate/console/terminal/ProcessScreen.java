@@ -69,8 +69,8 @@ public record ProcessScreen(Map<String, String> environment) implements Operator
         }
 
         @Override
-        public Optional<KeyPress> key(Duration patience) throws InterruptedException {
-            return screen.key(patience);
+        public Optional<KeyPress> key(Duration timeout) throws InterruptedException {
+            return screen.key(timeout);
         }
 
         @Override

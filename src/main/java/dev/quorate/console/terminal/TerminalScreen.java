@@ -126,9 +126,9 @@ final class TerminalScreen implements LiveScreen {
     }
 
     @Override
-    public Optional<KeyPress> key(Duration patience) throws InterruptedException {
-        long end = System.nanoTime() + patience.toNanos();
-        long left = patience.toMillis();
+    public Optional<KeyPress> key(Duration timeout) throws InterruptedException {
+        long end = System.nanoTime() + timeout.toNanos();
+        long left = timeout.toMillis();
         while (!closed && left > 0 && size.equals(Size.of(columns(), rows()))) {
             int character = read(Math.min(left, GLANCE.toMillis()));
             if (character >= 0) {

@@ -45,24 +45,24 @@ public record HostAnswers<T>(ExecutorService threads, Map<String, Future<T>> ans
         return new HostAnswers<>(threads, answers, clock.instant(), clock);
     }
 
-    /** The answers by member. A host that has not answered {@code patience} after it was asked counts as silent. */
-    public Map<String, Answer<T>> within(Duration patience) throws InterruptedException {
+    /** The answers by member. A host that has not answered {@code timeout} after it was asked counts as silent. */
+    public Map<String, Answer<T>> within(Duration timeout) throws InterruptedException {
         Map<String, Answer<T>> found = new LinkedHashMap<>();
         for (Map.Entry<String, Future<T>> answer : answers.entrySet()) {
-            found.put(answer.getKey(), answer(answer.getValue(), patience));
+            found.put(answer.getKey(), answer(answer.getValue(), timeout));
         }
         return found;
     }
 
-    private Answer<T> answer(Future<T> future, Duration patience) throws InterruptedException {
+    private Answer<T> answer(Future<T> future, Duration timeout) throws InterruptedException {
         while (true) {
             try {
                 return new Answer<>(Optional.of(future.get(MILLISECONDS_BETWEEN_LOOKS, TimeUnit.MILLISECONDS)), "");
             } catch (TimeoutException e) {
-                if (begun.plus(patience).isBefore(clock.instant())) {
+                if (begun.plus(timeout).isBefore(clock.instant())) {
                     return new Answer<>(
                             Optional.empty(),
-                            String.format(Locale.ROOT, "no response within %.1f s", patience.toMillis() / 1e3));
+                            String.format(Locale.ROOT, "no response within %.1f s", timeout.toMillis() / 1e3));
                 }
             } catch (ExecutionException e) {
                 return new Answer<>(Optional.empty(), trouble(Objects.requireNonNullElse(e.getCause(), e)));

@@ -20,10 +20,10 @@ public interface LiveScreen extends AutoCloseable {
     /**
      * Waits for a key.
      *
-     * @return empty if none was pressed within {@code patience}, or if the size of the terminal has changed
+     * @return empty if none was pressed within {@code timeout}, or if the size of the terminal has changed
      * @throws InterruptedException if the operator pressed Ctrl-C
      */
-    Optional<KeyPress> key(Duration patience) throws InterruptedException;
+    Optional<KeyPress> key(Duration timeout) throws InterruptedException;
 
     @Override
     void close();

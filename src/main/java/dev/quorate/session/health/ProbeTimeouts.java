@@ -14,7 +14,7 @@ import java.time.Duration;
 public record ProbeTimeouts(Duration silent, Duration listening, Duration whole) {
 
     /** Allows more time for members that accept connections, so that a busy member does not count as one that is down. */
-    public static final ProbeTimeouts PATIENT =
+    public static final ProbeTimeouts LONG =
             new ProbeTimeouts(Duration.ofSeconds(2), Duration.ofSeconds(5), Duration.ofSeconds(10));
 
     /** The same time for all three. */

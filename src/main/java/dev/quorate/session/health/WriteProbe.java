@@ -23,7 +23,7 @@ import java.util.Optional;
 public final class WriteProbe {
 
     /** The default timeout of etcdctl. */
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private WriteProbe() {}
 
@@ -65,7 +65,7 @@ public final class WriteProbe {
     private static MemberState stalled(MemberState follower) {
         Failure failure = Failure.of(
                 ExitCode.BAD_CONNECTION,
-                "the member reports its status, but a write through it did not complete within " + PATIENCE.toSeconds()
+                "the member reports its status, but a write through it did not complete within " + TIMEOUT.toSeconds()
                         + "s");
         return new MemberState(
                 follower.member(), follower.endpoint(), Optional.empty(), Optional.of(failure), follower.latency());
@@ -81,9 +81,9 @@ public final class WriteProbe {
         List<Endpoint> only = List.of(member.endpoint().orElseThrow());
         FairStopwatch watch = FairStopwatch.start();
         Outcome outcome = Outcome.HANGS;
-        for (Duration left = PATIENCE;
+        for (Duration left = TIMEOUT;
                 left.isPositive() && outcome == Outcome.HANGS;
-                left = PATIENCE.minus(watch.elapsed())) {
+                left = TIMEOUT.minus(watch.elapsed())) {
             Reply<?> reply = EndpointQuery.ask(
                             only, left, at -> client.at(at).maintenance().alarms())
                     .getFirst();
@@ -93,7 +93,7 @@ public final class WriteProbe {
             outcome = unanswered(reply) ? Outcome.HANGS : Outcome.ANSWERED;
         }
         EndpointStatus before = member.status().orElseThrow();
-        boolean sameLeader = EndpointQuery.ask(only, PATIENCE.dividedBy(5), client.maintenance()::status)
+        boolean sameLeader = EndpointQuery.ask(only, TIMEOUT.dividedBy(5), client.maintenance()::status)
                 .getFirst()
                 .value()
                 .filter(now -> now.leader() == before.leader() && now.raftTerm() == before.raftTerm())

@@ -82,8 +82,8 @@ class FenceMemberTest {
                 Optional.empty(),
                 EtcdSettings.Timeouts.DEFAULT,
                 EtcdSettings.KeepAlive.DEFAULT);
-        Polling patience = new Polling(_ -> {}, Duration.ofSeconds(1), Duration.ofSeconds(1));
-        var etcd = new RunningCluster("test", _ -> port, settings, patience);
+        Polling polling = new Polling(_ -> {}, Duration.ofSeconds(1), Duration.ofSeconds(1));
+        var etcd = new RunningCluster("test", _ -> port, settings, polling);
         return new FenceMember(
                         member, TestNode.on(host, Path.of("/var/lib/etcd")), () -> etcd, () -> Optional.of(record))
                 .inspect();

@@ -59,7 +59,7 @@ class LookupsTest {
 
     @Test
     void hasWhatCameInTimeAndTheRestAtTheNextTab() throws Exception {
-        Lookups patient = new Lookups(sessions, Clock.systemUTC(), Duration.ofSeconds(2));
+        Lookups withLongTimeout = new Lookups(sessions, Clock.systemUTC(), Duration.ofSeconds(2));
         CountDownLatch goOn = new CountDownLatch(1);
         CountDownLatch finished = new CountDownLatch(1);
         Lookups.Question slow = soFar -> {
@@ -69,13 +69,13 @@ class LookupsTest {
             return Proposals.all(List.of(Proposal.of("a"), Proposal.of("b")));
         };
 
-        Proposals first = patient.ask("keys", slow);
+        Proposals first = withLongTimeout.ask("keys", slow);
         goOn.countDown();
         finished.await();
-        Proposals second = patient.ask("keys", slow);
+        Proposals second = withLongTimeout.ask("keys", slow);
         while (!second.all()) {
             Thread.onSpinWait();
-            second = patient.ask("keys", slow);
+            second = withLongTimeout.ask("keys", slow);
         }
 
         assertThat(first).isEqualTo(new Proposals(List.of(Proposal.of("a")), false));

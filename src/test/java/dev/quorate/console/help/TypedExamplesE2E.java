@@ -60,7 +60,7 @@ class TypedExamplesE2E {
                                 .getParent()
                                 .getParent()
                                 .toString())
-                .patience(Duration.ofMinutes(5))
+                .timeout(Duration.ofMinutes(5))
                 .start()) {
             console.await("the prompt", TypedExamplesE2E::atPrompt);
             for (String line :

@@ -40,7 +40,7 @@ class ConsoleE2E {
         command.addAll(etcd.etcdctlFlags());
         console = TerminalDriver.program(command)
                 .size(120, 30)
-                .patience(Duration.ofSeconds(60))
+                .timeout(Duration.ofSeconds(60))
                 .environment("QUORATE_HOME", home.toString())
                 .start();
         Screen screen =

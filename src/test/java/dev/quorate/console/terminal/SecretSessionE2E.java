@@ -41,7 +41,7 @@ class SecretSessionE2E {
                         .environment("BOB", MARK + "-env")
                         .directory(home)
                         .size(200, 100)
-                        .patience(Duration.ofSeconds(90))
+                        .timeout(Duration.ofSeconds(90))
                         .start()) {
             console = terminal;
             assertThat(console.await("●1/1").text())

@@ -52,7 +52,7 @@ abstract class SharedConsole {
                         "-cp",
                         System.getProperty("java.class.path"),
                         FakeConsole.class.getName())
-                .patience(Duration.ofSeconds(60))
+                .timeout(Duration.ofSeconds(60))
                 .environment("QUORATE_HOME", home.toString())
                 .environment("ETCDCTL_ENDPOINTS", "127.0.0.9:2379");
     }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 
 class HostAnswersTest {
 
-    private static final Duration PATIENCE = Duration.ofMillis(200);
+    private static final Duration TIMEOUT = Duration.ofMillis(200);
 
     @Test
     @Timeout(20)
@@ -45,14 +45,14 @@ class HostAnswersTest {
             }
             return "late";
         })) {
-            Map<String, Answer<String>> answers = asked.within(PATIENCE);
+            Map<String, Answer<String>> answers = asked.within(TIMEOUT);
 
             assertThat(answers.get("etcd1").value()).hasValue("here");
             assertThat(answers.get("etcd2").trouble()).isEqualTo("no response within 0.2 s");
             assertThat(answers.get("etcd4").trouble()).isEqualTo("no response within 0.2 s");
             assertThat(answers.get("etcd5").trouble()).isEqualTo("connection refused");
             assertThat(Duration.between(asked.begun(), Clock.systemUTC().instant()))
-                    .isLessThan(PATIENCE.multipliedBy(2).plus(Duration.ofSeconds(5)));
+                    .isLessThan(TIMEOUT.multipliedBy(2).plus(Duration.ofSeconds(5)));
         }
     }
 }

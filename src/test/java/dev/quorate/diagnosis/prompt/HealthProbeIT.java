@@ -28,7 +28,7 @@ class HealthProbeIT {
     /** It gives members two seconds, other calls five. */
     private static final Duration SOON = Duration.ofSeconds(4);
 
-    private static final Polling PATIENCE = new Polling(Sleeper.real(), Duration.ofSeconds(30), Duration.ofMillis(100));
+    private static final Polling POLLING = new Polling(Sleeper.real(), Duration.ofSeconds(30), Duration.ofMillis(100));
 
     @TempDir
     private Path home;
@@ -41,7 +41,7 @@ class HealthProbeIT {
             HealthProbe probe =
                     new HealthProbe(sessions(etcd), connections, sizes, (result, _) -> DiagnosisRules.diagnose(result));
             // The first look also loads what it is made of, which may take more time than it gives members.
-            assertThat(PATIENCE.until(() -> probe.look()
+            assertThat(POLLING.until(() -> probe.look()
                             .filter(seen -> seen instanceof ClusterHealth health && health.healthy() == 3)
                             .isPresent()))
                     .isTrue();

@@ -122,7 +122,7 @@ class DataDirectoriesIT {
     void findsNoDamageInALogOfSeveralFilesUntilAnOlderOneIsChanged(String version) throws Exception {
         try (EtcdCluster etcd =
                         EtcdCluster.of(version).with("--snapshot-count=10").start();
-                var client = new IndependentClient(etcd.patientSettings())) {
+                var client = new IndependentClient(etcd.longTimeoutSettings())) {
             for (int i = 0; i < 70; i++) {
                 client.put("key", "v".repeat(1_400_000));
             }

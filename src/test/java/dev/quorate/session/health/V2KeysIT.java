@@ -19,7 +19,7 @@ class V2KeysIT {
     void findsKeysOnlyAfterAClientHasWrittenOne() throws Exception {
         try (EtcdCluster cluster =
                         EtcdCluster.of(EtcdBinaries.V3_5).with("--enable-v2").start();
-                EtcdClient client = new GrpcClients().connect(cluster.patientSettings());
+                EtcdClient client = new GrpcClients().connect(cluster.longTimeoutSettings());
                 HttpClient patroni = HttpClient.newHttpClient()) {
             Endpoint endpoint = cluster.endpoints().getFirst();
             assertThat(V2Keys.at(client, endpoint)).isEqualTo(V2Keys.NONE);

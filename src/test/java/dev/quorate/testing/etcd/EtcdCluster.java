@@ -84,7 +84,7 @@ public final class EtcdCluster implements AutoCloseable {
     }
 
     /** For tests in which every call is answered, however busy the machine is. */
-    public EtcdSettings patientSettings() {
+    public EtcdSettings longTimeoutSettings() {
         return settings(new EtcdSettings.Timeouts(Duration.ofSeconds(20), Duration.ofSeconds(60)));
     }
 
@@ -131,7 +131,7 @@ public final class EtcdCluster implements AutoCloseable {
 
     /** The index of the leader. All members must run. */
     public int leader() {
-        try (EtcdClient client = new GrpcClients().connect(patientSettings())) {
+        try (EtcdClient client = new GrpcClients().connect(longTimeoutSettings())) {
             return Waits.await("a leader")
                     .until(
                             () -> IntStream.range(0, servers.size())

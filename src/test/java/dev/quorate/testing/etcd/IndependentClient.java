@@ -79,14 +79,14 @@ public final class IndependentClient implements AutoCloseable {
     public <T> T call(Function<Client, CompletableFuture<T>> request) throws IOException, InterruptedException {
         IOException failure = new IOException("no endpoint answered");
         for (int tries = 0; tries < settings.endpoints().size(); tries++) {
-            Duration patience = settings.timeouts().command();
+            Duration timeout = settings.timeouts().command();
             if (client == null) {
                 client = connect(
                         settings.withEndpoints(List.of(settings.endpoints().get(current))));
-                patience = patience.plus(settings.timeouts().dial());
+                timeout = timeout.plus(settings.timeouts().dial());
             }
             try {
-                return request.apply(client).get(patience.toMillis(), TimeUnit.MILLISECONDS);
+                return request.apply(client).get(timeout.toMillis(), TimeUnit.MILLISECONDS);
             } catch (ExecutionException | TimeoutException e) {
                 failure = new IOException(settings.endpoints().get(current) + ": " + e, e);
                 close();

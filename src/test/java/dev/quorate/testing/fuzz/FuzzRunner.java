@@ -27,7 +27,7 @@ public final class FuzzRunner {
     private static final Duration BUSY = Duration.ofSeconds(1);
 
     /** How often a busy machine gets the time again. */
-    private static final int PATIENCE = 12;
+    private static final int TIMEOUT = 12;
 
     private static final int FAULTS_KEPT = 10;
 
@@ -122,7 +122,7 @@ public final class FuzzRunner {
                 task.get(LIMIT.toMillis(), TimeUnit.MILLISECONDS);
                 return;
             } catch (TimeoutException e) {
-                if (again == PATIENCE || CpuWait.total().minus(before).compareTo(BUSY) < 0) {
+                if (again == TIMEOUT || CpuWait.total().minus(before).compareTo(BUSY) < 0) {
                     throw e;
                 }
             }

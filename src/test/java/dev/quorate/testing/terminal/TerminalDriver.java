@@ -40,7 +40,7 @@ public final class TerminalDriver implements AutoCloseable {
 
     private final PseudoTerminal terminal;
     private final Process process;
-    private final Duration patience;
+    private final Duration timeout;
     private final Object news = new Object();
     private final ScreenTerminal screen;
     private final ReentrantLock reading = new ReentrantLock();
@@ -51,7 +51,7 @@ public final class TerminalDriver implements AutoCloseable {
     private TerminalDriver(Builder builder, PseudoTerminal terminal, Process process) {
         this.terminal = terminal;
         this.process = process;
-        this.patience = builder.patience;
+        this.timeout = builder.timeout;
         this.screen = new ScreenTerminal(builder.columns, builder.rows);
     }
 
@@ -61,7 +61,7 @@ public final class TerminalDriver implements AutoCloseable {
         private final Map<String, @Nullable String> environment = new HashMap<>();
         private int columns = 80;
         private int rows = 24;
-        private Duration patience = Duration.ofSeconds(20);
+        private Duration timeout = Duration.ofSeconds(20);
         private @Nullable Path directory;
 
         private Builder(List<String> command) {
@@ -91,8 +91,8 @@ public final class TerminalDriver implements AutoCloseable {
         }
 
         /** How long a wait lasts before it fails; 20 seconds unless told. */
-        public Builder patience(Duration newPatience) {
-            patience = newPatience;
+        public Builder timeout(Duration newTimeout) {
+            timeout = newTimeout;
             return this;
         }
 
@@ -267,7 +267,7 @@ public final class TerminalDriver implements AutoCloseable {
      * @throws AssertionError when patience is over, or the program has ended without it
      */
     public Screen await(String expectation, Predicate<Screen> condition) throws InterruptedException {
-        long deadline = System.nanoTime() + patience.toNanos();
+        long deadline = System.nanoTime() + timeout.toNanos();
         synchronized (news) {
             while (true) {
                 Screen now = Screen.of(screen);
@@ -278,7 +278,7 @@ public final class TerminalDriver implements AutoCloseable {
                     throw new AssertionError("the program ended without " + expectation + "\n" + now);
                 }
                 if (!waitForNews(deadline)) {
-                    throw new AssertionError("no " + expectation + " within " + patience.toMillis() + " ms\n" + now);
+                    throw new AssertionError("no " + expectation + " within " + timeout.toMillis() + " ms\n" + now);
                 }
             }
         }
@@ -292,7 +292,7 @@ public final class TerminalDriver implements AutoCloseable {
 
     /** Waits until nothing new has been written for {@code silence}. For "nothing more happens", not to await something. */
     public Screen awaitSilence(Duration silence) throws InterruptedException {
-        long deadline = System.nanoTime() + patience.toNanos();
+        long deadline = System.nanoTime() + timeout.toNanos();
         synchronized (news) {
             long begin = System.nanoTime();
             long quietAt = begin + silence.toNanos();
@@ -319,8 +319,8 @@ public final class TerminalDriver implements AutoCloseable {
 
     /** Waits until the program ends and its output is shown; its exit status. A child may keep the terminal open. */
     public int awaitExit() throws InterruptedException {
-        if (!process.waitFor(patience.toMillis(), TimeUnit.MILLISECONDS)) {
-            throw new AssertionError("still running after " + patience.toSeconds() + " s\n" + screen());
+        if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
+            throw new AssertionError("still running after " + timeout.toSeconds() + " s\n" + screen());
         }
         awaitSilence(POLITE_END);
         return process.exitValue();

@@ -62,9 +62,8 @@ class TerminalDriverTest {
 
     @Test
     void aFailedWaitShowsTheScreen() throws Exception {
-        try (TerminalDriver terminal = shell("echo here I am; read end")
-                .patience(Duration.ofSeconds(2))
-                .start()) {
+        try (TerminalDriver terminal =
+                shell("echo here I am; read end").timeout(Duration.ofSeconds(2)).start()) {
             assertThatThrownBy(() -> terminal.await("somebody else"))
                     .isInstanceOf(AssertionError.class)
                     .hasMessageContaining("no \"somebody else\" on the screen within 2000 ms")

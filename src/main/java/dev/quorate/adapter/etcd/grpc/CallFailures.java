@@ -195,7 +195,7 @@ final class CallFailures {
      */
     private static final class CompactedRevision {
 
-        private static final Duration PATIENCE = Duration.ofMillis(500);
+        private static final Duration TIMEOUT = Duration.ofMillis(500);
 
         private final Calls calls;
 
@@ -209,9 +209,9 @@ final class CallFailures {
                     .setStartRevision(1)
                     .build();
             try (WatchStream stream = WatchStream.open(calls, Set.of(), fromTheBeginning, false)) {
-                Optional<WatchAnswer> answer = stream.next(PATIENCE);
+                Optional<WatchAnswer> answer = stream.next(TIMEOUT);
                 while (answer.isPresent() && !answer.get().getCanceled()) {
-                    answer = stream.next(PATIENCE);
+                    answer = stream.next(TIMEOUT);
                 }
                 return answer.map(WatchAnswer::getCompactRevision).filter(revision -> revision > 0);
             } catch (CallFailedException | OperatorException e) {

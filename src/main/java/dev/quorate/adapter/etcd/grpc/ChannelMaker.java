@@ -44,7 +44,7 @@ final class ChannelMaker implements AutoCloseable {
     private static final String STAND_IN = "localhost";
 
     private static final int MAX_METADATA = 64 << 10;
-    private static final long CLOSE_PATIENCE_MILLIS = 500;
+    private static final long CLOSE_TIMEOUT_MILLIS = 500;
 
     private final EtcdSettings settings;
     private final TransportSecurity security;
@@ -156,7 +156,7 @@ final class ChannelMaker implements AutoCloseable {
             running = eventLoop;
         }
         if (running != null) {
-            running.shutdownGracefully(0, 0, TimeUnit.SECONDS).awaitUninterruptibly(CLOSE_PATIENCE_MILLIS);
+            running.shutdownGracefully(0, 0, TimeUnit.SECONDS).awaitUninterruptibly(CLOSE_TIMEOUT_MILLIS);
         }
     }
 

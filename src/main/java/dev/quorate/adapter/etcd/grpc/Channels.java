@@ -168,10 +168,10 @@ final class Channels implements AutoCloseable {
     }
 
     /** Unknown if the member must not be asked without TLS. */
-    Readiness readiness(Endpoint endpoint, Duration patience) {
+    Readiness readiness(Endpoint endpoint, Duration timeout) {
         return settings.stepsDownAt(endpoint)
                 ? Readiness.UNKNOWN
-                : new HealthChecks(new HttpPages(security)).readiness(endpoint, patience);
+                : new HealthChecks(new HttpPages(security)).readiness(endpoint, timeout);
     }
 
     ConnectionDiagnosis diagnosis() {

@@ -23,15 +23,15 @@ final class ConnectionRace {
     private final Iterator<EndpointChannel> waiting;
     private final List<ReadyChannel> running = new ArrayList<>();
     private final Semaphore changes = new Semaphore(0);
-    private final Duration patience;
+    private final Duration timeout;
     private final FairStopwatch watch = FairStopwatch.start();
     private long end;
     private long nextStart;
 
-    ConnectionRace(List<EndpointChannel> candidates, Duration patience) {
+    ConnectionRace(List<EndpointChannel> candidates, Duration timeout) {
         waiting = candidates.iterator();
-        this.patience = patience;
-        end = System.nanoTime() + patience.toNanos();
+        this.timeout = timeout;
+        end = System.nanoTime() + timeout.toNanos();
     }
 
     /** The first endpoint ready, or empty if all failed or none was ready in time. */
@@ -57,7 +57,7 @@ final class ConnectionRace {
     /** Whether the time is up. Time in which this process could not run is added. */
     private boolean isOver(long now) {
         if (now >= end) {
-            Duration left = patience.minus(watch.elapsed());
+            Duration left = timeout.minus(watch.elapsed());
             end = left.compareTo(WORTH_WAITING) > 0 ? now + left.toNanos() : now;
         }
         return now >= end;
@@ -71,8 +71,8 @@ final class ConnectionRace {
 
     /** Waits for a state change and registers for the next one. */
     private void await(long until) throws InterruptedException {
-        long patience = until - System.nanoTime();
-        if (!changes.tryAcquire(patience, TimeUnit.NANOSECONDS)) {
+        long timeout = until - System.nanoTime();
+        if (!changes.tryAcquire(timeout, TimeUnit.NANOSECONDS)) {
             return;
         }
         changes.drainPermits();

@@ -36,13 +36,13 @@ final class EndpointProbe {
 
     private final Endpoint endpoint;
     private final TransportSecurity security;
-    private final int patience;
+    private final int timeout;
     private final Duration dialTimeout;
 
-    EndpointProbe(Endpoint endpoint, TransportSecurity security, Duration patience, Duration dialTimeout) {
+    EndpointProbe(Endpoint endpoint, TransportSecurity security, Duration timeout, Duration dialTimeout) {
         this.endpoint = endpoint;
         this.security = security;
-        this.patience = Math.clamp(patience.toMillis(), 1, Integer.MAX_VALUE); // 0 would mean forever
+        this.timeout = Math.clamp(timeout.toMillis(), 1, Integer.MAX_VALUE); // 0 would mean forever
         this.dialTimeout = dialTimeout;
     }
 
@@ -269,8 +269,8 @@ final class EndpointProbe {
 
     private Socket connect() throws IOException {
         Socket socket = new Socket();
-        socket.setSoTimeout(patience);
-        socket.connect(address(), patience);
+        socket.setSoTimeout(timeout);
+        socket.connect(address(), timeout);
         return socket;
     }
 

@@ -116,8 +116,8 @@ final class GrpcClient implements EtcdClient {
     }
 
     @Override
-    public Readiness readiness(Endpoint endpoint, Duration patience) {
-        return channels.readiness(endpoint, patience);
+    public Readiness readiness(Endpoint endpoint, Duration timeout) {
+        return channels.readiness(endpoint, timeout);
     }
 
     @Override

@@ -52,15 +52,15 @@ record HealthChecks(HttpPages pages) {
     }
 
     /** Unknown also if this process could not run for long enough to receive the answer. */
-    Readiness readiness(Endpoint endpoint, Duration patience) {
-        long end = System.nanoTime() + patience.toNanos();
+    Readiness readiness(Endpoint endpoint, Duration timeout) {
+        long end = System.nanoTime() + timeout.toNanos();
         FairStopwatch watch = FairStopwatch.start();
-        HttpClient client = pages.client(endpoint, patience);
+        HttpClient client = pages.client(endpoint, timeout);
         try {
             var ready = get(client, endpoint, "/readyz");
             var alive = get(client, endpoint, "/livez");
             Page readiness = await(ready, end);
-            if (readiness.outcome() == Outcome.SILENT && watch.elapsed().compareTo(patience.dividedBy(2)) < 0) {
+            if (readiness.outcome() == Outcome.SILENT && watch.elapsed().compareTo(timeout.dividedBy(2)) < 0) {
                 return Readiness.UNKNOWN;
             }
             return switch (readiness.outcome()) {
@@ -68,7 +68,7 @@ record HealthChecks(HttpPages pages) {
                 case MISSING -> Readiness.NOT_OFFERED;
                 case UNKNOWN -> Readiness.UNKNOWN;
                 case BAD -> failures(readiness);
-                case SILENT -> silence(await(alive, end), EndpointProbe.seconds(patience));
+                case SILENT -> silence(await(alive, end), EndpointProbe.seconds(timeout));
             };
         } finally {
             client.shutdownNow();

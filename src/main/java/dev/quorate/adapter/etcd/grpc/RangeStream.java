@@ -33,14 +33,14 @@ final class RangeStream implements AutoCloseable {
 
     private final ResponseStream<io.etcd.jetcd.api.RangeRequest, ResponseOp> stream;
     private final Channels channels;
-    private final Duration patience;
+    private final Duration timeout;
     private boolean complete;
 
     private RangeStream(
-            ResponseStream<io.etcd.jetcd.api.RangeRequest, ResponseOp> stream, Channels channels, Duration patience) {
+            ResponseStream<io.etcd.jetcd.api.RangeRequest, ResponseOp> stream, Channels channels, Duration timeout) {
         this.stream = stream;
         this.channels = channels;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     /** Starts a stream; empty if the member in use is known not to support it, or if the call fails. */
@@ -66,7 +66,7 @@ final class RangeStream implements AutoCloseable {
     /** The next part; empty after the last one, or if the stream ended early or stalled. */
     Optional<RangeResponse> next() {
         try {
-            Optional<RangeResponse> part = stream.next(patience).map(ResponseOp::getResponseRange);
+            Optional<RangeResponse> part = stream.next(timeout).map(ResponseOp::getResponseRange);
             complete = part.isPresent() && part.get().hasHeader();
             return part;
         } catch (CallFailedException e) {

@@ -70,23 +70,23 @@ final class ResponseStream<Q, A extends MessageLite> implements AutoCloseable {
     /**
      * The next answer; empty if there are no more.
      *
-     * @throws OperatorException if it takes longer than {@code patience}
+     * @throws OperatorException if it takes longer than {@code timeout}
      */
-    Optional<A> nextWithin(Duration patience) throws CallFailedException, InterruptedException {
-        Arrival<A> arrival = arrivals.poll(patience.toMillis(), TimeUnit.MILLISECONDS);
+    Optional<A> nextWithin(Duration timeout) throws CallFailedException, InterruptedException {
+        Arrival<A> arrival = arrivals.poll(timeout.toMillis(), TimeUnit.MILLISECONDS);
         if (arrival == null) {
             throw OperatorException.of(
                     ExitCode.BAD_CONNECTION,
-                    endpoint + " is connected, but sent no data for " + EndpointProbe.seconds(patience),
+                    endpoint + " is connected, but sent no data for " + EndpointProbe.seconds(timeout),
                     "check whether etcd on that host is paused or its disk is overloaded; try another"
                             + " endpoint, or increase --dial-timeout");
         }
         return unpack(arrival);
     }
 
-    /** The next answer, or empty if there are no more or it takes longer than {@code patience}. */
-    Optional<A> next(Duration patience) throws CallFailedException, InterruptedException {
-        Arrival<A> arrival = arrivals.poll(patience.toMillis(), TimeUnit.MILLISECONDS);
+    /** The next answer, or empty if there are no more or it takes longer than {@code timeout}. */
+    Optional<A> next(Duration timeout) throws CallFailedException, InterruptedException {
+        Arrival<A> arrival = arrivals.poll(timeout.toMillis(), TimeUnit.MILLISECONDS);
         return arrival == null ? Optional.empty() : unpack(arrival);
     }
 

@@ -21,11 +21,11 @@ final class Retries {
     private int left;
     private boolean renewed;
 
-    Retries(Rpc.Effect effect, TokenAuthentication authentication, int endpoints, Duration electionPatience) {
+    Retries(Rpc.Effect effect, TokenAuthentication authentication, int endpoints, Duration electionTimeout) {
         this.effect = effect;
         this.authentication = authentication;
         this.left = endpoints;
-        this.electionEnd = System.nanoTime() + electionPatience.toNanos();
+        this.electionEnd = System.nanoTime() + electionTimeout.toNanos();
     }
 
     enum Next {

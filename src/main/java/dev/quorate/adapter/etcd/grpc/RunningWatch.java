@@ -45,7 +45,7 @@ final class RunningWatch implements Watches.Watch {
         this.request = request;
         this.listener = listener;
         this.position = new WatchPosition(request.startRevision());
-        this.stream = openPatiently(Set.of());
+        this.stream = openWithLongTimeout(Set.of());
     }
 
     /** Starts the watch and waits until etcd has confirmed it. */
@@ -92,7 +92,7 @@ final class RunningWatch implements Watches.Watch {
     }
 
     /** Retries if the login fails for a reason that passes, such as an election. */
-    private WatchStream openPatiently(Set<CallFailedException> before)
+    private WatchStream openWithLongTimeout(Set<CallFailedException> before)
             throws CallFailedException, InterruptedException {
         Retries retries = calls.retries(Rpc.Effect.READ);
         Set<CallFailedException> failed = before;
@@ -121,7 +121,7 @@ final class RunningWatch implements Watches.Watch {
                     throw e;
                 }
                 pause(FIRST_PAUSE_MILLIS);
-                stream = openPatiently(Set.of(e));
+                stream = openWithLongTimeout(Set.of(e));
             } catch (InterruptedException e) {
                 stream.close();
                 throw e;

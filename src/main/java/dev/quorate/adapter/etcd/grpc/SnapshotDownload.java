@@ -55,19 +55,19 @@ final class SnapshotDownload {
 
     private String download(Maintenance.SnapshotSink sink)
             throws CallFailedException, InterruptedException, IOException {
-        Duration patience = calls.dialTimeout();
+        Duration timeout = calls.dialTimeout();
         try (ResponseStream<SnapshotRequest, SnapshotResponse> stream =
                 ResponseStream.open(calls.startStream(SNAPSHOT, Set.of()), SNAPSHOT.method(), CallOptions.DEFAULT)) {
             stream.send(SnapshotRequest.getDefaultInstance());
             stream.finish();
             String version = "";
-            Optional<SnapshotResponse> part = stream.nextWithin(patience);
+            Optional<SnapshotResponse> part = stream.nextWithin(timeout);
             begun = true;
             while (part.isPresent()) {
                 version = version(part.get()).orElse(version);
                 sink.accept(
                         part.get().getBlob().asReadOnlyByteBuffer(), part.get().getRemainingBytes());
-                part = stream.nextWithin(patience);
+                part = stream.nextWithin(timeout);
             }
             return version;
         }

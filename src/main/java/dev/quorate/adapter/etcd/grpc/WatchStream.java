@@ -94,9 +94,9 @@ final class WatchStream implements AutoCloseable {
         }
     }
 
-    /** The next answer, or empty if it takes longer than {@code patience}. */
-    Optional<WatchAnswer> next(Duration patience) throws CallFailedException, InterruptedException {
-        return checked(stream.next(patience));
+    /** The next answer, or empty if it takes longer than {@code timeout}. */
+    Optional<WatchAnswer> next(Duration timeout) throws CallFailedException, InterruptedException {
+        return checked(stream.next(timeout));
     }
 
     /** etcd refuses the token of a watch in an answer, not with a status. This turns it into the failure that other calls get. */

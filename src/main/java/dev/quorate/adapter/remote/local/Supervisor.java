@@ -65,7 +65,7 @@ public final class Supervisor implements Services {
         }
         LocalService definition = definition(service);
         Process process = attempt("start", service, () -> spawn(definition));
-        boolean known = patience(TO_BEGIN).until(() -> onRecord(service, process) || !process.isAlive());
+        boolean known = polling(TO_BEGIN).until(() -> onRecord(service, process) || !process.isAlive());
         if (!known) {
             process.destroyForcibly();
             throw OperatorException.of(ExitCode.ERROR, "%s did not start within %s".formatted(service, TO_BEGIN));
@@ -95,7 +95,7 @@ public final class Supervisor implements Services {
     public void stop(String service) throws InterruptedException {
         signal(service, "TERM");
         signal(service, "CONT");
-        if (!patience(TO_END).until(() -> !status(service).alive())) {
+        if (!polling(TO_END).until(() -> !status(service).alive())) {
             kill(service);
         }
         attempt(
@@ -107,7 +107,7 @@ public final class Supervisor implements Services {
     @Override
     public void kill(String service) throws InterruptedException {
         signal(service, "KILL");
-        if (!patience(TO_END).until(() -> !status(service).alive())) {
+        if (!polling(TO_END).until(() -> !status(service).alive())) {
             throw OperatorException.of(ExitCode.ERROR, service + " is still running after it was killed");
         }
     }
@@ -115,13 +115,13 @@ public final class Supervisor implements Services {
     @Override
     public void pause(String service) throws InterruptedException {
         signal(service, "STOP");
-        patience(TO_END).until(() -> status(service).state() != ServiceStatus.State.RUNNING);
+        polling(TO_END).until(() -> status(service).state() != ServiceStatus.State.RUNNING);
     }
 
     @Override
     public void resume(String service) throws InterruptedException {
         signal(service, "CONT");
-        patience(TO_END).until(() -> status(service).state() != ServiceStatus.State.PAUSED);
+        polling(TO_END).until(() -> status(service).state() != ServiceStatus.State.PAUSED);
     }
 
     private void signal(String service, String signal) throws InterruptedException {
@@ -177,7 +177,7 @@ public final class Supervisor implements Services {
         return definition;
     }
 
-    private Polling patience(Duration limit) {
+    private Polling polling(Duration limit) {
         return new Polling(pause, limit, LOOK_EVERY);
     }
 

@@ -26,11 +26,11 @@ import net.schmizz.sshj.userauth.password.PasswordUtils;
 record Authentication(Secrets secrets) {
 
     /** Servers delay their answer by some seconds after a failed attempt. */
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /** @throws OperatorException naming the methods tried */
     void logIn(SSHClient client, SshHop stop) throws IOException, InterruptedException {
-        client.getTransport().setTimeoutMs((int) PATIENCE.toMillis());
+        client.getTransport().setTimeoutMs((int) TIMEOUT.toMillis());
         List<String> tried = new ArrayList<>();
         LoginKeys keys = LoginKeys.of(client, stop, tried);
         if (offered(client, stop, keys.ready())) {

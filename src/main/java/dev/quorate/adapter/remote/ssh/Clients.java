@@ -43,11 +43,11 @@ final class Clients {
     }
 
     /** A client that is not connected yet. */
-    SSHClient client(HostKeyCheck check, Duration patience) {
+    SSHClient client(HostKeyCheck check, Duration timeout) {
         SSHClient client = new SSHClient(config);
         client.addHostKeyVerifier(check);
-        client.setTimeout((int) patience.toMillis());
-        client.getTransport().setTimeoutMs((int) patience.toMillis());
+        client.setTimeout((int) timeout.toMillis());
+        client.getTransport().setTimeoutMs((int) timeout.toMillis());
         return client;
     }
 

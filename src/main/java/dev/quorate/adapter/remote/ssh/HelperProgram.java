@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 final class HelperProgram {
 
     /** A command of the configuration may wait for a login in a browser. */
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     /** How long to wait for the output of a program that has ended: a child of it may keep the pipe open. */
     private static final Duration LAST_OUTPUT = Duration.ofSeconds(2);
@@ -67,8 +67,8 @@ final class HelperProgram {
         try {
             program.process.getOutputStream().close();
             Capture output = new Capture(program.process.getInputStream(), MOST_OUTPUT);
-            if (!program.process.waitFor(PATIENCE)) {
-                throw new IOException("it did not finish within %d s".formatted(PATIENCE.toSeconds()));
+            if (!program.process.waitFor(TIMEOUT)) {
+                throw new IOException("it did not finish within %d s".formatted(TIMEOUT.toSeconds()));
             }
             return new Ended(program.process.exitValue(), output.text(), program.errors());
         } finally {

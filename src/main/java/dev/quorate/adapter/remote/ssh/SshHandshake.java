@@ -22,7 +22,7 @@ final class SshHandshake {
     SshHandshake(Clients clients, SshHop stop, SshLimits usual) {
         this.clients = clients;
         this.stop = stop;
-        limits = new SshLimits(stop.patience(usual.connect()), usual.keepAlive());
+        limits = new SshLimits(stop.timeout(usual.connect()), usual.keepAlive());
     }
 
     /**

@@ -113,7 +113,7 @@ record SshHop(SshSettings settings, SshTokens tokens, boolean jumpHost) {
     }
 
     /** How long to wait for an answer: {@code usual}, or ConnectTimeout if that is longer. */
-    Duration patience(Duration usual) {
+    Duration timeout(Duration usual) {
         return options()
                 .value("connecttimeout")
                 .filter(word -> word.matches("\\d{1,5}"))

@@ -25,7 +25,7 @@ import java.util.Optional;
 
 /** Waits until every member answers and knows the same leader. */
 public record AwaitHealthy(
-        String cluster, List<Node> nodes, EtcdClientFactory clients, EtcdSettings settings, Polling patience)
+        String cluster, List<Node> nodes, EtcdClientFactory clients, EtcdSettings settings, Polling polling)
         implements Step {
 
     public static final String TITLE = "wait until healthy";
@@ -63,7 +63,7 @@ public record AwaitHealthy(
     @Override
     public void apply() throws InterruptedException {
         try (EtcdClient client = clients.connect(settings)) {
-            DatabaseWait wait = DatabaseWait.toLoad(nodes, patience);
+            DatabaseWait wait = DatabaseWait.toLoad(nodes, polling);
             if (!wait.until(new Watching(client))) {
                 throw OperatorException.of(
                         ExitCode.BAD_CONNECTION,

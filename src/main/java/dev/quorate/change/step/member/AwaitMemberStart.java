@@ -61,7 +61,7 @@ public final class AwaitMemberStart implements Step {
     @Override
     public void apply() throws InterruptedException {
         try (EtcdClient client = cluster.connect()) {
-            DatabaseWait wait = DatabaseWait.toReceive(client, cluster.patience());
+            DatabaseWait wait = DatabaseWait.toReceive(client, cluster.polling());
             if (!wait.until(() -> hasStarted(client))) {
                 throw notStarted(wait.limit());
             }

@@ -66,8 +66,7 @@ public record DisarmStaleAlarm(String replaced, RunningCluster cluster) implemen
             ClusterState state = RunningCluster.look(client);
             if (!stale(state).isEmpty() && compare(client, state) instanceof HashVerdict.Same) {
                 stale(state).forEach(client.maintenance()::disarm);
-                cluster.patience()
-                        .until(() -> stale(RunningCluster.look(client)).isEmpty());
+                cluster.polling().until(() -> stale(RunningCluster.look(client)).isEmpty());
             }
         }
     }

@@ -91,7 +91,7 @@ public final class PromoteMember implements Step {
     public void apply() throws InterruptedException {
         measuredAt = System.nanoTime();
         try (EtcdClient client = cluster.connect()) {
-            DatabaseWait wait = DatabaseWait.toReceive(client, cluster.patience());
+            DatabaseWait wait = DatabaseWait.toReceive(client, cluster.polling());
             if (!wait.until(() -> promoted(client))) {
                 throw OperatorException.of(
                         ExitCode.BAD_CONNECTION,

@@ -181,7 +181,7 @@ public final class RestartMember extends InformedStep<StepState> implements Retu
         if (before.isEmpty()) {
             node.services().restart(node.service());
             // for a moment the process is still the shell that starts etcd
-            cluster.patience().until(() -> find() instanceof StepState.Done);
+            cluster.polling().until(() -> find() instanceof StepState.Done);
             return;
         }
         requireVotes(before.get());
@@ -219,7 +219,7 @@ public final class RestartMember extends InformedStep<StepState> implements Retu
     /** Waits until as many voters are healthy as before, including this one, and it has applied what any member had applied. */
     private void await(EtcdClient client, ClusterState before) throws InterruptedException {
         RollingGate gate = new RollingGate(before, node.nameIn(before));
-        DatabaseWait wait = DatabaseWait.toLoad(List.of(node), cluster.patience());
+        DatabaseWait wait = DatabaseWait.toLoad(List.of(node), cluster.polling());
         boolean well = wait.until(() -> {
             requireAlive();
             return ClusterProbe.look(client, RunningCluster.LONGEST_LOOK) instanceof ClusterState now

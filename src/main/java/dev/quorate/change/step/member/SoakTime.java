@@ -24,9 +24,9 @@ record SoakTime(RunningCluster cluster, EtcdClient client, int voters) {
         if (time.isZero()) {
             return;
         }
-        Polling patience = cluster.patience();
-        Polling longer = new Polling(patience.pause(), patience.limit().plus(time), patience.interval());
-        Settling settling = new Settling(time, patience.interval());
+        Polling polling = cluster.polling();
+        Polling longer = new Polling(polling.pause(), polling.limit().plus(time), polling.interval());
+        Settling settling = new Settling(time, polling.interval());
         if (!longer.until(settling)) {
             throw OperatorException.of(
                     ExitCode.ERROR,
@@ -53,7 +53,7 @@ record SoakTime(RunningCluster cluster, EtcdClient client, int voters) {
 
         @Override
         public boolean holds() throws InterruptedException {
-            Sleeper pause = cluster.patience().pause();
+            Sleeper pause = cluster.polling().pause();
             long begun = pause.nanoTime();
             Optional<Long> now = leader();
             boolean same = now.isPresent() && now.equals(leader);

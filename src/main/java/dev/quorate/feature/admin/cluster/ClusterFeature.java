@@ -33,7 +33,7 @@ public record ClusterFeature(
         ChangeOrder.Handler rotations)
         implements Feature {
 
-    private static final Duration NAME_SERVER_PATIENCE = Duration.ofSeconds(3);
+    private static final Duration NAME_SERVER_TIMEOUT = Duration.ofSeconds(3);
 
     @Override
     public List<CommandGroup> commands() {
@@ -42,7 +42,7 @@ public record ClusterFeature(
         ClusterCommands clusters = new ClusterCommands(changes, status);
         return List.of(
                 new ClusterFileCommands(
-                        shared.home(), shared.sessions(), new SystemResolver(NAME_SERVER_PATIENCE), RandomToken::next),
+                        shared.home(), shared.sessions(), new SystemResolver(NAME_SERVER_TIMEOUT), RandomToken::next),
                 new ClusterExchangeCommands(
                         shared.home(),
                         shared.sessions(),

@@ -10,9 +10,9 @@ import java.util.function.Supplier;
  * etcd adds or removes a member only when the others have been connected for five seconds, so it refuses a line that follows their
  * start. A refused change has no effect, and is sent again.
  *
- * @param patience zero to send it once, as etcdctl does
+ * @param timeout zero to send it once, as etcdctl does
  */
-record ConnectedMembers(Sleeper pause, Duration patience) {
+record ConnectedMembers(Sleeper pause, Duration timeout) {
 
     static final Duration LONGER_THAN_ETCD = Duration.ofSeconds(7);
 
@@ -23,7 +23,7 @@ record ConnectedMembers(Sleeper pause, Duration patience) {
             try {
                 return change.get();
             } catch (OperatorException e) {
-                if (e.failure().refusal() != Refusal.MEMBERS_NOT_CONNECTED || waited.compareTo(patience) >= 0) {
+                if (e.failure().refusal() != Refusal.MEMBERS_NOT_CONNECTED || waited.compareTo(timeout) >= 0) {
                     throw e;
                 }
             }

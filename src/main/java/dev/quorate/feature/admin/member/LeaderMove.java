@@ -22,7 +22,7 @@ record LeaderMove(Connections connections) {
 
     LeaderMovedView to(long target) throws InterruptedException {
         EtcdClient client = connections.client();
-        ProbeResult probed = ClusterProbe.look(client, ProbeTimeouts.PATIENT);
+        ProbeResult probed = ClusterProbe.look(client, ProbeTimeouts.LONG);
         MemberState leader = leader(probed);
         Endpoint endpoint = leader.endpoint().orElseThrow(LeaderMove::noLeader);
         ResponseHeader header = client.maintenance().moveLeader(endpoint, target);

@@ -48,7 +48,7 @@ public final class MemberCommands implements CommandGroup {
     private static final Flag<Boolean> LEARNER =
             Flag.bool("learner", "adds the member as a learner, which does not vote until it is promoted");
 
-    private static final Duration VERSION_PATIENCE = Duration.ofSeconds(5);
+    private static final Duration VERSION_TIMEOUT = Duration.ofSeconds(5);
 
     private final Connections connections;
     private final ManualStart start;
@@ -138,7 +138,7 @@ public final class MemberCommands implements CommandGroup {
     private Compat releaseOfServers() throws InterruptedException {
         List<Reply<EndpointStatus>> replies = connections.onEach(
                 connections.client().endpoints(),
-                VERSION_PATIENCE,
+                VERSION_TIMEOUT,
                 (client, at) -> client.maintenance().status(at));
         boolean newer = replies.stream()
                 .flatMap(reply -> reply.value().flatMap(status -> EtcdVersion.parse(status.version())).stream())

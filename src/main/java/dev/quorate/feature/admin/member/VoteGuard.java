@@ -169,7 +169,7 @@ record VoteGuard(Connections connections) {
     }
 
     private Optional<ClusterState> looked() throws InterruptedException {
-        if (ClusterProbe.look(connections.client(), ProbeTimeouts.PATIENT) instanceof ClusterState state
+        if (ClusterProbe.look(connections.client(), ProbeTimeouts.LONG) instanceof ClusterState state
                 && state.refusal().isEmpty()) {
             return Optional.of(state);
         }

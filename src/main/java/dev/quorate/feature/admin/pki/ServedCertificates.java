@@ -15,13 +15,13 @@ import java.util.List;
 /** The certificates that members actually serve, read by TLS handshakes. Needs no quorum and no client certificate. */
 record ServedCertificates(KnownMembers members, Clock clock) {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     /**
      * Connecting and the handshake each have their own timeout. This one is longer than both together, so that a slow port
      * reports its own error.
      */
-    private static final Duration FOR_ALL = PATIENCE.plus(PATIENCE).plusSeconds(1);
+    private static final Duration FOR_ALL = TIMEOUT.plus(TIMEOUT).plusSeconds(1);
 
     private static final String FOREIGN = "of another CA";
 
@@ -34,7 +34,7 @@ record ServedCertificates(KnownMembers members, Clock clock) {
         List<Endpoint> endpoints =
                 ports.stream().map(KnownMembers.Port::endpoint).toList();
         List<Reply<CertificateChain>> replies =
-                EndpointQuery.ask(endpoints, FOR_ALL, endpoint -> Handshake.chain(endpoint, PATIENCE));
+                EndpointQuery.ask(endpoints, FOR_ALL, endpoint -> Handshake.chain(endpoint, TIMEOUT));
         Instant now = clock.instant();
         List<CertificateListView.Row> rows = new ArrayList<>();
         List<String> remarks = new ArrayList<>();

@@ -66,12 +66,14 @@ final class CompactHistory implements Step {
         ClusterState state = cluster.look();
         long revision = revision(state);
         Timeouts timeouts = new Timeouts(cluster.settings().timeouts().dial(), LONGEST);
-        try (EtcdClient patient = cluster.clients().connect(cluster.settings().withTimeouts(timeouts))) {
-            compact(patient, revision);
+        try (EtcdClient longTimeoutClient =
+                cluster.clients().connect(cluster.settings().withTimeouts(timeouts))) {
+            compact(longTimeoutClient, revision);
             // etcd waits only on the member asked. Asked again, each answers when it has finished.
             state.members().stream()
                     .filter(member -> member.votes() && member.healthy())
-                    .forEach(member -> compact(patient.at(member.endpoint().orElseThrow()), revision));
+                    .forEach(member ->
+                            compact(longTimeoutClient.at(member.endpoint().orElseThrow()), revision));
         }
         oldest = Optional.of(revision);
     }

@@ -182,14 +182,15 @@ final class DefragmentMember implements Step {
 
     private void defragment(Endpoint endpoint) {
         Timeouts timeouts = new Timeouts(cluster.settings().timeouts().dial(), LONGEST);
-        try (EtcdClient patient = cluster.clients().connect(cluster.settings().withTimeouts(timeouts))) {
-            patient.maintenance().defragment(endpoint);
+        try (EtcdClient longTimeoutClient =
+                cluster.clients().connect(cluster.settings().withTimeouts(timeouts))) {
+            longTimeoutClient.maintenance().defragment(endpoint);
         }
     }
 
     private void await(EtcdClient client, ClusterState before) throws InterruptedException {
         RollingGate gate = new RollingGate(before, member);
-        boolean well = cluster.patience()
+        boolean well = cluster.polling()
                 .until(() -> ClusterProbe.look(client, RunningCluster.LONGEST_LOOK) instanceof ClusterState now
                         && gate.isOpen(now));
         if (!well) {
@@ -197,7 +198,7 @@ final class DefragmentMember implements Step {
                     ExitCode.BAD_CONNECTION,
                     ("the member was defragmented, but did not catch up within %d s; the other members were not"
                                     + " changed")
-                            .formatted(cluster.patience().limit().toSeconds()),
+                            .formatted(cluster.polling().limit().toSeconds()),
                     "run 'status' to see how far the member lags");
         }
     }

@@ -33,18 +33,18 @@ final class KeyHistory {
     private final EtcdClient client;
     private final KeyRange range;
     private final int limit;
-    private final Duration patience;
+    private final Duration timeout;
     private final Deque<WatchEvent> versions = new ArrayDeque<>();
     private long count;
 
     /** How many keys exist after the events that were read. */
     private long present;
 
-    private KeyHistory(EtcdClient client, KeyRange range, int limit, Duration patience) {
+    private KeyHistory(EtcdClient client, KeyRange range, int limit, Duration timeout) {
         this.client = client;
         this.range = range;
         this.limit = limit;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     /**
@@ -75,9 +75,9 @@ final class KeyHistory {
         }
     }
 
-    /** @param patience how long to wait for each response */
-    static Found of(EtcdClient client, KeyRange range, int limit, Duration patience) throws InterruptedException {
-        return new KeyHistory(client, range, limit, patience).find();
+    /** @param timeout how long to wait for each response */
+    static Found of(EtcdClient client, KeyRange range, int limit, Duration timeout) throws InterruptedException {
+        return new KeyHistory(client, range, limit, timeout).find();
     }
 
     private Found find() throws InterruptedException {
@@ -143,7 +143,7 @@ final class KeyHistory {
      */
     private WatchResponse next(BlockingQueue<WatchResponse> answers, Watch watch, RangeResponse now)
             throws InterruptedException {
-        for (Duration waited = Duration.ZERO; waited.compareTo(patience) <= 0; ) {
+        for (Duration waited = Duration.ZERO; waited.compareTo(timeout) <= 0; ) {
             WatchResponse answer = answers.poll(QUIET.toMillis(), TimeUnit.MILLISECONDS);
             if (answer == null) {
                 watch.requestProgress();
@@ -156,7 +156,7 @@ final class KeyHistory {
         }
         throw OperatorException.of(
                 ExitCode.BAD_CONNECTION,
-                "etcd did not respond to the watch within " + patience.toSeconds() + " s",
+                "etcd did not respond to the watch within " + timeout.toSeconds() + " s",
                 "try again, or increase --command-timeout");
     }
 

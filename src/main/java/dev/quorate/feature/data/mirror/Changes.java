@@ -38,12 +38,12 @@ final class Changes implements AutoCloseable {
     }
 
     /**
-     * The next changes; empty if none arrive within {@code patience}.
+     * The next changes; empty if none arrive within {@code timeout}.
      *
      * @throws OperatorException if the watch has ended
      */
-    List<WatchEvent> next(Duration patience) throws InterruptedException {
-        WatchResponse answer = answers.poll(patience.toMillis(), TimeUnit.MILLISECONDS);
+    List<WatchEvent> next(Duration timeout) throws InterruptedException {
+        WatchResponse answer = answers.poll(timeout.toMillis(), TimeUnit.MILLISECONDS);
         if (answer == null) {
             if (end.hasFailed()) {
                 end.awaitAll();

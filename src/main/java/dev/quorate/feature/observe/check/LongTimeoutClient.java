@@ -19,8 +19,10 @@ public record LongTimeoutClient(Sessions sessions, Connections connections) {
         EtcdSettings etcd = session.etcd();
         Duration given = etcd.timeouts().command();
         Duration command = given.compareTo(LEAST) > 0 ? given : LEAST;
-        EtcdSettings patient = etcd.withTimeouts(new Timeouts(etcd.timeouts().dial(), command));
-        Session overlay = new Session(session.cluster(), patient, session.options(), session.login(), session.layers());
+        EtcdSettings longTimeoutSettings =
+                etcd.withTimeouts(new Timeouts(etcd.timeouts().dial(), command));
+        Session overlay = new Session(
+                session.cluster(), longTimeoutSettings, session.options(), session.login(), session.layers());
         return sessions.under(overlay, connections::client);
     }
 }

@@ -105,13 +105,13 @@ record Examination(
     }
 
     /** Queries the members that respond, all at the same time. */
-    private record Answers(List<Endpoint> endpoints, Duration patience) {
+    private record Answers(List<Endpoint> endpoints, Duration timeout) {
         <T> Map<Endpoint, T> of(Function<Endpoint, T> question) throws InterruptedException {
             return values(ask(question));
         }
 
         <T> List<Reply<T>> ask(Function<Endpoint, T> question) throws InterruptedException {
-            return EndpointQuery.ask(endpoints, patience, question);
+            return EndpointQuery.ask(endpoints, timeout, question);
         }
 
         static <T> Map<Endpoint, T> values(List<Reply<T>> replies) {

@@ -154,7 +154,7 @@ public final class ClusterStatus {
     }
 
     /** The problems reported by the health checks of members that otherwise answer normally. */
-    private static Map<Endpoint, String> unready(EtcdClient client, ClusterState state, Duration patience)
+    private static Map<Endpoint, String> unready(EtcdClient client, ClusterState state, Duration timeout)
             throws InterruptedException {
         List<Endpoint> healthy = state.members().stream()
                 .filter(MemberState::healthy)
@@ -163,8 +163,8 @@ public final class ClusterStatus {
         Map<Endpoint, String> complaints = new LinkedHashMap<>();
         for (Reply<Optional<String>> reply : EndpointQuery.ask(
                 healthy,
-                patience.multipliedBy(2),
-                endpoint -> client.readiness(endpoint, patience).problem())) {
+                timeout.multipliedBy(2),
+                endpoint -> client.readiness(endpoint, timeout).problem())) {
             reply.value().flatMap(found -> found).ifPresent(found -> complaints.put(reply.endpoint(), found));
         }
         return complaints;

@@ -39,12 +39,12 @@ record ClusterMonitors(Sessions sessions, Connections connections, Clock clock, 
     record BatchTop(ClusterMonitor monitor, Optional<String> cluster) {
 
         /** How long the first result waits for the second reading of the metrics, which rates need. */
-        private static final Duration PATIENCE = Duration.ofSeconds(3);
+        private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
         /** @param count how many to print; empty for no end */
         void run(Optional<Integer> count, Consumer<View> out) throws InterruptedException {
             Sleeper sleeper = Sleeper.real();
-            new Polling(sleeper, monitor.interval().plus(PATIENCE), Duration.ofMillis(50)).until(this::hasRates);
+            new Polling(sleeper, monitor.interval().plus(TIMEOUT), Duration.ofMillis(50)).until(this::hasRates);
             for (int printed = 0; count.isEmpty() || printed < count.get(); printed++) {
                 if (printed > 0) {
                     sleeper.sleep(monitor.interval());

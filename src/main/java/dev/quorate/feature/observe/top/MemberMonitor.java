@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class MemberMonitor implements AutoCloseable {
 
     /** After this time a member counts as unreachable, even if the interval is longer. */
-    private static final Duration PATIENCE = Duration.ofMillis(1500);
+    private static final Duration TIMEOUT = Duration.ofMillis(1500);
 
     /** A page of metrics has thousands of lines, and costs the member and the console far more than a status. */
     private static final Duration METRICS_INTERVAL = Duration.ofSeconds(5);
@@ -45,20 +45,20 @@ final class MemberMonitor implements AutoCloseable {
 
     /**
      * @param interval between two queries
-     * @param patience how long to wait for metrics and certificates, which may be slow over long distances
+     * @param timeout how long to wait for metrics and certificates, which may be slow over long distances
      * @param members number of members in the cluster
      */
-    MemberMonitor(EtcdClient client, Endpoint endpoint, Supplier<Duration> interval, Duration patience, int members) {
+    MemberMonitor(EtcdClient client, Endpoint endpoint, Supplier<Duration> interval, Duration timeout, int members) {
         this.endpoint = endpoint;
         this.status = new RepeatedQuery<>(
-                endpoint, interval, PATIENCE, place -> client.maintenance().status(place));
+                endpoint, interval, TIMEOUT, place -> client.maintenance().status(place));
         this.metrics = new RepeatedQuery<>(
                 endpoint,
                 () -> metricsInterval(interval.get(), members),
-                patience,
+                timeout,
                 place -> history.add(client.metrics(place), System.nanoTime()));
         this.certificate =
-                new RepeatedQuery<>(endpoint, () -> CERTIFICATE_INTERVAL, patience, client::serverCertificate);
+                new RepeatedQuery<>(endpoint, () -> CERTIFICATE_INTERVAL, timeout, client::serverCertificate);
     }
 
     /** The second reading comes early, because rates need two. */
@@ -125,22 +125,22 @@ final class MemberMonitor implements AutoCloseable {
 
         /**
          * @param interval time between the beginnings of two queries; may change
-         * @param patience how long to wait for each answer
+         * @param timeout how long to wait for each answer
          */
         RepeatedQuery(
-                Endpoint endpoint, Supplier<Duration> interval, Duration patience, Function<Endpoint, T> question) {
+                Endpoint endpoint, Supplier<Duration> interval, Duration timeout, Function<Endpoint, T> question) {
             this.endpoint = endpoint;
             this.interval = interval;
             this.question = question;
-            this.thread = Daemons.start("top " + endpoint, () -> run(patience));
+            this.thread = Daemons.start("top " + endpoint, () -> run(timeout));
         }
 
-        private void run(Duration patience) {
+        private void run(Duration timeout) {
             long begin = System.nanoTime();
             ExecutorService caller = Daemons.atMost(1, "top call");
             try {
                 while (true) {
-                    keep(EndpointQuery.ask(caller, List.of(endpoint), patience, question)
+                    keep(EndpointQuery.ask(caller, List.of(endpoint), timeout, question)
                             .getFirst());
                     begin = awaitNext(begin);
                 }

@@ -98,9 +98,9 @@ record DrillRunner(OperationRunner operations, EtcdClientFactory clients, Clock 
 
     /** @param cluster is read again for each attempt, because a repair may change its file */
     DrillOutcomeView check(
-            Supplier<KnownCluster> cluster, PassphraseSource passphrases, Duration patience, boolean dryRun)
+            Supplier<KnownCluster> cluster, PassphraseSource passphrases, Duration timeout, boolean dryRun)
             throws InterruptedException {
-        Instant deadline = clock.instant().plus(patience);
+        Instant deadline = clock.instant().plus(timeout);
         DrillOutcomeView outcome = check(cluster.get(), passphrases, dryRun);
         while (!outcome.passed() && clock.instant().isBefore(deadline)) {
             Sleeper.real().sleep(CHECK_EVERY);

@@ -84,7 +84,7 @@ record NetworkPartition() implements Disaster {
                 member.member().name(),
                 "the member still has a leader",
                 led,
-                () -> etcd.patience().until(() -> !led.holds()));
+                () -> etcd.polling().until(() -> !led.holds()));
     }
 
     private static Step isolate(NodeLayout member) {

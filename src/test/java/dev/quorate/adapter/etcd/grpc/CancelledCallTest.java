@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Timeout;
 class CancelledCallTest {
 
     /** So that nothing but the interrupt ends a call. */
-    private static final Timeouts PATIENT = new Timeouts(Duration.ofMinutes(1), Duration.ofMinutes(1));
+    private static final Timeouts LONG = new Timeouts(Duration.ofMinutes(1), Duration.ofMinutes(1));
 
     private final CountDownLatch begun = new CountDownLatch(1);
     private final CountDownLatch cancelled = new CountDownLatch(1);
@@ -54,7 +54,7 @@ class CancelledCallTest {
                 .start();
         Endpoint endpoint = new Endpoint("127.0.0.1:" + server.getPort());
         client = new GrpcClients()
-                .connect(new EtcdSettings(List.of(endpoint), Tls.NONE, Optional.empty(), PATIENT, KeepAlive.DEFAULT));
+                .connect(new EtcdSettings(List.of(endpoint), Tls.NONE, Optional.empty(), LONG, KeepAlive.DEFAULT));
     }
 
     @AfterEach

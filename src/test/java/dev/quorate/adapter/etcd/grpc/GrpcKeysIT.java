@@ -45,7 +45,7 @@ final class GrpcKeysIT {
 
     @BeforeEach
     void connect() {
-        client = new GrpcClients().connect(etcd.patientSettings());
+        client = new GrpcClients().connect(etcd.longTimeoutSettings());
     }
 
     @AfterEach

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 /** What members find wrong with themselves. */
 final class HealthChecksIT {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     @Test
     void tellWhichOneFailedAndWhetherItIsAlone() {
@@ -33,8 +33,7 @@ final class HealthChecksIT {
                 EtcdClient client = new GrpcClients().connect(etcd.settings())) {
             Endpoint last = etcd.endpoints().getLast();
             raiseCorrupt(etcd.settings().withEndpoints(List.of(last)));
-            assertThat(client.readiness(last, PATIENCE).problem())
-                    .contains("data corruption: alarm activated: CORRUPT");
+            assertThat(client.readiness(last, TIMEOUT).problem()).contains("data corruption: alarm activated: CORRUPT");
 
             etcd.server(0).kill();
             etcd.server(1).kill();
@@ -49,7 +48,7 @@ final class HealthChecksIT {
             assertThat(client.readiness(last, Duration.ofSeconds(1)).problem())
                     .hasValueSatisfying(why -> assertThat(why)
                             .startsWith("even a read of the member's local data did not finish within 1s"));
-            assertThat(client.readiness(etcd.endpoints().getFirst(), PATIENCE)).isEqualTo(Readiness.UNKNOWN);
+            assertThat(client.readiness(etcd.endpoints().getFirst(), TIMEOUT)).isEqualTo(Readiness.UNKNOWN);
         }
     }
 
@@ -78,7 +77,7 @@ final class HealthChecksIT {
             learner.start();
             Endpoint endpoint = new Endpoint("http://" + learner.authority());
 
-            Optional<String> complaint = client.readiness(endpoint, PATIENCE).problem();
+            Optional<String> complaint = client.readiness(endpoint, TIMEOUT).problem();
 
             assertThat(complaint.orElse("")).doesNotContain("learner");
         }

@@ -56,7 +56,7 @@ final class LoginAgainIT {
     private static EtcdCluster withAuthentication(String version, int members) {
         EtcdCluster cluster =
                 EtcdCluster.of(version).members(members).with("--bcrypt-cost=4").start();
-        try (EtcdClient first = new GrpcClients().connect(cluster.patientSettings())) {
+        try (EtcdClient first = new GrpcClients().connect(cluster.longTimeoutSettings())) {
             first.access().addUser("root", "pw");
             first.access().addRole("root");
             first.access().grantRole("root", "root");
@@ -73,7 +73,7 @@ final class LoginAgainIT {
 
     @BeforeEach
     void logIn() {
-        client = as(etcd.patientSettings(), "root");
+        client = as(etcd.longTimeoutSettings(), "root");
         put(client, "before");
     }
 
@@ -96,7 +96,7 @@ final class LoginAgainIT {
     @Test
     void aWatchContinuesAfterARestart() {
         try (Watch _ = client.watches().open(WATCH, answers::add);
-                EtcdClient other = as(etcd.patientSettings(), "root")) {
+                EtcdClient other = as(etcd.longTimeoutSettings(), "root")) {
             invalidateTokens();
             restart(() -> {});
             put(other, "after");
@@ -108,7 +108,7 @@ final class LoginAgainIT {
 
     @Test
     void aWatchThatTheRolesDoNotPermitIsStillRefused() throws InterruptedException {
-        try (EtcdClient ann = as(etcd.patientSettings(), "ann")) {
+        try (EtcdClient ann = as(etcd.longTimeoutSettings(), "ann")) {
             ann.access().rolesOf("ann");
             try (Watch watch = ann.watches().open(WATCH, answers::add)) {
                 watch.await();
@@ -157,7 +157,7 @@ final class LoginAgainIT {
         for (int write = 0; write < 50; write++) {
             put(client, "lost");
         }
-        try (EtcdClient late = as(etcd.patientSettings(), "root")) {
+        try (EtcdClient late = as(etcd.longTimeoutSettings(), "root")) {
             put(late, "lost");
             restart(() -> Shell.run(etcd.directory(), List.of("sh", "-c", "rm -r \"$0\" && mv older \"$0\"", data)));
 
@@ -200,7 +200,7 @@ final class LoginAgainIT {
 
     /** etcd forgets the tokens of a user whose password is set, as it forgets those that expire. */
     private static void invalidateTokens() {
-        try (EtcdClient other = as(etcd.patientSettings(), "root")) {
+        try (EtcdClient other = as(etcd.longTimeoutSettings(), "root")) {
             other.access().changePassword("root", "pw");
         }
     }

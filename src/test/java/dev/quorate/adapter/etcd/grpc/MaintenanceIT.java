@@ -39,7 +39,7 @@ final class MaintenanceIT {
                 .mutualTls()
                 .with("--strict-reconfig-check=false")
                 .start();
-        client = new GrpcClients().connect(etcd.patientSettings());
+        client = new GrpcClients().connect(etcd.longTimeoutSettings());
         client.keys().put(PutRequest.of(Bytes.of("some"), Bytes.wrap(new byte[1_000_000])));
     }
 

@@ -42,7 +42,7 @@ final class RangeStreamIT {
 
     private static final int KEYS = 400;
     private static final RangeRequest ALL = RangeRequest.of(KeyRange.prefix(Bytes.of("bulk/")));
-    private static final Polling PATIENCE = new Polling(Sleeper.real(), Duration.ofSeconds(30), Duration.ofMillis(50));
+    private static final Polling POLLING = new Polling(Sleeper.real(), Duration.ofSeconds(30), Duration.ofMillis(50));
 
     private static EtcdCluster etcd;
     private EtcdClient client;
@@ -131,10 +131,10 @@ final class RangeStreamIT {
     void endsWhereItsReaderStops() throws InterruptedException {
         try (RangePages pages = client.keys().pages(ALL)) {
             pages.keyValues().iterator().next();
-            assertThat(PATIENCE.until(() -> running() == 1)).isTrue();
+            assertThat(POLLING.until(() -> running() == 1)).isTrue();
         }
 
-        assertThat(PATIENCE.until(() -> running() == 0)).isTrue();
+        assertThat(POLLING.until(() -> running() == 0)).isTrue();
     }
 
     @Test
@@ -152,7 +152,7 @@ final class RangeStreamIT {
         } finally {
             etcd.servers().forEach(EtcdServer::thaw);
         }
-        assertThat(PATIENCE.until(() -> running() == 0)).isTrue();
+        assertThat(POLLING.until(() -> running() == 0)).isTrue();
     }
 
     @Test
@@ -181,7 +181,7 @@ final class RangeStreamIT {
         learner.start();
         Endpoint endpoint = new Endpoint("http://" + learner.authority());
 
-        assertThat(PATIENCE.until(() -> read(endpoint) == KEYS)).isTrue();
+        assertThat(POLLING.until(() -> read(endpoint) == KEYS)).isTrue();
 
         client.membership().remove(id);
     }

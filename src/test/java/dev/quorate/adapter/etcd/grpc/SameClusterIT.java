@@ -32,7 +32,7 @@ class SameClusterIT {
                 EtcdCluster other = EtcdCluster.of(EtcdBinaries.V3_5).start()) {
             List<Endpoint> both =
                     List.of(one.endpoints().getFirst(), other.endpoints().getFirst());
-            EtcdSettings settings = one.patientSettings().withEndpoints(both);
+            EtcdSettings settings = one.longTimeoutSettings().withEndpoints(both);
             try (EtcdClient client =
                     new GrpcClients().connect(settings, new RecordedRetirements(new StateDirectory(home)))) {
                 client.keys().put(put("first"));

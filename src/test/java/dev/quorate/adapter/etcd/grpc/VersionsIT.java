@@ -55,7 +55,7 @@ final class VersionsIT {
     @BeforeParameterizedClassInvocation
     static void start(String version) {
         etcd = EtcdCluster.of(version).start();
-        client = new GrpcClients().connect(etcd.patientSettings());
+        client = new GrpcClients().connect(etcd.longTimeoutSettings());
     }
 
     @AfterParameterizedClassInvocation
@@ -200,7 +200,7 @@ final class VersionsIT {
         try (EtcdCluster small = EtcdCluster.of(version)
                         .with("--quota-backend-bytes=1000000")
                         .start();
-                EtcdClient full = new GrpcClients().connect(small.patientSettings())) {
+                EtcdClient full = new GrpcClients().connect(small.longTimeoutSettings())) {
             Failure failure = failure(() -> fill(full));
 
             assertThat(failure.what()).isEqualTo("etcdserver: mvcc: database space exceeded");

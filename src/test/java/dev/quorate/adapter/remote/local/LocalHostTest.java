@@ -126,8 +126,8 @@ class LocalHostTest {
                 .isInstanceOf(InterruptedException.class);
 
         long pid = Long.parseLong(child.toString());
-        Polling patience = new Polling(Sleeper.real(), Duration.ofSeconds(10), Duration.ofMillis(10));
-        assertThat(patience.until(() -> !runs(pid))).isTrue();
+        Polling polling = new Polling(Sleeper.real(), Duration.ofSeconds(10), Duration.ofMillis(10));
+        assertThat(polling.until(() -> !runs(pid))).isTrue();
     }
 
     /** Whether the process has a program: one that has ended has none, even if nobody has asked for its status. */

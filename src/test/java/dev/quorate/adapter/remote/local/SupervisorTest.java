@@ -155,7 +155,7 @@ class SupervisorTest {
     }
 
     private void awaitLog(String... lines) throws InterruptedException {
-        patience().until(() -> supervisor.logTail(NAME, 10).size() >= lines.length);
+        polling().until(() -> supervisor.logTail(NAME, 10).size() >= lines.length);
         assertThat(supervisor.logTail(NAME, 10)).containsExactly(lines);
     }
 
@@ -164,13 +164,13 @@ class SupervisorTest {
         Supervisor failing = supervising("sh", "-c", "echo no such flag; exit 1");
 
         failing.start(NAME);
-        patience().until(() -> failing.status(NAME).state() == State.DEAD);
+        polling().until(() -> failing.status(NAME).state() == State.DEAD);
 
         assertThat(failing.status(NAME)).isEqualTo(ServiceStatus.dead());
         assertThat(failing.logTail(NAME, 5)).containsExactly("no such flag");
     }
 
-    private static Polling patience() {
+    private static Polling polling() {
         return new Polling(Sleeper.real(), Duration.ofSeconds(10), Duration.ofMillis(20));
     }
 

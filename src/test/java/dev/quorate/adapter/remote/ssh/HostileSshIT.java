@@ -64,9 +64,10 @@ class HostileSshIT {
     @ParameterizedTest
     @EnumSource(names = {"ENDLESS_BANNER", "ENDLESS_LINE"})
     void aBannerOfAnyLengthIsNotRead(HostileSshServer.Mode mode) throws Exception {
-        var patient = new SshLimits(Duration.ofSeconds(30), Duration.ofSeconds(30));
+        var withLongTimeout = new SshLimits(Duration.ofSeconds(30), Duration.ofSeconds(30));
         try (HostileSshServer server = HostileSshServer.start(mode, 1);
-                SshHosts hosts = new SshHosts(SshQuestions.nobody(), Map.of("HOME", home.toString()), patient)) {
+                SshHosts hosts =
+                        new SshHosts(SshQuestions.nobody(), Map.of("HOME", home.toString()), withLongTimeout)) {
             assertThatThrownBy(() -> hosts.host(SshSettings.of(server.login())).run(ShellCommand.reads("true")))
                     .message()
                     .endsWith(": the server sent too much text without an SSH version string");

@@ -233,8 +233,8 @@ class RealHostIT {
 
     @Test
     void connectsAgainToAHostThatWasBootedMeanwhile() throws Exception {
-        SshLimits patient = new SshLimits(SshFixture.LIMITS.connect(), Duration.ofMinutes(2));
-        connections = new SshHosts(SshQuestions.nobody(), fixture.environment(), patient);
+        SshLimits withLongTimeout = new SshLimits(SshFixture.LIMITS.connect(), Duration.ofMinutes(2));
+        connections = new SshHosts(SshQuestions.nobody(), fixture.environment(), withLongTimeout);
         Host host = connections.host(fixture.settings("etcd2", "root"));
         assertThat(user(host)).isEqualTo("root");
 

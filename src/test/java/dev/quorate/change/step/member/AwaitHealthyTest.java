@@ -103,8 +103,8 @@ class AwaitHealthyTest {
                 Optional.empty(),
                 EtcdSettings.Timeouts.DEFAULT,
                 EtcdSettings.KeepAlive.DEFAULT);
-        Polling patience = new Polling(pause, Duration.ofSeconds(60), Duration.ofMillis(200));
-        return new AwaitHealthy("prod", List.of(node(first), node(second)), _ -> cluster, settings, patience);
+        Polling polling = new Polling(pause, Duration.ofSeconds(60), Duration.ofMillis(200));
+        return new AwaitHealthy("prod", List.of(node(first), node(second)), _ -> cluster, settings, polling);
     }
 
     private static Node node(FakeHost host) {

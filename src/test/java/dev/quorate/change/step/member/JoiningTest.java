@@ -130,9 +130,9 @@ class JoiningTest {
 
     @Test
     void waitsUntilTheMembersThatAnswerKnowOfAChange() throws Exception {
-        Polling patience = new Polling(_ -> cluster.unstarted(4, PEER, true), Duration.ZERO, Duration.ZERO);
+        Polling polling = new Polling(_ -> cluster.unstarted(4, PEER, true), Duration.ZERO, Duration.ZERO);
 
-        LivingMembers.living(cluster).with(patience).awaitKnown(cluster, members -> members.size() == 4);
+        LivingMembers.living(cluster).with(polling).awaitKnown(cluster, members -> members.size() == 4);
 
         assertThat(cluster.membership().list(false).members()).hasSize(4);
     }
@@ -329,12 +329,12 @@ class JoiningTest {
                 .answering("http://e1", 1, 4, 100)
                 .answering("http://e2", 2, 0, 100)
                 .withoutQuorum();
-        Polling patience = new Polling(
+        Polling polling = new Polling(
                 _ -> electing.answering("http://e2", 2, 2, 100).withQuorum(),
                 Duration.ofSeconds(1),
                 Duration.ofMillis(250));
         Step step =
-                new RemoveMember(newcomer(3, 5), LivingMembers.living(electing).with(patience));
+                new RemoveMember(newcomer(3, 5), LivingMembers.living(electing).with(polling));
 
         assertThat(step.inspect())
                 .isEqualTo(StepState.needed(

@@ -42,8 +42,8 @@ final class LivingMembers {
                 Optional.empty(),
                 EtcdSettings.Timeouts.DEFAULT,
                 EtcdSettings.KeepAlive.DEFAULT);
-        Polling patience = new Polling(duration -> {}, Duration.ofSeconds(1), Duration.ofMillis(250));
-        return new RunningCluster("prod", _ -> cluster, settings, patience);
+        Polling polling = new Polling(duration -> {}, Duration.ofSeconds(1), Duration.ofMillis(250));
+        return new RunningCluster("prod", _ -> cluster, settings, polling);
     }
 
     static List<JoiningMember> newcomers(String... names) {

@@ -324,8 +324,8 @@ class RestartMemberTest {
                 Optional.empty(),
                 EtcdSettings.Timeouts.DEFAULT,
                 EtcdSettings.KeepAlive.DEFAULT);
-        Polling patience = new Polling(duration -> {}, Duration.ofSeconds(1), Duration.ofMillis(500));
-        return new RunningCluster("prod", _ -> cluster, settings, patience);
+        Polling polling = new Polling(duration -> {}, Duration.ofSeconds(1), Duration.ofMillis(500));
+        return new RunningCluster("prod", _ -> cluster, settings, polling);
     }
 
     private Node node(String name) {

@@ -62,13 +62,13 @@ class SoakTimeTest {
                 Optional.empty(),
                 EtcdSettings.Timeouts.DEFAULT,
                 EtcdSettings.KeepAlive.DEFAULT);
-        Polling patience = new Polling(
+        Polling polling = new Polling(
                 _ -> {
                     looks++;
                     meanwhile.run();
                 },
                 SECOND.multipliedBy(10),
                 SECOND);
-        return new SoakTime(new RunningCluster("prod", _ -> members, settings, patience), members, voters);
+        return new SoakTime(new RunningCluster("prod", _ -> members, settings, polling), members, voters);
     }
 }

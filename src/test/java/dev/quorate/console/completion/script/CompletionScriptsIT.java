@@ -99,7 +99,7 @@ class CompletionScriptsIT {
                 .environment("HOME", directory.toString())
                 .directory(directory)
                 .size(100, 40)
-                .patience(Duration.ofSeconds(30))
+                .timeout(Duration.ofSeconds(30))
                 .start()) {
             terminal.enter(preparation + "; echo re''ady");
             terminal.await("ready");

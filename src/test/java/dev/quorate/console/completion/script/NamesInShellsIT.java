@@ -133,7 +133,7 @@ class NamesInShellsIT {
                 .environment("LC_ALL", "C.UTF-8")
                 .directory(home)
                 .size(100, 40)
-                .patience(Duration.ofSeconds(30))
+                .timeout(Duration.ofSeconds(30))
                 .start();
     }
 

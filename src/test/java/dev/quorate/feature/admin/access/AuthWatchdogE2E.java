@@ -62,7 +62,7 @@ class AuthWatchdogE2E {
                             "ETCDCTL_ENDPOINTS", etcd.endpoints().getFirst().text())
                     .environment("QUORATE_HOME", home.toString())
                     .directory(home)
-                    .patience(Duration.ofSeconds(90))
+                    .timeout(Duration.ofSeconds(90))
                     .start()) {
                 console.await("yes");
                 console.enter("yes").await("Password for root");

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class HostsE2E {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     @TempDir
     private static Path home;
@@ -144,7 +144,7 @@ class HostsE2E {
                     .failFast(() -> assertThat(terminal.running())
                             .as(terminal.transcript())
                             .isTrue())
-                    .atMost(PATIENCE)
+                    .atMost(TIMEOUT)
                     .until(() -> !sleepers().isEmpty());
             terminal.press(Key.CTRL_C);
             assertThat(terminal.awaitExit()).isNotZero();
@@ -212,7 +212,7 @@ class HostsE2E {
             int reached = ticks(output, hosts.address("etcd1")).getLast();
             for (String name : List.of("etcd1", "etcd3")) {
                 logs.await("more ticks of " + name)
-                        .atMost(PATIENCE)
+                        .atMost(TIMEOUT)
                         .until(
                                 () -> ticks(output, hosts.address(name)),
                                 ticks -> ticks.size() > 100 && ticks.getLast() > reached);
@@ -270,7 +270,7 @@ class HostsE2E {
 
     private static void awaitText(LoggedProcess writer, Path file, String text) {
         writer.await(text)
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(file).content().contains(text));
     }
 
@@ -293,7 +293,7 @@ class HostsE2E {
         command.addAll(List.of(words));
         return TerminalDriver.program(command)
                 .size(140, 30)
-                .patience(PATIENCE)
+                .timeout(TIMEOUT)
                 .environment("HOME", home.toString())
                 .environment("SSH_AUTH_SOCK", null)
                 .environment("QUORATE_HOME", home.resolve("quorate").toString())

@@ -115,7 +115,7 @@ class PeerUrlsIT {
     }
 
     private static long proposals() {
-        try (EtcdClient client = new GrpcClients().connect(etcd.patientSettings())) {
+        try (EtcdClient client = new GrpcClients().connect(etcd.longTimeoutSettings())) {
             return client.maintenance().status(etcd.endpoints().getFirst()).raftIndex();
         }
     }
@@ -125,7 +125,7 @@ class PeerUrlsIT {
     }
 
     private static List<Member> members(EtcdCluster cluster) {
-        try (EtcdClient client = new GrpcClients().connect(cluster.patientSettings())) {
+        try (EtcdClient client = new GrpcClients().connect(cluster.longTimeoutSettings())) {
             return client.membership().list(false).members();
         }
     }

@@ -119,8 +119,8 @@ class DefragmentMemberTest {
                 Optional.empty(),
                 EtcdSettings.Timeouts.DEFAULT,
                 EtcdSettings.KeepAlive.DEFAULT);
-        Polling patience = new Polling(_ -> {}, Duration.ofSeconds(1), Duration.ofSeconds(1));
+        Polling polling = new Polling(_ -> {}, Duration.ofSeconds(1), Duration.ofSeconds(1));
         return new DefragmentMember(
-                member, new RunningCluster("test", _ -> cluster, settings, patience), policy, () -> true);
+                member, new RunningCluster("test", _ -> cluster, settings, polling), policy, () -> true);
     }
 }

@@ -41,9 +41,9 @@ class DisarmSpaceAlarmTest {
                 Optional.empty(),
                 EtcdSettings.Timeouts.DEFAULT,
                 EtcdSettings.KeepAlive.DEFAULT);
-        Polling patience = new Polling(_ -> {}, Duration.ofSeconds(1), Duration.ofSeconds(1));
+        Polling polling = new Polling(_ -> {}, Duration.ofSeconds(1), Duration.ofSeconds(1));
         return new DisarmSpaceAlarm(
-                new RunningCluster("test", _ -> members, settings, patience),
+                new RunningCluster("test", _ -> members, settings, polling),
                 Map.of(new Endpoint(A), quota),
                 () -> roomMade);
     }

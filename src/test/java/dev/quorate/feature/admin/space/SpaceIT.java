@@ -147,7 +147,7 @@ class SpaceIT {
     @Test
     void takesTheQuotaFromTheAnswerWhereItIsThere() {
         try (EtcdCluster etcd = EtcdCluster.of(EtcdBinaries.V3_7).with(QUOTA).start();
-                EtcdClient client = new GrpcClients().connect(etcd.patientSettings())) {
+                EtcdClient client = new GrpcClients().connect(etcd.longTimeoutSettings())) {
             assertThat(client.maintenance().status(etcd.endpoints().getFirst()).dbSizeQuota())
                     .isEqualTo(4_194_304);
         }

@@ -39,7 +39,7 @@ class WhatFillsIT {
     @BeforeAll
     static void start() {
         etcd = EtcdCluster.of(EtcdBinaries.V3_5).with("--unsafe-no-fsync").start();
-        client = new GrpcClients().connect(etcd.patientSettings());
+        client = new GrpcClients().connect(etcd.longTimeoutSettings());
     }
 
     @AfterAll

@@ -33,7 +33,7 @@ class KubeIT {
     @BeforeAll
     static void start() {
         etcd = EtcdCluster.of(EtcdBinaries.V3_6).start();
-        try (EtcdClient client = new GrpcClients().connect(etcd.patientSettings())) {
+        try (EtcdClient client = new GrpcClients().connect(etcd.longTimeoutSettings())) {
             KubeSamples.all().forEach(sample -> client.keys().put(PutRequest.of(sample.key(), sample.value())));
         }
     }
@@ -130,7 +130,7 @@ class KubeIT {
     @Test
     void omitsTheVersionOfAnObjectThatHasChangedSince() {
         KeyValue lease = KubeSamples.of("leases/shop/leader");
-        try (EtcdClient client = new GrpcClients().connect(etcd.patientSettings())) {
+        try (EtcdClient client = new GrpcClients().connect(etcd.longTimeoutSettings())) {
             PutRequest put = PutRequest.of(lease.key(), lease.value());
             long revision = client.keys().put(put).header().revision();
             String get = "kube get lease/leader -n shop --rev " + revision;

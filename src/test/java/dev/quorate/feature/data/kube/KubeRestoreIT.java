@@ -40,7 +40,7 @@ class KubeRestoreIT {
     @BeforeAll
     static void start() {
         etcd = EtcdCluster.of(EtcdBinaries.V3_6).start();
-        client = new GrpcClients().connect(etcd.patientSettings());
+        client = new GrpcClients().connect(etcd.longTimeoutSettings());
     }
 
     @AfterAll

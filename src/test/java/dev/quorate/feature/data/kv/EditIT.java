@@ -173,7 +173,7 @@ class EditIT {
 
     @Test
     void showsKeysAsATreeAndOpensTheLargestPrefixFirst() {
-        try (EtcdClient client = new GrpcClients().connect(etcd.patientSettings())) {
+        try (EtcdClient client = new GrpcClients().connect(etcd.longTimeoutSettings())) {
             for (int each = 10; each < 30; each++) {
                 put(client, "/tree/pods/a/" + each, "x".repeat(1000));
                 put(client, "/tree/events/" + each, "y");

@@ -60,12 +60,12 @@ class LockIT {
         started.forEach(process -> process.destroyForcibly().onExit().join());
         client.close();
         etcd.revive();
-        try (EtcdClient patient = new GrpcClients().connect(etcd.patientSettings())) {
+        try (EtcdClient longTimeoutClient = new GrpcClients().connect(etcd.longTimeoutSettings())) {
             Waits.await("no lease is left")
                     .ignoreException(OperatorException.class)
                     .until(() -> {
-                        List<Long> leases = patient.leases().list().ids();
-                        leases.forEach(patient.leases()::revoke);
+                        List<Long> leases = longTimeoutClient.leases().list().ids();
+                        leases.forEach(longTimeoutClient.leases()::revoke);
                         return leases.isEmpty();
                     });
         }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code make-mirror} between real clusters. */
 class MirrorIT {
 
-    private static final Polling PATIENCE = new Polling(Sleeper.real(), Duration.ofSeconds(30), Duration.ofMillis(50));
+    private static final Polling POLLING = new Polling(Sleeper.real(), Duration.ofSeconds(30), Duration.ofMillis(50));
 
     @TempDir
     Path home;
@@ -155,7 +155,7 @@ class MirrorIT {
 
     /** Again while there is an election: that a write is lost with a member is not what is tested. */
     private void put(String key, String value) throws InterruptedException {
-        assertThat(PATIENCE.until(
+        assertThat(POLLING.until(
                         () -> at(source).run("put", key, value).output().equals("OK\n")))
                 .isTrue();
     }

@@ -31,7 +31,7 @@ class WatchResumptionE2E {
         try (EtcdCluster etcd = EtcdCluster.of(EtcdBinaries.V3_7).mutualTls().start();
                 TerminalDriver console = new BuiltProgram(home)
                         .console()
-                        .patience(Duration.ofMinutes(1))
+                        .timeout(Duration.ofMinutes(1))
                         .start()) {
             program(etcd).run("put", "k", "first");
             Program.Running watch = program(etcd).start("watch", "k", "--rev=2");

@@ -48,7 +48,7 @@ class TopIT {
         return TerminalDriver.program(
                         "sh", "-c", "trap : INT; echo before; " + program + "; echo status $?; stty -a; read end")
                 .environment("QUORATE_HOME", home.toString())
-                .patience(Duration.ofSeconds(90))
+                .timeout(Duration.ofSeconds(90))
                 .start();
     }
 

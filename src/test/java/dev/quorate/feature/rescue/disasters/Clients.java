@@ -76,7 +76,7 @@ final class Clients implements AutoCloseable {
 
     private void enableAuthentication() throws IOException, InterruptedException {
         ByteSequence root = bytes("root");
-        try (var client = new IndependentClient(patient(lab.anonymous("etcd1")))) {
+        try (var client = new IndependentClient(longTimeoutSettings(lab.anonymous("etcd1")))) {
             client.call(etcd -> etcd.getAuthClient().roleAdd(root));
             for (String user :
                     lab.scenario().login() == Scenario.Login.PASSWORD ? List.of("root") : List.of("root", "client")) {
@@ -87,7 +87,7 @@ final class Clients implements AutoCloseable {
         }
     }
 
-    private static EtcdSettings patient(EtcdSettings settings) {
+    private static EtcdSettings longTimeoutSettings(EtcdSettings settings) {
         return settings.withTimeouts(new EtcdSettings.Timeouts(Duration.ofSeconds(10), Duration.ofSeconds(30)));
     }
 
@@ -95,7 +95,7 @@ final class Clients implements AutoCloseable {
     void lengthenLog() throws IOException, InterruptedException {
         ByteSequence key = bytes("filler");
         Op put = Op.put(key, bytes("f".repeat(1_000_000)), PutOption.DEFAULT);
-        try (var client = new IndependentClient(patient(lab.client("etcd1")))) {
+        try (var client = new IndependentClient(longTimeoutSettings(lab.client("etcd1")))) {
             for (int megabytes = 0; megabytes < 65; megabytes++) {
                 client.call(etcd -> etcd.getKVClient()
                         .txn()
@@ -110,7 +110,7 @@ final class Clients implements AutoCloseable {
     void addLearner() {
         String scheme = lab.scenario().layout().tls() ? "https" : "http";
         URI peer = URI.create("%s://%s:2390".formatted(scheme, lab.site().address("etcd1")));
-        try (var client = new IndependentClient(patient(lab.client("etcd1")))) {
+        try (var client = new IndependentClient(longTimeoutSettings(lab.client("etcd1")))) {
             Waits.await("etcd accepts a learner")
                     .ignoreExceptions()
                     .until(() -> client.call(etcd -> etcd.getClusterClient().addMember(List.of(peer), true))
@@ -179,7 +179,7 @@ final class Clients implements AutoCloseable {
 
     /** The keys that {@code member} returns with their right value. */
     Set<String> readAt(String member) throws IOException, InterruptedException {
-        try (var client = new IndependentClient(patient(lab.client(member)))) {
+        try (var client = new IndependentClient(longTimeoutSettings(lab.client(member)))) {
             GetOption all = GetOption.builder().isPrefix(true).build();
             return client.call(etcd -> etcd.getKVClient().get(bytes(PREFIX), all)).getKvs().stream()
                     .filter(each ->
@@ -191,7 +191,7 @@ final class Clients implements AutoCloseable {
 
     /** The names of the members that vote, according to {@code member}. */
     List<String> membersAt(String member) throws IOException, InterruptedException {
-        try (var client = new IndependentClient(patient(lab.client(member)))) {
+        try (var client = new IndependentClient(longTimeoutSettings(lab.client(member)))) {
             return client.call(etcd -> etcd.getClusterClient().listMember()).getMembers().stream()
                     .filter(each -> !each.isLearner())
                     .map(Member::getName)

@@ -154,7 +154,7 @@ class DamagedDataIT {
         Files.writeString(configuration, "max-learners: 2\n", StandardOpenOption.APPEND);
         cluster.host("etcd1").services().restart("etcd");
         try (EtcdClient client = cluster.connect()) {
-            assertThat(cluster.etcd().patience().until(() -> RunningCluster.isLed(client)))
+            assertThat(cluster.etcd().polling().until(() -> RunningCluster.isLed(client)))
                     .isTrue();
         }
         String add = "member add l%1$d --learner --peer-urls https://127.0.0.1:%1$d --yes;";

@@ -44,7 +44,7 @@ class ManualRestoreIT {
             Program program =
                     new Program(home).withTrailingOptions(etcd.etcdctlFlags()).atTerminal();
             try (var client = new IndependentClient(
-                    etcd.patientSettings().withEndpoints(etcd.endpoints().subList(0, 1)))) {
+                    etcd.longTimeoutSettings().withEndpoints(etcd.endpoints().subList(0, 1)))) {
                 client.put("kept", "1");
             }
             etcd.awaitVersions();
@@ -95,7 +95,7 @@ class ManualRestoreIT {
         }
         etcd.revive();
         for (Endpoint endpoint : etcd.endpoints()) {
-            EtcdSettings member = etcd.patientSettings().withEndpoints(List.of(endpoint));
+            EtcdSettings member = etcd.longTimeoutSettings().withEndpoints(List.of(endpoint));
             try (var client = new IndependentClient(member)) {
                 client.put("through " + endpoint, "1");
             }

@@ -84,7 +84,7 @@ class StartedEmptyIT {
         for (Node node : nodes) {
             node.host().services().start(node.service());
         }
-        boolean started = cluster.etcd().patience().until(() -> {
+        boolean started = cluster.etcd().polling().until(() -> {
             try (EtcdClient client = cluster.connect()) {
                 return ClusterProbe.look(client, RunningCluster.LONGEST_LOOK) instanceof ClusterState state
                         && state.members().stream()

@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
  * Looks up all names at once with the system's resolver. A name without an answer in time counts as one that does not
  * resolve.
  */
-public record SystemResolver(Duration patience) implements NameResolver {
+public record SystemResolver(Duration timeout) implements NameResolver {
 
     @Override
     public Map<String, List<String>> resolve(Set<String> names) throws InterruptedException {
@@ -32,7 +32,7 @@ public record SystemResolver(Duration patience) implements NameResolver {
                     asked.stream()
                             .<Callable<List<String>>>map(name -> () -> addresses(name))
                             .toList(),
-                    patience.toMillis(),
+                    timeout.toMillis(),
                     TimeUnit.MILLISECONDS);
             for (int index = 0; index < asked.size(); index++) {
                 found.put(asked.get(index), answer(answers.get(index)));

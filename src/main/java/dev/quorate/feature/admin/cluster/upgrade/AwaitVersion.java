@@ -52,14 +52,14 @@ record AwaitVersion(RunningCluster cluster, EtcdVersion version) implements Step
     @Override
     public void apply() throws InterruptedException {
         try (EtcdClient client = cluster.connect()) {
-            if (!cluster.patience()
+            if (!cluster.polling()
                     .until(() -> complaint(RunningVersions.look(client)).isEmpty())) {
                 throw OperatorException.of(
                         ExitCode.ERROR,
                         "all members run %s, but the wait for the new cluster version timed out after %d s: %s"
                                 .formatted(
                                         version,
-                                        cluster.patience().limit().toSeconds(),
+                                        cluster.polling().limit().toSeconds(),
                                         complaint(RunningVersions.look(client))
                                                 .orElse("the members agreed on the version just after the timeout")));
             }

@@ -50,18 +50,18 @@ record EnableDowngrade(RunningCluster cluster, String version) implements Step {
     @Override
     public void apply() throws InterruptedException {
         try (EtcdClient client = cluster.connect()) {
-            cluster.patience().until(() -> !RunningVersions.look(client).rising());
+            cluster.polling().until(() -> !RunningVersions.look(client).rising());
             RunningVersions running = RunningVersions.look(client);
             if (!running.cluster().equals(version) && running.downgradingTo().isEmpty()) {
                 client.maintenance().downgrade(DowngradeAction.VALIDATE, version);
                 client.maintenance().downgrade(DowngradeAction.ENABLE, version);
             }
-            if (!cluster.patience().until(() -> judge(RunningVersions.look(client)) instanceof StepState.Done)) {
+            if (!cluster.polling().until(() -> judge(RunningVersions.look(client)) instanceof StepState.Done)) {
                 throw OperatorException.of(
                         ExitCode.ERROR,
                         ("the downgrade was enabled, but some members did not convert their data to the storage"
                                         + " format of %s within %d s")
-                                .formatted(version, cluster.patience().limit().toSeconds()),
+                                .formatted(version, cluster.polling().limit().toSeconds()),
                         "members retry every few seconds, so run the command again; or cancel the downgrade with:"
                                 + " downgrade cancel");
             }

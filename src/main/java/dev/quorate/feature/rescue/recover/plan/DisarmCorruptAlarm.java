@@ -24,7 +24,7 @@ record DisarmCorruptAlarm(RunningCluster cluster) implements Step {
     public StepState inspect() throws InterruptedException {
         try (EtcdClient client = cluster.connect()) {
             // Even listing alarms goes through raft. A request that is forwarded to a dead leader is never answered.
-            new Polling(cluster.patience().pause(), ELECTION, cluster.patience().interval())
+            new Polling(cluster.polling().pause(), ELECTION, cluster.polling().interval())
                     .until(() -> RunningCluster.isLed(client));
             return raised(client).isEmpty() ? StepState.done() : StepState.needed("the alarm blocks reads and writes");
         }

@@ -82,7 +82,7 @@ record ForceInPlace(KnownCluster cluster, NodeSpec survivor, Recovery recovery) 
                 Stage.of(new ForceMember(
                         member.node(),
                         context.timestamp(),
-                        context.tools().patience(),
+                        context.tools().polling(),
                         new HostRestoreTools(context.tools().binaries()))),
                 Stage.of(context.remember(List.of(survivor.name()))),
                 Stage.of(RejoinMembers.announce(context, survivor)));

@@ -22,7 +22,7 @@ import java.util.List;
  *
  * @param mark a timestamp, part of the name of the copy of its data
  */
-record ForceMember(Node node, String mark, Polling patience, HostRestoreTools tools) implements Step {
+record ForceMember(Node node, String mark, Polling polling, HostRestoreTools tools) implements Step {
     private static final String OPTION = "force-new-cluster";
 
     @Override
@@ -61,7 +61,7 @@ record ForceMember(Node node, String mark, Polling patience, HostRestoreTools to
                 .orThrow();
         new DataSalvage(Survivors.look(node).orElseThrow(), tools).commit(host, node.logDirectory());
         forced().start(directory -> DataSalvage.applyLog(node, directory, tools));
-        boolean alone = DatabaseWait.toLoad(List.of(node), patience).until(this::isAlone);
+        boolean alone = DatabaseWait.toLoad(List.of(node), polling).until(this::isAlone);
         node.services().stop(node.service());
         forced().removeRemains();
         if (!alone) {

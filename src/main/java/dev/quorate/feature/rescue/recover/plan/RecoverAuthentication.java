@@ -57,7 +57,7 @@ record RecoverAuthentication(Supplier<String> password, PassphraseSource passphr
                 cluster.spec().name(),
                 cluster.tools().clients(),
                 settings,
-                cluster.tools().patience());
+                cluster.tools().polling());
         var root = new RootCertificate(
                 cluster.pki(), passphrases, cluster.home().directory().resolve("recover-auth.pem"));
         return List.of(Stage.of(new SetRootPassword(running, root, password)));

@@ -260,7 +260,7 @@ final class Recovery {
                                 .filter(endpoint -> member.member().isAt(endpoint.host())))
                 .toList();
         RunningCluster all = context.etcd(members);
-        return new RunningCluster(all.name(), all.clients(), all.settings().withEndpoints(endpoints), all.patience());
+        return new RunningCluster(all.name(), all.clients(), all.settings().withEndpoints(endpoints), all.polling());
     }
 
     private static boolean hasOtherHost(NodeLayout member) {

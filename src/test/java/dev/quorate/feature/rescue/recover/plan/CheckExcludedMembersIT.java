@@ -34,9 +34,9 @@ class CheckExcludedMembersIT {
     }
 
     private static StepState inspect(EtcdSettings settings, int quorum) throws InterruptedException {
-        Polling patience = new Polling(Sleeper.real(), Duration.ofSeconds(1), Duration.ofSeconds(1));
+        Polling polling = new Polling(Sleeper.real(), Duration.ofSeconds(1), Duration.ofSeconds(1));
         return new CheckExcludedMembers(
-                        new RunningCluster("test", new GrpcClients(), settings, patience), Set.of("a"), quorum)
+                        new RunningCluster("test", new GrpcClients(), settings, polling), Set.of("a"), quorum)
                 .inspect();
     }
 }

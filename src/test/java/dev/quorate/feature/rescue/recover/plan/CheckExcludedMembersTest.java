@@ -54,7 +54,7 @@ class CheckExcludedMembersTest {
                     throw OperatorException.of(ExitCode.IO, "cannot read ca.crt");
                 },
                 usual.settings(),
-                usual.patience());
+                usual.polling());
 
         assertThat(new CheckExcludedMembers(unreadable, Set.of("b", "c"), 2).inspect())
                 .isInstanceOfSatisfying(
@@ -72,7 +72,7 @@ class CheckExcludedMembersTest {
                 Optional.empty(),
                 EtcdSettings.Timeouts.DEFAULT,
                 EtcdSettings.KeepAlive.DEFAULT);
-        Polling patience = new Polling(_ -> {}, Duration.ofSeconds(1), Duration.ofSeconds(1));
-        return new CheckExcludedMembers(new RunningCluster("test", _ -> members, settings, patience), Set.of(names), 2);
+        Polling polling = new Polling(_ -> {}, Duration.ofSeconds(1), Duration.ofSeconds(1));
+        return new CheckExcludedMembers(new RunningCluster("test", _ -> members, settings, polling), Set.of(names), 2);
     }
 }

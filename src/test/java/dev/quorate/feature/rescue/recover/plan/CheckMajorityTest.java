@@ -43,13 +43,13 @@ class CheckMajorityTest {
                 Optional.empty(),
                 EtcdSettings.Timeouts.DEFAULT,
                 EtcdSettings.KeepAlive.DEFAULT);
-        Polling patience = new Polling(_ -> {}, Duration.ofSeconds(1), Duration.ofSeconds(1));
+        Polling polling = new Polling(_ -> {}, Duration.ofSeconds(1), Duration.ofSeconds(1));
         var hashes = new MemberHashes(
                 9,
                 Map.of(new Endpoint(URL), 7, new Endpoint("http://c:2379"), 7, new Endpoint("http://d:2379"), 7),
                 RevisionGap.NONE,
                 List.of(new UncomparedMember("e", fourth, "why")));
-        return new CheckMajority("a", new RunningCluster("test", _ -> new FakeCluster(), settings, patience))
+        return new CheckMajority("a", new RunningCluster("test", _ -> new FakeCluster(), settings, polling))
                 .judge(hashes, List.of(), 3);
     }
 }

@@ -56,7 +56,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RecoveryIT {
 
     private static final long BUMP = 1_000_000_000;
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     @TempDir
     private Path directory;
@@ -66,8 +66,8 @@ class RecoveryIT {
         try (LocalCluster cluster = LocalCluster.of(directory, 3).running(EtcdBinaries.V3_7)) {
             cluster.up();
             Path snapshot = directory.resolve("before.db");
-            EtcdSettings patient = cluster.settings().withTimeouts(new Timeouts(PATIENCE, PATIENCE));
-            try (EtcdClient client = new GrpcClients().connect(patient)) {
+            EtcdSettings longTimeoutSettings = cluster.settings().withTimeouts(new Timeouts(TIMEOUT, TIMEOUT));
+            try (EtcdClient client = new GrpcClients().connect(longTimeoutSettings)) {
                 client.keys().put(PutRequest.of(Bytes.of("kept"), Bytes.of("1")));
                 save(client, snapshot);
                 client.keys().put(PutRequest.of(Bytes.of("later"), Bytes.of("1")));
@@ -186,7 +186,7 @@ class RecoveryIT {
                                     new Killing("start member"::equals)))
                     .isInstanceOf(ConsoleKilled.class);
             assertThat(cluster.etcd()
-                            .patience()
+                            .polling()
                             .until(() -> cluster.state().members().stream().allMatch(MemberState::healthy)))
                     .isTrue();
             cluster.host("etcd2").services().stop("etcd");
@@ -212,7 +212,7 @@ class RecoveryIT {
             host.services().restart("etcd");
             Path file = directory.resolve("full.db");
             try (EtcdClient client = cluster.connect()) {
-                assertThat(cluster.etcd().patience().until(() -> RunningCluster.isLed(client)))
+                assertThat(cluster.etcd().polling().until(() -> RunningCluster.isLed(client)))
                         .isTrue();
                 assertThatThrownBy(() -> client.keys().put(PutRequest.of(Bytes.of("a"), Bytes.of("1"))))
                         .hasMessageContaining("space exceeded");

@@ -59,7 +59,7 @@ class DirectoryCopyIT {
     }
 
     private static void put(EtcdCluster etcd, String name, int count) throws Exception {
-        try (var client = new IndependentClient(etcd.patientSettings())) {
+        try (var client = new IndependentClient(etcd.longTimeoutSettings())) {
             for (int i = 0; i < count; i++) {
                 client.put("/" + name + i, "v");
             }

@@ -110,7 +110,7 @@ class PowerCutIT {
         if (scenario.restored()) {
             Path past = home.resolve("past.db");
             try (EtcdCluster earlier = EtcdCluster.of(scenario.version()).start();
-                    var client = new IndependentClient(earlier.patientSettings())) {
+                    var client = new IndependentClient(earlier.longTimeoutSettings())) {
                 client.put("/past", "v");
                 RestoredEtcd.save(scenario.version(), earlier, past);
             }
@@ -124,7 +124,7 @@ class PowerCutIT {
 
     private static AcknowledgedWrites writeUntilCut(EtcdCluster etcd, Scenario scenario, Path night)
             throws IOException {
-        try (var writes = new AcknowledgedWrites(etcd.patientSettings(), scenario.valueSize())) {
+        try (var writes = new AcknowledgedWrites(etcd.longTimeoutSettings(), scenario.valueSize())) {
             writes.awaitMore(10);
             RestoredEtcd.save(scenario.version(), etcd, night);
             writes.awaitMore(scenario.writes());

@@ -66,7 +66,7 @@ final class RestoredEtcd {
     }
 
     static Map<String, KeyValue> keys(EtcdCluster etcd) throws IOException, InterruptedException {
-        try (var client = new IndependentClient(etcd.patientSettings())) {
+        try (var client = new IndependentClient(etcd.longTimeoutSettings())) {
             GetOption all = GetOption.builder().isPrefix(true).build();
             return client.call(jetcd -> jetcd.getKVClient().get(bytes("/"), all)).getKvs().stream()
                     .collect(Collectors.toMap(key -> key.getKey().toString(StandardCharsets.UTF_8), key -> key));

@@ -197,7 +197,7 @@ class BackupAgentIT {
     }
 
     private long put(String key, String value) throws Exception {
-        try (IndependentClient client = new IndependentClient(etcd.patientSettings())) {
+        try (IndependentClient client = new IndependentClient(etcd.longTimeoutSettings())) {
             return client.put(key, value).getRevision();
         }
     }

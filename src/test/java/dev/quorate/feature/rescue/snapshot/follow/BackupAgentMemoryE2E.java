@@ -28,7 +28,7 @@ class BackupAgentMemoryE2E {
         BuiltProgram program = new BuiltProgram(home);
         String place = home.resolve("place").toString();
         try (EtcdCluster etcd = EtcdCluster.of(EtcdBinaries.V3_5).start();
-                IndependentClient client = new IndependentClient(etcd.patientSettings())) {
+                IndependentClient client = new IndependentClient(etcd.longTimeoutSettings())) {
             new BackupAgentProcess(program, etcd, place).close();
             byte[] value = new byte[750_000];
             new Random(1).nextBytes(value);

@@ -127,7 +127,7 @@ class BackupHistoryIT {
         etcd = EtcdCluster.of(EtcdBinaries.V3_5).with("--unsafe-no-fsync").start();
         follower().close();
         long last;
-        try (IndependentClient client = new IndependentClient(etcd.patientSettings())) {
+        try (IndependentClient client = new IndependentClient(etcd.longTimeoutSettings())) {
             long lease =
                     client.call(jetcd -> jetcd.getLeaseClient().grant(7_000)).getID();
             run("put", "leased", "1", "--lease=" + Long.toHexString(lease));
@@ -284,7 +284,7 @@ class BackupHistoryIT {
     }
 
     private long put(String key, String value) throws Exception {
-        try (IndependentClient client = new IndependentClient(etcd.patientSettings())) {
+        try (IndependentClient client = new IndependentClient(etcd.longTimeoutSettings())) {
             return client.put(key, value).getRevision();
         }
     }

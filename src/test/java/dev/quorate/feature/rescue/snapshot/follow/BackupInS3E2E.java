@@ -29,7 +29,7 @@ class BackupInS3E2E {
         BuiltProgram program = new BuiltProgram(home);
         try (S3Server s3 = new S3Server(home);
                 EtcdCluster etcd = EtcdCluster.of(EtcdBinaries.V3_5).start();
-                IndependentClient client = new IndependentClient(etcd.patientSettings())) {
+                IndependentClient client = new IndependentClient(etcd.longTimeoutSettings())) {
             client.put("before", "a visible secret");
             try (BackupAgentProcess _ = new BackupAgentProcess(program, etcd, "rclone:secret:prod")) {
                 assertThat(s3.rclone("lsf", "secret:prod")).contains(".changes.0");
@@ -58,7 +58,7 @@ class BackupInS3E2E {
         String place = "rclone:s3:backups/prod";
         try (S3Server s3 = new S3Server(home);
                 EtcdCluster etcd = EtcdCluster.of(EtcdBinaries.V3_5).start();
-                IndependentClient client = new IndependentClient(etcd.patientSettings());
+                IndependentClient client = new IndependentClient(etcd.longTimeoutSettings());
                 BackupAgentProcess follower = new BackupAgentProcess(program, etcd, place)) {
             Random random = new Random(1);
             for (int number = 0; number < 15; number++) {

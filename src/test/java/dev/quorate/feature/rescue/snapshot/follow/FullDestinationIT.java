@@ -111,7 +111,7 @@ class FullDestinationIT {
     private long put(String key) throws Exception {
         byte[] value = new byte[100_000];
         random.nextBytes(value);
-        try (IndependentClient client = new IndependentClient(etcd.patientSettings())) {
+        try (IndependentClient client = new IndependentClient(etcd.longTimeoutSettings())) {
             return client.put(key, Base64.getEncoder().encodeToString(value)).getRevision();
         }
     }

@@ -117,7 +117,7 @@ class RcloneDestinationIT {
     @Test
     void savesTheChangesThatAreCompactedDuringTheFirstUpload() throws Exception {
         try (EtcdCluster etcd = EtcdCluster.of(EtcdBinaries.V3_5).start();
-                EtcdClient client = new GrpcClients().connect(etcd.patientSettings())) {
+                EtcdClient client = new GrpcClients().connect(etcd.longTimeoutSettings())) {
             RcloneStorage bucket = storage("plain:" + directory.resolve("bucket"), words -> {
                 if (words.contains("copyto") && words.getLast().endsWith(".db")) {
                     writeAndCompact(etcd, client);
@@ -160,7 +160,7 @@ class RcloneDestinationIT {
 
     /** Writes more than the agent keeps in memory. */
     private void writeAndCompact(EtcdCluster etcd, EtcdClient client) throws InterruptedException {
-        try (IndependentClient writer = new IndependentClient(etcd.patientSettings())) {
+        try (IndependentClient writer = new IndependentClient(etcd.longTimeoutSettings())) {
             long revision = 0;
             for (int number = 0; number < 8; number++) {
                 revision = writer.put("key" + number, "v".repeat(1_000_000)).getRevision();

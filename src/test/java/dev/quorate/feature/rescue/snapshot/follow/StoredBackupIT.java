@@ -57,7 +57,7 @@ class StoredBackupIT {
                 .isEqualTo("/a\n2\n/b\n1\n/leased\n1\n");
 
         try (EtcdCluster etcd = restored(secondSnapshot(), "etcd-cluster");
-                IndependentClient client = new IndependentClient(etcd.patientSettings())) {
+                IndependentClient client = new IndependentClient(etcd.longTimeoutSettings())) {
             client.put("/c", "1");
             client.call(jetcd -> jetcd.getKVClient().delete(ByteSequence.from("/a", StandardCharsets.UTF_8)));
             try (RunningBackupAgent follower = follower(etcd, "--name=prod")) {
@@ -74,7 +74,7 @@ class StoredBackupIT {
     @Test
     void acceptsARestoredSuccessorButNoOtherCluster() throws Exception {
         try (EtcdCluster other = EtcdCluster.of(EtcdBinaries.V3_5).start();
-                IndependentClient client = new IndependentClient(other.patientSettings())) {
+                IndependentClient client = new IndependentClient(other.longTimeoutSettings())) {
             client.put("/a", "of another cluster");
             assertRefused(other, "--name=prod");
         }
