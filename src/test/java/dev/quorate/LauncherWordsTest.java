@@ -45,9 +45,9 @@ class LauncherWordsTest {
         "--user ann, console",
         "'', console",
     })
-    void theLauncherKnowsByTheFirstTwoWordsWhetherALineRunsLong(String line, String expected, @TempDir Path folder)
+    void theLauncherKnowsByTheFirstTwoWordsWhetherALineRunsLong(String line, String expected, @TempDir Path directory)
             throws Exception {
-        String options = javaOptions(line, folder);
+        String options = javaOptions(line, directory);
 
         assertThat(options.contains("TieredStopAtLevel=1")).as(options).isEqualTo(expected.equals("quick"));
         assertThat(options.contains("ShrinkHeapInSteps")).as(options).isEqualTo(expected.equals("console"));
@@ -62,31 +62,32 @@ class LauncherWordsTest {
         "compact lease grant, quorate.aot",
         "'', quorate.aot",
     })
-    void frequentCommandsStartFromTheirOwnClassCache(String line, String cache, @TempDir Path folder) throws Exception {
-        assertThat(javaOptions(line, folder)).containsPattern("-XX:AOTCache=\\S*/" + cache + " ");
+    void frequentCommandsStartFromTheirOwnClassCache(String line, String cache, @TempDir Path directory)
+            throws Exception {
+        assertThat(javaOptions(line, directory)).containsPattern("-XX:AOTCache=\\S*/" + cache + " ");
     }
 
     @ParameterizedTest
     @CsvSource({"put a 1, true", "pki init, false", "include other, false"})
-    void aScriptIsQuickUnlessItNamesALongCommand(String line, boolean quick, @TempDir Path folder) throws Exception {
-        Path script = Files.writeString(folder.resolve("script"), "compact 5\n" + line + "\n");
+    void aScriptIsQuickUnlessItNamesALongCommand(String line, boolean quick, @TempDir Path directory) throws Exception {
+        Path script = Files.writeString(directory.resolve("script"), "compact 5\n" + line + "\n");
 
-        assertThat(javaOptions("run " + script, folder).contains("TieredStopAtLevel=1"))
+        assertThat(javaOptions("run " + script, directory).contains("TieredStopAtLevel=1"))
                 .isEqualTo(quick);
     }
 
     /** What the launcher gives to the JVM for {@code line}. */
-    private static String javaOptions(String line, Path folder) throws Exception {
-        Path program = Files.createDirectories(folder.resolve("target/quorate"));
-        Path java = Files.createDirectories(folder.resolve("java/bin")).resolve("java");
+    private static String javaOptions(String line, Path directory) throws Exception {
+        Path program = Files.createDirectories(directory.resolve("target/quorate"));
+        Path java = Files.createDirectories(directory.resolve("java/bin")).resolve("java");
         Files.writeString(program.resolve("commands"), LauncherWords.of(COMMANDS));
-        Files.writeString(program.resolve("java-home"), folder.resolve("java") + "\n");
+        Files.writeString(program.resolve("java-home"), directory.resolve("java") + "\n");
         Files.writeString(program.resolve("quorate.jar"), "");
         Files.writeString(program.resolve("quorate.aot"), "");
         Files.writeString(program.resolve("frequent.aot"), "");
         Files.writeString(java, "#!/bin/sh\necho \"$@\"\n");
         assertThat(java.toFile().setExecutable(true)).isTrue();
-        Path launcher = Files.createDirectories(folder.resolve("scripts")).resolve("quorate");
+        Path launcher = Files.createDirectories(directory.resolve("scripts")).resolve("quorate");
         Files.copy(Path.of("scripts/quorate"), launcher);
 
         List<String> words = new ArrayList<>(List.of("sh", launcher.toString()));

@@ -127,7 +127,7 @@ public record CompareCertificates(NodeLayout layout, Clock clock, List<NodeLayou
     private static CertificateRequest request(CertificateFile file, ClusterCertificates certificates) {
         return certificates.plan().requests().stream()
                 .filter(each -> file.stored()
-                        .equals(certificates.folder(each) + each.files().certificate()))
+                        .equals(certificates.directory(each) + each.files().certificate()))
                 .findFirst()
                 .orElseThrow();
     }

@@ -115,7 +115,7 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
         for (NodeSpec node : given) {
             Host host = hosts.apply(node);
             if (Objects.requireNonNull(failures.get(node.address())).failure().exitCode() == ExitCode.INVALID_INPUT
-                    && host.files().stat(StaticPods.FOLDER).isPresent()) {
+                    && host.files().stat(StaticPods.DIRECTORY).isPresent()) {
                 DataDirectories.on(host)
                         .read(ConfigurationSpec.DEFAULT.dataDirectory())
                         .ifPresent(data::add);

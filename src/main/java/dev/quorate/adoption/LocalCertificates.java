@@ -30,14 +30,15 @@ record LocalCertificates(LocalMemberFiles look, Path file, String name, Set<Stri
                 .filter(place -> !isOfAnother(place))
                 .max(Comparator.comparing((Path place) -> below(place).anyMatch(name::equals))
                         .thenComparingInt(this::shared)
-                        .thenComparing(place -> folder(place).equals(folder(onHost))));
+                        .thenComparing(place -> directory(place).equals(directory(onHost))));
     }
 
     private boolean isOfAnother(Path place) {
         boolean besideAnother = Stream.concat(look.configurations().keySet().stream(), look.units().keySet().stream())
                 .map(Path::getParent)
-                .anyMatch(folder -> place.startsWith(folder) && !file.startsWith(folder));
-        return besideAnother || below(place).anyMatch(folder -> !folder.equals(name) && others.contains(folder));
+                .anyMatch(directory -> place.startsWith(directory) && !file.startsWith(directory));
+        return besideAnother
+                || below(place).anyMatch(directory -> !directory.equals(name) && others.contains(directory));
     }
 
     /** The directories above {@code place}, without those it shares with the member's file. */
@@ -59,7 +60,7 @@ record LocalCertificates(LocalMemberFiles look, Path file, String name, Set<Stri
         return shared;
     }
 
-    private static String folder(Path path) {
+    private static String directory(Path path) {
         Path parent = path.getParent();
         return parent == null ? "" : String.valueOf(parent.getFileName());
     }

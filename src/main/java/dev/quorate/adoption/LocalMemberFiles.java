@@ -127,8 +127,8 @@ record LocalMemberFiles(
                         file + " must be a regular file of at most " + (LONGEST >> 20) + " MiB",
                         "specify the file that configures the member, or use - to read it from standard input"));
         texts.put(file, text);
-        Path folder = file.toAbsolutePath().getParent();
-        if (UnitFile.isUnit(text) && folder != null) {
+        Path directory = file.toAbsolutePath().getParent();
+        if (UnitFile.isUnit(text) && directory != null) {
             String name = String.valueOf(file.getFileName()).replaceFirst("\\.service$", "");
             String filled = new UnitName(name, Optional.empty()).fill(text);
             for (Path named : UnitFile.parse(filled).variableFiles()) {
@@ -137,7 +137,7 @@ record LocalMemberFiles(
                     texts.putAll(texts(beside));
                 }
             }
-            DropIns.foldersOf(file).stream().filter(Files::isDirectory).forEach(each -> texts.putAll(texts(each)));
+            DropIns.directoriesOf(file).stream().filter(Files::isDirectory).forEach(each -> texts.putAll(texts(each)));
         }
         return texts;
     }

@@ -81,8 +81,10 @@ record WrittenMember(LocalMemberFiles look, Path file, Optional<Path> unit, Etcd
     }
 
     private static Optional<Path> unitOf(Path file, LocalMemberFiles look, Path source) {
-        for (Path folder = file.getParent(); folder != null && folder.startsWith(source); folder = folder.getParent()) {
-            Path place = folder;
+        for (Path directory = file.getParent();
+                directory != null && directory.startsWith(source);
+                directory = directory.getParent()) {
+            Path place = directory;
             List<Path> near = look.units().keySet().stream()
                     .filter(unit -> place.equals(unit.getParent()))
                     .toList();
@@ -138,11 +140,11 @@ record WrittenMember(LocalMemberFiles look, Path file, Optional<Path> unit, Etcd
 
     /** The name of the file, or of its directory if the file has a usual name such as {@code etcd.conf}. */
     private String placeName() {
-        Path folder = file.toAbsolutePath().getParent();
+        Path directory = file.toAbsolutePath().getParent();
         String stem = stem(file);
         boolean usual = stem.equals("etcd") || stem.startsWith("etcd.conf");
-        return usual && folder != null && folder.getFileName() != null && !file.equals(look.onlyFile())
-                ? folder.getFileName().toString()
+        return usual && directory != null && directory.getFileName() != null && !file.equals(look.onlyFile())
+                ? directory.getFileName().toString()
                 : stem;
     }
 

@@ -251,7 +251,7 @@ public final class SharedServices implements AutoCloseable {
         ContinuousBackups backups = backups();
         var journal = new UndoJournal(home(), sessions(), clock());
         return new ClusterPast(
-                backups, new SeenRevisions(sizes(), journal, backups.locations().folder()), clock());
+                backups, new SeenRevisions(sizes(), journal, backups.locations().directoryPath()), clock());
     }
 
     public Passphrases passphrases() {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CertificateRemarksTest {
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void saysOfCertificatesNextToTheFilesWhatPkiLintWould() throws Exception {
@@ -33,7 +33,7 @@ class CertificateRemarksTest {
             """);
         signed();
 
-        Adoption adoption = new MemberFiles(folder.resolve("etcd.conf.yml"))
+        Adoption adoption = new MemberFiles(directory.resolve("etcd.conf.yml"))
                 .adopt("prod", Optional.of(new EtcdVersion(3, 5, 30)), SshSpec.UNSET);
 
         assertThat(adoption.remarks())
@@ -52,7 +52,7 @@ class CertificateRemarksTest {
 
     /** A root in ca.pem; the server's is signed by an intermediate that is left out, the peer's file has it. */
     private void signed() throws IOException {
-        String at = folder + "/";
+        String at = directory + "/";
         write("ca.ext", "basicConstraints=critical,CA:TRUE\nkeyUsage=keyCertSign\n");
         write("peer.ext", "subjectAltName=DNS:10.0.0.1\nextendedKeyUsage=serverAuth,clientAuth\n");
         write("server.ext", "extendedKeyUsage=serverAuth,clientAuth\n");
@@ -87,12 +87,12 @@ class CertificateRemarksTest {
         sign("peer", "middle", "peer.ext", "-1");
         write(
                 "peer.pem",
-                Files.readString(folder.resolve("peer.pem")) + Files.readString(folder.resolve("middle.pem")));
-        Files.delete(folder.resolve("middle.pem"));
+                Files.readString(directory.resolve("peer.pem")) + Files.readString(directory.resolve("middle.pem")));
+        Files.delete(directory.resolve("middle.pem"));
     }
 
     private void sign(String name, String by, String extensions, String days) {
-        String at = folder + "/";
+        String at = directory + "/";
         OpenSsl.output(
                 "x509",
                 "-req",
@@ -112,7 +112,7 @@ class CertificateRemarksTest {
     }
 
     private void write(String name, String text) throws IOException {
-        Files.createDirectories(folder.resolve(name).getParent());
-        Files.writeString(folder.resolve(name), text);
+        Files.createDirectories(directory.resolve(name).getParent());
+        Files.writeString(directory.resolve(name), text);
     }
 }

@@ -63,15 +63,15 @@ public final class MemberFilesFuzzer implements Fuzzer {
         String dropIn = mutations.of(UNITS);
         String file = mutations.of(FILES);
         round.input(unit + "\n=== drop-in\n" + dropIn + "\n=== file\n" + file);
-        Path folder = Files.createDirectories(round.folder().resolve("etcd.service.d"));
-        write(round.folder().resolve("etcd.service"), unit);
-        write(round.folder().resolve(round.random().nextBoolean() ? "etcd" : "etcd.yml"), file);
+        Path directory = Files.createDirectories(round.directory().resolve("etcd.service.d"));
+        write(round.directory().resolve("etcd.service"), unit);
+        write(round.directory().resolve(round.random().nextBoolean() ? "etcd" : "etcd.yml"), file);
         if (round.random().nextBoolean()) {
-            write(folder.resolve("10.conf"), dropIn);
+            write(directory.resolve("10.conf"), dropIn);
         }
 
         Adoption adoption =
-                new MemberFiles(round.folder()).adopt("prod", Optional.of(new EtcdVersion(3, 5, 30)), SshSpec.UNSET);
+                new MemberFiles(round.directory()).adopt("prod", Optional.of(new EtcdVersion(3, 5, 30)), SshSpec.UNSET);
         adoption.remarks().forEach(remark -> round.shown(Visible.text(remark)));
         SpecWriter.write(adoption.spec(), "imported");
     }

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 class MemberFilesTest {
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void readsOneFileOfVariablesForEachMember() throws Exception {
@@ -74,7 +74,7 @@ class MemberFilesTest {
     }
 
     @Test
-    void readsOneUnitForAllWithVariablesInAFolderForEach() throws Exception {
+    void readsOneUnitForAllWithVariablesInADirectoryForEach() throws Exception {
         write("etcd3.service", """
             [Service]
             User=etcd
@@ -122,7 +122,7 @@ class MemberFilesTest {
             """);
         certificate("etcd1.pem", "/O=San Diego/CN=etcd1", "subjectAltName=DNS:etcd1.vagrant");
 
-        Adoption adoption = new MemberFiles(folder.resolve("etcd.conf.yml"))
+        Adoption adoption = new MemberFiles(directory.resolve("etcd.conf.yml"))
                 .adopt("prod", Optional.of(new EtcdVersion(3, 4, 23)), SshSpec.UNSET);
 
         assertThat(adoption.spec().members()).extracting(NodeSpec::name).containsExactly("etcd1", "etcd2");
@@ -138,7 +138,7 @@ class MemberFilesTest {
     }
 
     @Test
-    void findsCertificatesInAFolderOfAllMembersAndInOneOfEachBelowIt() throws Exception {
+    void findsCertificatesInADirectoryOfAllMembersAndInOneOfEachBelowIt() throws Exception {
         for (int number = 1; number <= 2; number++) {
             write("etcd" + number + "/etcd.conf.yml", """
                 name: etcd%1$d
@@ -262,7 +262,7 @@ class MemberFilesTest {
                 "[Service]\nEnvironment=ETCD_NAME=n1\nEnvironmentFile=-/etc/default/%p\nExecStart=/usr/bin/etcd\n");
         write("etcd", "ETCD_INITIAL_ADVERTISE_PEER_URLS=http://10.0.0.1:2380\n");
 
-        Adoption adoption = new MemberFiles(folder.resolve("etcd.service"))
+        Adoption adoption = new MemberFiles(directory.resolve("etcd.service"))
                 .adopt("prod", Optional.of(new EtcdVersion(3, 5, 30)), SshSpec.UNSET);
 
         assertThat(adoption.spec().members()).containsExactly(NodeSpec.of("n1", "10.0.0.1"));
@@ -273,7 +273,7 @@ class MemberFilesTest {
         write("etcd.service", "[Service]\nEnvironmentFile=/etc/default/etcd\nExecStart=/usr/bin/etcd --name=n1\n");
 
         assertThatThrownBy(this::adopt)
-                .hasMessage(folder.resolve("etcd.service")
+                .hasMessage(directory.resolve("etcd.service")
                         + " has no address for n1: the unit refers to /etc/default/etcd, which was not found");
     }
 
@@ -298,25 +298,25 @@ class MemberFilesTest {
                 "README.md",
                 "# Setting up\n\nWrite this file on each host\n\nETCD_NAME=a\n\nand start the service there\n");
 
-        assertThatThrownBy(this::adopt).hasMessage("no file in " + folder + " configures a member");
+        assertThatThrownBy(this::adopt).hasMessage("no file in " + directory + " configures a member");
     }
 
     @Test
-    void refusesFoldersOfNoMemberAndOfTwoClusters() throws Exception {
+    void refusesDirectoriesOfNoMemberAndOfTwoClusters() throws Exception {
         write("readme.txt", "prose");
         write("cluster.service", "[Service]\nExecStart=/usr/bin/sleep 1\n");
 
-        assertThatThrownBy(this::adopt).hasMessage("no file in " + folder + " configures a member");
+        assertThatThrownBy(this::adopt).hasMessage("no file in " + directory + " configures a member");
 
         write("one/etcd.conf.yml", "name: a\nlisten-peer-urls: https://10.0.0.1:2380\n");
         write("two/etcd.conf.yml", "name: a\nlisten-peer-urls: https://10.0.0.2:2380\n");
         assertThatThrownBy(this::adopt)
-                .hasMessage(folder.resolve("two/etcd.conf.yml") + " configures the member a a second time");
+                .hasMessage(directory.resolve("two/etcd.conf.yml") + " configures the member a a second time");
     }
 
     private Adoption adopt() {
         Adoption adoption =
-                new MemberFiles(folder).adopt("prod", Optional.of(new EtcdVersion(3, 5, 30)), SshSpec.UNSET);
+                new MemberFiles(directory).adopt("prod", Optional.of(new EtcdVersion(3, 5, 30)), SshSpec.UNSET);
         String written = SpecWriter.write(adoption.spec(), "imported");
         assertThat(SpecWriter.write(ClusterDocument.parse(Path.of("x"), written).spec(), "imported"))
                 .isEqualTo(written);
@@ -324,7 +324,7 @@ class MemberFilesTest {
     }
 
     private void certificate(String name, String subject, String extension) throws IOException {
-        Files.createDirectories(folder.resolve(name).getParent());
+        Files.createDirectories(directory.resolve(name).getParent());
         OpenSsl.output(
                 "req",
                 "-x509",
@@ -332,7 +332,7 @@ class MemberFilesTest {
                 "rsa:2048",
                 "-nodes",
                 "-keyout",
-                folder.resolve("k.key"),
+                directory.resolve("k.key"),
                 "-days",
                 "30",
                 "-subj",
@@ -340,11 +340,11 @@ class MemberFilesTest {
                 "-addext",
                 extension,
                 "-out",
-                folder.resolve(name));
+                directory.resolve(name));
     }
 
     private void write(String name, String text) throws IOException {
-        Files.createDirectories(folder.resolve(name).getParent());
-        Files.writeString(folder.resolve(name), text);
+        Files.createDirectories(directory.resolve(name).getParent());
+        Files.writeString(directory.resolve(name), text);
     }
 }

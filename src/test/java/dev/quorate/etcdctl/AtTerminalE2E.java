@@ -28,7 +28,7 @@ class AtTerminalE2E {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final Path real = EtcdBinaries.etcdctl(EtcdBinaries.V3_5);
-    private Path folder;
+    private Path directory;
     private Path ours;
     private EtcdCluster cluster;
 
@@ -41,8 +41,8 @@ class AtTerminalE2E {
 
     @BeforeAll
     void start(@TempDir Path temporary) throws IOException {
-        folder = temporary;
-        ours = Files.createSymbolicLink(folder.resolve("etcdctl"), Path.of(BuiltProgram.PROGRAM));
+        directory = temporary;
+        ours = Files.createSymbolicLink(directory.resolve("etcdctl"), Path.of(BuiltProgram.PROGRAM));
         cluster = EtcdCluster.of(EtcdBinaries.V3_5).members(1).start();
     }
 
@@ -113,7 +113,7 @@ class AtTerminalE2E {
 
     @Test
     void etcdctlsErrorComesBeforeTheExplanation() throws Exception {
-        List<String> line = List.of("--endpoints=unix://" + folder + "/none", "--command-timeout=300ms", "get", "a");
+        List<String> line = List.of("--endpoints=unix://" + directory + "/none", "--command-timeout=300ms", "get", "a");
 
         Ending theirs = end(terminal(real, line).start());
         Ending mine = end(terminal(Path.of(BuiltProgram.PROGRAM), line)
@@ -179,7 +179,7 @@ class AtTerminalE2E {
         command.addAll(words);
         return TerminalDriver.program(command)
                 .timeout(TIMEOUT)
-                .environment("QUORATE_HOME", folder.resolve("home").toString());
+                .environment("QUORATE_HOME", directory.resolve("home").toString());
     }
 
     private long places(String queue) {
@@ -193,6 +193,6 @@ class AtTerminalE2E {
         List<String> command = new ArrayList<>(List.of(real.toString()));
         command.addAll(cluster.etcdctlFlags());
         command.addAll(List.of(words));
-        return Shell.run(folder, command);
+        return Shell.run(directory, command);
     }
 }

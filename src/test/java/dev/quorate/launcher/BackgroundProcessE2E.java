@@ -106,7 +106,7 @@ class BackgroundProcessE2E {
     }
 
     @Test
-    void aFolderThatOthersCanReadIsNotUsed() throws Exception {
+    void aDirectoryThatOthersCanReadIsNotUsed() throws Exception {
         String output = scripts.run("q put open 1; chmod 755 $XDG_RUNTIME_DIR/*; q get open");
 
         assertThat(output).matches("OK\nWarning: QUORATE_PERSIST is ignored: .* with mode 700\nopen\n1\n");

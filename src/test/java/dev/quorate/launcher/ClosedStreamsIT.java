@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ClosedStreamsIT {
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @ParameterizedTest
     @CsvSource({
@@ -31,8 +31,8 @@ class ClosedStreamsIT {
         "bash, <&- >&- 2>&-, ''",
     })
     void isRefusedBeforeAFileTakesItsPlace(String shell, String closing, String error) throws Exception {
-        Path output = folder.resolve("output");
-        Path errors = folder.resolve("errors");
+        Path output = directory.resolve("output");
+        Path errors = directory.resolve("errors");
         String line = "exec setsid " + shell + " scripts/quorate version " + closing;
 
         Process process = new ProcessBuilder("bash", "-c", line)
@@ -49,14 +49,14 @@ class ClosedStreamsIT {
     @Test
     void doesNotStopAWriteUnderTheNameEtcdctl() throws Exception {
         Path etcdctl = Files.createSymbolicLink(
-                folder.resolve("etcdctl"), Path.of("scripts/quorate").toAbsolutePath());
+                directory.resolve("etcdctl"), Path.of("scripts/quorate").toAbsolutePath());
         List<String> closings = List.of("sh $0 >&-", "sh $0 2>&-", "bash $0 <&- >&- 2>&-");
         try (EtcdCluster etcd = EtcdCluster.of(EtcdBinaries.V3_5).start()) {
             for (String closing : closings) {
                 String line = "QUORATE_HOME=home setsid -w " + closing
                         + " $1 --dial-timeout=20s --command-timeout=60s put \"$2\" 1";
                 Shell.run(
-                        folder,
+                        directory,
                         List.of(
                                 "bash",
                                 "-c",

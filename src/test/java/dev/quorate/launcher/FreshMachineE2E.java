@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FreshMachineE2E {
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @ParameterizedTest
     @ValueSource(strings = {"bookworm", "trixie"})
@@ -46,8 +46,8 @@ class FreshMachineE2E {
     private record Result(int status, String output, String error) {}
 
     private Result run(Path script, String... arguments) throws IOException, InterruptedException {
-        Path output = folder.resolve("output");
-        Path error = folder.resolve("error");
+        Path output = directory.resolve("output");
+        Path error = directory.resolve("error");
         ProcessBuilder builder = new ProcessBuilder(script.toAbsolutePath().toString());
         builder.command().addAll(List.of(arguments));
         int status = builder.redirectOutput(output.toFile())

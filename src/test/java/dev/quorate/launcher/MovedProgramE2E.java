@@ -13,23 +13,23 @@ import org.junit.jupiter.api.io.TempDir;
 class MovedProgramE2E {
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void runsWithoutAWordAboutItsCache() throws Exception {
-        Files.createDirectory(folder.resolve("target"));
-        Shell.run(folder, List.of("cp", "-r", absolute("scripts"), "."));
-        Shell.run(folder, List.of("cp", "-r", absolute("target/quorate"), "target"));
+        Files.createDirectory(directory.resolve("target"));
+        Shell.run(directory, List.of("cp", "-r", absolute("scripts"), "."));
+        Shell.run(directory, List.of("cp", "-r", absolute("target/quorate"), "target"));
         ProcessBuilder builder = new ProcessBuilder("scripts/quorate", "version")
-                .directory(folder.toFile())
+                .directory(directory.toFile())
                 .redirectErrorStream(true)
-                .redirectOutput(folder.resolve("output").toFile());
-        builder.environment().put("QUORATE_HOME", folder.resolve("home").toString());
+                .redirectOutput(directory.resolve("output").toFile());
+        builder.environment().put("QUORATE_HOME", directory.resolve("home").toString());
 
         int status = builder.start().waitFor();
 
         assertThat(status).isZero();
-        assertThat(folder.resolve("output"))
+        assertThat(directory.resolve("output"))
                 .content()
                 .startsWith("etcdctl version: ")
                 .doesNotContain("[error]");

@@ -28,7 +28,7 @@ class PackagesE2E {
     private static final String CACHED = "QUORATE_JAVA_OPTIONS=-XX:AOTMode=on ";
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void theDebInstallsAndPlaysTheReadme() throws Exception {
@@ -89,11 +89,11 @@ class PackagesE2E {
         run("git", "clone", "-q", "file://" + CHECKOUT, "a clone");
 
         String said = run("a clone/scripts/install", "--prefix", "a prefix");
-        Path jar = Files.move(folder.resolve("a clone/target/quorate/quorate.jar"), folder.resolve("second.jar"));
+        Path jar = Files.move(directory.resolve("a clone/target/quorate/quorate.jar"), directory.resolve("second.jar"));
         run("rm", "-rf", "a clone");
-        host.export("PATH=" + host.receive(folder.resolve("a prefix")) + "/bin:$PATH");
+        host.export("PATH=" + host.receive(directory.resolve("a prefix")) + "/bin:$PATH");
 
-        assertThat(said).contains("Installed quorate 1.0.0 as " + folder.resolve("a prefix/bin/quorate"));
+        assertThat(said).contains("Installed quorate 1.0.0 as " + directory.resolve("a prefix/bin/quorate"));
         assertThat(host.run(CACHED + "quorate --version")).isEqualTo("quorate 1.0.0\n");
         host.playReadme();
         host.useKeptProcess();
@@ -128,12 +128,12 @@ class PackagesE2E {
     private void pack(String... arguments) {
         List<String> command = new ArrayList<>(List.of(CHECKOUT + "/scripts/package", "--no-build", "--output", "."));
         command.addAll(List.of(arguments));
-        Shell.run(folder, command);
+        Shell.run(directory, command);
         run("sha256sum", "--check", "SHA256SUMS");
     }
 
     private Path packed(String start) throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
+        try (Stream<Path> files = Files.list(directory)) {
             return files.filter(file -> file.getFileName().toString().startsWith(start))
                     .findFirst()
                     .orElseThrow();
@@ -141,6 +141,6 @@ class PackagesE2E {
     }
 
     private String run(String... command) {
-        return Shell.run(folder, List.of(command));
+        return Shell.run(directory, List.of(command));
     }
 }

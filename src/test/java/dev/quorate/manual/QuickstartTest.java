@@ -14,8 +14,8 @@ class QuickstartTest {
     /** The scripts that build and start something are not in the directory: it would fail if it called one. */
     @ParameterizedTest
     @ValueSource(strings = {"-h", "--help"})
-    void showsHelpAndDoesNothingElse(String flag, @TempDir Path folder) throws Exception {
-        Path script = Files.copy(Path.of("scripts/quickstart"), folder.resolve("quickstart"));
+    void showsHelpAndDoesNothingElse(String flag, @TempDir Path directory) throws Exception {
+        Path script = Files.copy(Path.of("scripts/quickstart"), directory.resolve("quickstart"));
 
         Process started = new ProcessBuilder("bash", script.toString(), flag)
                 .redirectErrorStream(true)

@@ -60,8 +60,8 @@ public final class ProgramTexts {
         text.lines().forEach(line -> texts.add(new Text(String.valueOf(file.getFileName()), line)));
     }
 
-    private static List<Path> files(String folder, String pattern) throws IOException {
-        try (Stream<Path> files = Files.walk(MAIN.resolve(folder))) {
+    private static List<Path> files(String directory, String pattern) throws IOException {
+        try (Stream<Path> files = Files.walk(MAIN.resolve(directory))) {
             return files.filter(file -> file.toString().matches(pattern)).toList();
         }
     }

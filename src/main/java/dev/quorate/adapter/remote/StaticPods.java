@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * or restarted from here, as the edit of a unit does.
  */
 public record StaticPods(Host host) implements Services {
-    public static final Path FOLDER = Path.of("/etc/kubernetes/manifests");
+    public static final Path DIRECTORY = Path.of("/etc/kubernetes/manifests");
     public static final String SUFFIX = ".yaml";
     public static final ShellScript SCRIPT =
             ShellScript.file("static-pod", "manage a static pod").withProcessFunctions();
@@ -35,7 +35,7 @@ public record StaticPods(Host host) implements Services {
 
     /** Where the manifest of a pod is while it is stopped. */
     public static Path stoppedManifest(String pod) {
-        return FOLDER.resolveSibling(pod + ".stopped");
+        return DIRECTORY.resolveSibling(pod + ".stopped");
     }
 
     /** Empty if the manifest is nowhere to be found. */
@@ -105,7 +105,7 @@ public record StaticPods(Host host) implements Services {
     public List<Path> changedSinceStart(String pod, Path program, List<Path> files) throws InterruptedException {
 
         Object[] others =
-                files.stream().filter(file -> !file.startsWith(FOLDER)).toArray();
+                files.stream().filter(file -> !file.startsWith(DIRECTORY)).toArray();
         return read(pod, "changed", others).map(Path::of).toList();
     }
 

@@ -93,16 +93,16 @@ public final class PemFiles {
     }
 
     /**
-     * The first certificate of each file in {@code folder} that has a certificate's file extension, by file. Files that cannot
+     * The first certificate of each file in {@code directory} that has a certificate's file extension, by file. Files that cannot
      * be read as certificates are skipped.
      */
-    public static Map<Path, Certificate> inFolder(Path folder) {
+    public static Map<Path, Certificate> inDirectory(Path directory) {
         Map<Path, Certificate> found = new TreeMap<>();
-        try (Stream<Path> files = Files.list(folder)) {
+        try (Stream<Path> files = Files.list(directory)) {
             files.filter(file -> file.toString().matches(".*\\.(crt|pem|cert|cer)"))
                     .forEach(file -> ifCertificate(file).ifPresent(certificate -> found.put(file, certificate)));
         } catch (IOException e) {
-            throw DirectoryFailures.of("read", folder, e);
+            throw DirectoryFailures.of("read", directory, e);
         }
         return found;
     }

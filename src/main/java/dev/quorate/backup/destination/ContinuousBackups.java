@@ -81,7 +81,7 @@ public record ContinuousBackups(StateDirectory home, Sessions sessions, Snapshot
 
     /** Whether {@code word} names a directory, here or elsewhere, and not a snapshot file. */
     public boolean isPlace(String word) {
-        Path path = Path.of(locations.folder().resolved(word));
+        Path path = Path.of(locations.directoryPath().resolved(word));
         if (Files.exists(path)) {
             return Files.isDirectory(path)
                     && !Series.among(new LocalStorage(path).names()).isEmpty();

@@ -33,7 +33,7 @@ public final class DestinationFiles implements AutoCloseable {
 
     private final SnapshotStorage storage;
     private final Lazy<WorkDirectory> work;
-    private final Map<StoredChangeFile, Path> folders = new HashMap<>();
+    private final Map<StoredChangeFile, Path> directories = new HashMap<>();
     private final Map<String, String> damaged = new HashMap<>();
 
     public DestinationFiles(SnapshotStorage storage, StateDirectory home) {
@@ -53,11 +53,11 @@ public final class DestinationFiles implements AutoCloseable {
     /** Fetches several at once, which is much faster than one by one. */
     void fetch(List<StoredChangeFile> files) throws InterruptedException {
         List<StoredChangeFile> wanted =
-                files.stream().filter(file -> !folders.containsKey(file)).toList();
+                files.stream().filter(file -> !directories.containsKey(file)).toList();
         if (!wanted.isEmpty()) {
-            Path folder = fetchAll(
+            Path directory = fetchAll(
                     wanted.stream().flatMap(file -> file.parts().stream()).toList());
-            wanted.forEach(file -> folders.put(file, folder));
+            wanted.forEach(file -> directories.put(file, directory));
         }
     }
 
@@ -83,15 +83,15 @@ public final class DestinationFiles implements AutoCloseable {
 
     /** Like {@link #read}, for a file that has been fetched. */
     ChangeFileSummary readFetched(StoredChangeFile file, Optional<Consumer<ChangeBatch>> batches) {
-        Path folder = Objects.requireNonNull(folders.get(file));
-        Path whole = folder.resolve(file.name().text());
+        Path directory = Objects.requireNonNull(directories.get(file));
+        Path whole = directory.resolve(file.name().text());
         return SnapshotFaults.reading(whole, () -> {
-            if (Files.exists(whole) && Files.size(whole) >= endOfPieces(file, folder)) {
+            if (Files.exists(whole) && Files.size(whole) >= endOfPieces(file, directory)) {
                 return ChangeFileReader.read(whole, file.name().text(), batches);
             }
             return file.pieces().isEmpty()
                     ? ChangeFileSummary.unreadable(absence(file.name().text()))
-                    : readPieces(file, folder, batches);
+                    : readPieces(file, directory, batches);
         });
     }
 
@@ -101,22 +101,22 @@ public final class DestinationFiles implements AutoCloseable {
     }
 
     /** If the whole file is shorter than this, its upload was interrupted. */
-    private static long endOfPieces(StoredChangeFile file, Path folder) {
+    private static long endOfPieces(StoredChangeFile file, Path directory) {
         return file.pieces().stream()
                 .mapToLong(offset -> offset
-                        + folder.resolve(file.name().piece(offset)).toFile().length())
+                        + directory.resolve(file.name().piece(offset)).toFile().length())
                 .max()
                 .orElse(0);
     }
 
-    private ChangeFileSummary readPieces(StoredChangeFile file, Path folder, Optional<Consumer<ChangeBatch>> batches)
+    private ChangeFileSummary readPieces(StoredChangeFile file, Path directory, Optional<Consumer<ChangeBatch>> batches)
             throws IOException {
         Path joined = work().resolve("joined");
         long size = 0;
         Files.deleteIfExists(joined);
         try (OutputStream out = Channels.newOutputStream(PrivateFiles.open(joined))) {
             for (long offset : file.pieces()) {
-                Path piece = folder.resolve(file.name().piece(offset));
+                Path piece = directory.resolve(file.name().piece(offset));
                 if (offset == size && Files.exists(piece)) {
                     size += Files.copy(piece, out);
                 }
@@ -171,7 +171,7 @@ public final class DestinationFiles implements AutoCloseable {
 
     /** Deletes the copies, to make room for others. */
     void discardCopies() {
-        folders.clear();
+        directories.clear();
         work.ifMade(directory -> SnapshotFaults.reading(directory.path(), () -> {
             try (Stream<Path> copies = Files.list(directory.path())) {
                 for (Path copy : copies.toList()) {

@@ -42,7 +42,7 @@ import java.util.regex.Pattern;
  * @param hosts connects to a host by SSH
  */
 public record SnapshotLocations(
-        SnapshotDirectory folder,
+        SnapshotDirectory directoryPath,
         ClusterChoice clusters,
         Function<SshSettings, Host> hosts,
         Function<String, SnapshotStorage> rclone) {
@@ -98,7 +98,7 @@ public record SnapshotLocations(
 
     /** The directory that {@code word} names, else that of the cluster in use on this machine. */
     public SnapshotStorage directory(Optional<String> word) throws InterruptedException {
-        return word.isPresent() ? directory(word.get()) : new LocalStorage(folder.created());
+        return word.isPresent() ? directory(word.get()) : new LocalStorage(directoryPath.created());
     }
 
     public SnapshotStorage directory(String word) throws InterruptedException {
@@ -170,7 +170,7 @@ public record SnapshotLocations(
      * @throws OperatorException if there is none
      */
     public Found snapshot(String word, Consumer<String> notes) throws InterruptedException {
-        Path local = Path.of(folder.resolved(word));
+        Path local = Path.of(directoryPath.resolved(word));
         if (Files.isRegularFile(local)) {
             return new Found(
                     new LocalStorage(local.resolveSibling("")),
@@ -198,8 +198,8 @@ public record SnapshotLocations(
     }
 
     private Optional<StoredSnapshot> newest(SnapshotStorage storage, List<StoredSnapshot> all, Consumer<String> notes) {
-        Optional<StoredSnapshot> newest =
-                DataLoss.withoutEmptied(all, folder.revisionRecord()).stream().findFirst();
+        Optional<StoredSnapshot> newest = DataLoss.withoutEmptied(all, directoryPath.revisionRecord()).stream()
+                .findFirst();
         if (newest.isPresent() && !newest.get().equals(all.getFirst())) {
             notes.accept(
                     "warning: the snapshots after %s are skipped, because the cluster had lost its data by then; to use the newest of them, specify %s"
@@ -212,11 +212,12 @@ public record SnapshotLocations(
 
     /** Opens the snapshot that {@code word} names. One on a host or in a bucket is fetched first. */
     public OpenedSnapshot open(String word) throws InterruptedException {
-        if (Files.exists(Path.of(folder.resolved(word))) || !(isElsewhere(word) || ScheduledSnapshots.isName(word))) {
-            return folder.open(word);
+        if (Files.exists(Path.of(directoryPath.resolved(word)))
+                || !(isElsewhere(word) || ScheduledSnapshots.isName(word))) {
+            return directoryPath.open(word);
         }
         Found found = snapshot(word, _ -> {});
-        return OpenedSnapshot.fetched(found.storage(), found.snapshot(), folder.home());
+        return OpenedSnapshot.fetched(found.storage(), found.snapshot(), directoryPath.home());
     }
 
     /** A missing file such as {@code 10:42.db} is not taken for one on a host. */
@@ -241,8 +242,8 @@ public record SnapshotLocations(
         }
         return ScheduledSnapshots.of(
                 cluster.get(),
-                new InstalledServices(
-                        new ClusterDirectory(folder.home().cluster(cluster.get().name()))),
+                new InstalledServices(new ClusterDirectory(
+                        directoryPath.home().cluster(cluster.get().name()))),
                 name -> member(cluster.get(), name),
                 rclone);
     }

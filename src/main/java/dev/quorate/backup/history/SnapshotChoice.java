@@ -47,7 +47,7 @@ public record SnapshotChoice(ContinuousBackups backups, SeenRevisions seen, Cloc
             return fromDirectory(word, time.get(), notes);
         }
         OpenedSnapshot opened = time.isPresent()
-                ? backups.locations().folder().open(word)
+                ? backups.locations().directoryPath().open(word)
                 : backups.locations().open(word);
         try {
             Path stored = opened.file().shown();

@@ -124,7 +124,7 @@ record PartialSalvage(LogReplay replay, UsablePart part, CombinedData others) {
     }
 
     private long write(MemberLog onto, Path local) throws IOException, InterruptedException {
-        PrivateFiles.createFolder(local.toAbsolutePath().resolveSibling(""));
+        PrivateFiles.createDirectory(local.toAbsolutePath().resolveSibling(""));
         Files.deleteIfExists(local);
         try (OutputStream out = new BufferedOutputStream(Channels.newOutputStream(PrivateFiles.open(local)))) {
             return replay.member().reader().transfer(replay.member().logDirectory(), part, onto, out);

@@ -28,7 +28,7 @@ public final class DownloadedSnapshot {
             throws InterruptedException {
         Path part = file.resolveSibling(file.getFileName() + ".part");
         try {
-            PrivateFiles.createFolder(file.toAbsolutePath().resolveSibling(""));
+            PrivateFiles.createDirectory(file.toAbsolutePath().resolveSibling(""));
             Files.deleteIfExists(part);
             try (OutputStream out = Channels.newOutputStream(PrivateFiles.open(part))) {
                 MessageDigest digest = Sha256.digest();

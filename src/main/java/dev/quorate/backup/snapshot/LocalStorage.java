@@ -94,7 +94,7 @@ public record LocalStorage(Path directory) implements SnapshotStorage {
     @Override
     public void store(Path file, String name) {
         try {
-            PrivateFiles.createFolder(directory);
+            PrivateFiles.createDirectory(directory);
             AtomicFile.replace(directory.resolve(name), draft -> {
                 try (OutputStream out = Channels.newOutputStream(PrivateFiles.open(draft))) {
                     Files.copy(file, out);

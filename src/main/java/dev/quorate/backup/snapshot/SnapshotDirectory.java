@@ -57,8 +57,8 @@ public record SnapshotDirectory(StateDirectory home, Sessions sessions, Clock cl
     /** Resolves {@code word}: an existing file, else a snapshot in this directory. */
     public String resolved(String word) {
         return directory()
-                .filter(folder -> !word.contains("/") && !Files.exists(Path.of(word)))
-                .map(folder -> folder.resolve(word))
+                .filter(directory -> !word.contains("/") && !Files.exists(Path.of(word)))
+                .map(directory -> directory.resolve(word))
                 .filter(Files::isRegularFile)
                 .map(Path::toString)
                 .orElse(word);
@@ -80,15 +80,15 @@ public record SnapshotDirectory(StateDirectory home, Sessions sessions, Clock cl
 
     /** This directory, which is created if it is missing. */
     public Path created() {
-        Path folder = directory()
+        Path directory = directory()
                 .orElseThrow(() -> OperatorException.of(
                         ExitCode.BAD_ARGUMENTS, "no context is in use, so you must specify a snapshot directory"));
         try {
-            PrivateFiles.createFolder(folder);
+            PrivateFiles.createDirectory(directory);
         } catch (IOException e) {
-            throw SnapshotFaults.unwritable(folder, e);
+            throw SnapshotFaults.unwritable(directory, e);
         }
-        return folder;
+        return directory;
     }
 
     /** The file names in this directory, for completion; empty if it cannot be read. */
@@ -100,7 +100,7 @@ public record SnapshotDirectory(StateDirectory home, Sessions sessions, Clock cl
     public List<StoredSnapshot> kept() {
         try {
             return directory().stream()
-                    .flatMap(folder -> new LocalStorage(folder).snapshots().stream())
+                    .flatMap(directory -> new LocalStorage(directory).snapshots().stream())
                     .sorted(StoredSnapshot.NEWEST_FIRST)
                     .toList();
         } catch (OperatorException e) {

@@ -24,7 +24,7 @@ public record WorkDirectory(Path path) implements AutoCloseable {
     public static WorkDirectory in(StateDirectory home) {
         Path parent = home.clusters().resolveSibling("tmp").toAbsolutePath();
         try {
-            PrivateFiles.createFolder(parent);
+            PrivateFiles.createDirectory(parent);
             try (Stream<Path> others = Files.list(parent)) {
                 others.filter(WorkDirectory::isAbandoned).forEach(other -> new WorkDirectory(other).close());
             }

@@ -35,14 +35,14 @@ public final class NamedFile {
     public static boolean belongsToProcess(Path file) throws IOException {
         Path step = file;
         for (int links = 0; links < MOST_LINKS; links++) {
-            Path folder = step.resolveSibling(".").toRealPath();
-            if (folder.startsWith("/proc") || step.startsWith("/proc/self")) {
+            Path directory = step.resolveSibling(".").toRealPath();
+            if (directory.startsWith("/proc") || step.startsWith("/proc/self")) {
                 return true;
             }
             if (!Files.isSymbolicLink(step)) {
                 return false;
             }
-            step = folder.resolve(Files.readSymbolicLink(step));
+            step = directory.resolve(Files.readSymbolicLink(step));
         }
         return false;
     }

@@ -26,7 +26,7 @@ public final class AtomicFile {
 
     /** Writes a file that only its owner can read. Creates its directory if needed. */
     public static void write(Path file, String text) throws IOException {
-        PrivateFiles.createFolder(PrivateFiles.folder(file));
+        PrivateFiles.createDirectory(PrivateFiles.directory(file));
         write(file, text.getBytes(StandardCharsets.UTF_8), _ -> {});
     }
 
@@ -40,26 +40,26 @@ public final class AtomicFile {
 
     /** @param preparation creates the new file */
     public static void replace(Path file, Preparation preparation) throws IOException {
-        Path folder = PrivateFiles.folder(file);
+        Path directory = PrivateFiles.directory(file);
         String prefix = "." + file.getFileName() + ".";
-        removeLeftovers(folder, prefix);
-        Path draft =
-                folder.resolve(prefix + PROCESS + "-" + Thread.currentThread().threadId() + ".new");
+        removeLeftovers(directory, prefix);
+        Path draft = directory.resolve(
+                prefix + PROCESS + "-" + Thread.currentThread().threadId() + ".new");
         // A killed process can have had the id of this one, as ids are reused in containers.
         Files.deleteIfExists(draft);
         try {
             preparation.prepare(draft);
             Disk.flush(draft);
             Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
-            Disk.flush(folder);
+            Disk.flush(directory);
         } finally {
             Files.deleteIfExists(draft);
         }
     }
 
     /** Removes temporary files of processes that were killed while they wrote the same file. */
-    private static void removeLeftovers(Path folder, String prefix) throws IOException {
-        try (DirectoryStream<Path> drafts = Files.newDirectoryStream(folder, each -> isLeftover(each, prefix))) {
+    private static void removeLeftovers(Path directory, String prefix) throws IOException {
+        try (DirectoryStream<Path> drafts = Files.newDirectoryStream(directory, each -> isLeftover(each, prefix))) {
             for (Path each : drafts) {
                 Files.deleteIfExists(each);
             }

@@ -18,15 +18,15 @@ public final class PrivateFiles {
 
     public static final Set<PosixFilePermission> PERMISSIONS = PosixFilePermissions.fromString("rw-------");
 
-    private static final FileAttribute<?> FOLDER =
+    private static final FileAttribute<?> DIRECTORY =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
 
     private PrivateFiles() {}
 
     /** Creates a directory and its parents if they are missing. */
-    public static void createFolder(Path folder) throws IOException {
-        if (!Files.isDirectory(folder)) {
-            Files.createDirectories(folder, FOLDER);
+    public static void createDirectory(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            Files.createDirectories(directory, DIRECTORY);
         }
     }
 
@@ -35,7 +35,7 @@ public final class PrivateFiles {
         if (Files.exists(file)) {
             return;
         }
-        createFolder(folder(file));
+        createDirectory(directory(file));
         try {
             Files.createFile(file, attribute());
         } catch (FileAlreadyExistsException e) {
@@ -67,7 +67,7 @@ public final class PrivateFiles {
         }
     }
 
-    static Path folder(Path file) {
+    static Path directory(Path file) {
         Path absolute = file.toAbsolutePath();
         Path parent = absolute.getParent();
         return parent == null ? absolute : parent;

@@ -53,7 +53,7 @@ record CopyLogin(OperationContext cluster) implements Step {
         Optional<NodeLayout> source = Optional.empty();
         for (NodeLayout node : cluster.reached()) {
             Optional<Certificate> there =
-                    read(node.host().files(), COPIED.certificate(NodeCertificates.folderOf(node)));
+                    read(node.host().files(), COPIED.certificate(NodeCertificates.directoryOf(node)));
             if (there.isPresent() && there.equals(own)) {
                 return Optional.empty();
             }
@@ -69,10 +69,10 @@ record CopyLogin(OperationContext cluster) implements Step {
     @Override
     public void apply() throws InterruptedException {
         NodeLayout node = source().orElseThrow();
-        Path folder = NodeCertificates.folderOf(node);
+        Path directory = NodeCertificates.directoryOf(node);
         HostFiles here = cluster.tools().here().files();
-        byte[] certificate = node.host().files().read(COPIED.certificate(folder));
-        here.write(cluster.home().memberKey(), node.host().files().read(COPIED.key(folder)), FileAccess.PRIVATE);
+        byte[] certificate = node.host().files().read(COPIED.certificate(directory));
+        here.write(cluster.home().memberKey(), node.host().files().read(COPIED.key(directory)), FileAccess.PRIVATE);
         here.write(cluster.home().memberCertificate(), certificate, FileAccess.PRIVATE);
     }
 

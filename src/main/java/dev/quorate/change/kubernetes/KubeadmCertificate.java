@@ -35,12 +35,12 @@ public enum KubeadmCertificate {
         return profile;
     }
 
-    /** @param folder kubeadm's, usually {@code /etc/kubernetes/pki} */
-    public Path certificate(Path folder) {
-        return folder.resolve(file + ".crt");
+    /** @param directory kubeadm's, usually {@code /etc/kubernetes/pki} */
+    public Path certificate(Path directory) {
+        return directory.resolve(file + ".crt");
     }
 
-    Path key(Path folder) {
-        return folder.resolve(file + ".key");
+    Path key(Path directory) {
+        return directory.resolve(file + ".key");
     }
 }

@@ -15,27 +15,27 @@ import java.util.Optional;
 /**
  * What kubeadm's certificates on one node are now. No key is read.
  *
- * @param folder kubeadm's
+ * @param directory kubeadm's
  * @param found without those that are missing or damaged
  */
-public record NodeCertificates(String member, Path folder, Map<KubeadmCertificate, Certificate> found) {
+public record NodeCertificates(String member, Path directory, Map<KubeadmCertificate, Certificate> found) {
 
     public static NodeCertificates of(NodeLayout layout) throws InterruptedException {
-        Path folder = folderOf(layout);
+        Path directory = directoryOf(layout);
         Map<KubeadmCertificate, Certificate> found = new EnumMap<>(KubeadmCertificate.class);
         for (KubeadmCertificate kind : KubeadmCertificate.values()) {
             layout.host()
                     .files()
-                    .present(kind.certificate(folder))
+                    .present(kind.certificate(directory))
                     .flatMap(file -> PemFiles.chain(file.content()))
                     .map(CertificateChain::leaf)
                     .ifPresent(certificate -> found.put(kind, certificate));
         }
-        return new NodeCertificates(layout.member().name(), folder, found);
+        return new NodeCertificates(layout.member().name(), directory, found);
     }
 
     /** The directory above that of etcd's CA. */
-    static Path folderOf(NodeLayout layout) {
+    static Path directoryOf(NodeLayout layout) {
         return new ClusterCertificates(layout.spec())
                 .authority()
                 .resolve("../..")

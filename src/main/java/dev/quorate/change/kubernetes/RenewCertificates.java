@@ -94,7 +94,7 @@ final class RenewCertificates implements Step {
     private Optional<StepState> obstacle(NodeCertificates node, List<KubeadmCertificate> kinds)
             throws InterruptedException {
         Host host = layout.host();
-        Path key = KubeadmCertificate.AUTHORITY.key(node.folder());
+        Path key = KubeadmCertificate.AUTHORITY.key(node.directory());
         if (host.files().stat(key).isEmpty()) {
             return Optional.of(StepState.blocked(
                     "the CA key " + key + " does not exist",
@@ -113,7 +113,7 @@ final class RenewCertificates implements Step {
                 .filter(kind -> node.get(kind).isEmpty())
                 .findFirst()
                 .map(kind -> StepState.blocked(
-                        kind.certificate(node.folder()) + " is missing or damaged, so kubeadm cannot renew it",
+                        kind.certificate(node.directory()) + " is missing or damaged, so kubeadm cannot renew it",
                         ("move the certificate and its key away, then run 'kubeadm init phase certs %s' on that"
                                         + " node with its kubeadm configuration")
                                 .formatted(kind.word())));
@@ -122,7 +122,7 @@ final class RenewCertificates implements Step {
     @Override
     public void apply() throws InterruptedException {
         NodeCertificates before = NodeCertificates.of(layout);
-        List<Object> arguments = new ArrayList<>(List.of(before.folder(), backup()));
+        List<Object> arguments = new ArrayList<>(List.of(before.directory(), backup()));
         arguments.addAll(words(chosen(before)));
         layout.host()
                 .run(RENEW.changes(arguments.toArray()).within(Duration.ofMinutes(3)))
@@ -139,7 +139,7 @@ final class RenewCertificates implements Step {
 
     /** In the directory in which kubeadm keeps its own backups. */
     private Path backup() {
-        return NodeCertificates.folderOf(layout)
+        return NodeCertificates.directoryOf(layout)
                 .resolveSibling("tmp")
                 .resolve("quorate-certificates-" + cluster.timestamp());
     }

@@ -41,13 +41,13 @@ record LockOwner(String run, String console, LockKind kind, String holder) {
     }
 
     /** Cloned machines and containers share names and paths, but not the boot and the inode too. */
-    private static String console(String machine, Path folder, String otherwise) {
+    private static String console(String machine, Path directory, String otherwise) {
         try {
             Object inode =
-                    Files.readAttributes(folder, BasicFileAttributes.class).fileKey();
+                    Files.readAttributes(directory, BasicFileAttributes.class).fileKey();
             String boot = Files.exists(BOOT) ? Files.readString(BOOT) : "";
             String identity =
-                    String.join("\0", machine, boot, folder.toRealPath().toString(), String.valueOf(inode));
+                    String.join("\0", machine, boot, directory.toRealPath().toString(), String.valueOf(inode));
             return Sha256.of(identity.getBytes(StandardCharsets.UTF_8));
         } catch (IOException _) {
             return otherwise;

@@ -54,12 +54,12 @@ final class EtcdSource {
         for (String program : spec.programs()) {
             packed.put(
                     program,
-                    new ProgramChoice(architecture -> folder(architecture).resolve(program), binaries.packed()));
+                    new ProgramChoice(architecture -> directory(architecture).resolve(program), binaries.packed()));
         }
     }
 
     /** The directory on the operator's machine with the programs for an architecture. */
-    private Path folder(String architecture) {
+    private Path directory(String architecture) {
         return switch (spec.source()) {
             case Source.File file
             when Files.isRegularFile(file.of(architecture)) -> binaries.unpacked(file.of(architecture));

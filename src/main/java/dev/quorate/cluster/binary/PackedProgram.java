@@ -114,7 +114,7 @@ public final class PackedProgram {
     }
 
     private void keep(byte[] bytes) throws IOException {
-        PrivateFiles.createFolder(cache);
+        PrivateFiles.createDirectory(cache);
         AtomicFile.write(place(), bytes, _ -> {});
     }
 

@@ -56,27 +56,27 @@ public final class BackgroundProcess {
      */
     public void run(Path place, PreparedCommand.Factory program, Closeable ready)
             throws IOException, InterruptedException {
-        try (BackgroundDirectory folder = new BackgroundDirectory(place)) {
+        try (BackgroundDirectory directory = new BackgroundDirectory(place)) {
             open(
-                    folder,
+                    directory,
                     new BackgroundService(
-                            program, clients, timer, others -> others.equals(traits) && folder.isIntact()));
+                            program, clients, timer, others -> others.equals(traits) && directory.isIntact()));
             ready.close();
             try {
                 do {
                     Sleeper.real().sleep(CHECK_INTERVAL);
                     clients.closeOld();
-                } while (!timer.hasExpired() && folder.isIntact() && isCurrent());
-                finish(folder, Duration.ofDays(1));
+                } while (!timer.hasExpired() && directory.isIntact() && isCurrent());
+                finish(directory, Duration.ofDays(1));
             } catch (InterruptedException _) {
-                finish(folder, END_TIMEOUT);
+                finish(directory, END_TIMEOUT);
             }
         }
     }
 
-    private static void open(BackgroundDirectory folder, BackgroundService service)
+    private static void open(BackgroundDirectory directory, BackgroundService service)
             throws IOException, InterruptedException {
-        List<SlotFiles> slots = folder.slots(SLOTS);
+        List<SlotFiles> slots = directory.slots(SLOTS);
         SlotFiles.makePipes(slots);
         for (SlotFiles files : slots) {
             Slot slot = new Slot(files, service);
@@ -88,7 +88,7 @@ public final class BackgroundProcess {
                 }
             });
         }
-        folder.publish();
+        directory.publish();
     }
 
     private boolean isCurrent() {
@@ -100,9 +100,9 @@ public final class BackgroundProcess {
     }
 
     /** Takes no more lines, and waits for those that run. */
-    private void finish(BackgroundDirectory folder, Duration timeout) throws IOException, InterruptedException {
+    private void finish(BackgroundDirectory directory, Duration timeout) throws IOException, InterruptedException {
         timer.close();
-        folder.withdraw();
+        directory.withdraw();
         new Polling(Sleeper.real(), timeout, END_INTERVAL).until(() -> !timer.isBusy());
     }
 
@@ -157,22 +157,22 @@ public final class BackgroundProcess {
         private final Path place;
         private final Path users;
         private final long id = ThreadLocalRandom.current().nextLong(Long.MAX_VALUE);
-        private final Path folder;
+        private final Path directory;
 
         /** @param place the file that the launcher has created for this process, which is its standard input */
         BackgroundDirectory(Path place) throws IOException {
             this.place = place.toAbsolutePath();
             this.users = this.place.resolveSibling(".").normalize();
-            this.folder = Path.of(this.place + "." + id);
+            this.directory = Path.of(this.place + "." + id);
             if (!isOurs() || Files.readAllLines(place).size() != 1) {
                 throw new IOException(place + " is not private, or belongs to another process");
             }
-            PrivateFiles.createFolder(folder);
+            PrivateFiles.createDirectory(directory);
         }
 
         List<SlotFiles> slots(int count) {
             return IntStream.rangeClosed(1, count)
-                    .mapToObj(number -> new SlotFiles(folder, number))
+                    .mapToObj(number -> new SlotFiles(directory, number))
                     .toList();
         }
 
@@ -184,7 +184,7 @@ public final class BackgroundProcess {
 
         /** Whether launchers can still find this process, and no other user can. */
         boolean isIntact() {
-            return isOurs() && Files.isDirectory(folder);
+            return isOurs() && Files.isDirectory(directory);
         }
 
         private boolean isOurs() {
@@ -213,8 +213,8 @@ public final class BackgroundProcess {
         @Override
         public void close() throws IOException {
             withdraw();
-            if (Files.exists(folder)) {
-                Path old = Files.move(folder, Path.of(folder + ".old"));
+            if (Files.exists(directory)) {
+                Path old = Files.move(directory, Path.of(directory + ".old"));
                 try (DirectoryStream<Path> files = Files.newDirectoryStream(old)) {
                     for (Path file : files) {
                         Files.deleteIfExists(file);

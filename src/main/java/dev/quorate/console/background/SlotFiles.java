@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The files of one slot. */
-record SlotFiles(Path folder, int number) {
+record SlotFiles(Path directory, int number) {
 
     /** Messages from the launcher. */
     Path up() {
@@ -35,7 +35,7 @@ record SlotFiles(Path folder, int number) {
     }
 
     private Path file(String kind) {
-        return folder.resolve(number + "." + kind);
+        return directory.resolve(number + "." + kind);
     }
 
     /** Gives {@code slots} new pipes, which no earlier process has open. Java cannot create them itself. */
@@ -48,7 +48,7 @@ record SlotFiles(Path folder, int number) {
             }
         }
         if (new ProcessBuilder(command).start().waitFor() != 0) {
-            throw new IOException("mkfifo failed in " + slots.getFirst().folder());
+            throw new IOException("mkfifo failed in " + slots.getFirst().directory());
         }
     }
 

@@ -19,11 +19,11 @@ import java.util.function.Function;
  * @param snapshots finds the newest snapshot of a context
  */
 public record EndpointRecords(
-        StateDirectory home, SnapshotDirectory folder, Function<String, Optional<LastSnapshot>> snapshots) {
+        StateDirectory home, SnapshotDirectory directory, Function<String, Optional<LastSnapshot>> snapshots) {
 
     /** @throws OperatorException if {@code word} does not name an undamaged snapshot */
     RestorableSnapshot snapshot(String word) {
-        try (OpenedSnapshot opened = folder.open(word)) {
+        try (OpenedSnapshot opened = directory.open(word)) {
             return RestorableSnapshot.of(opened);
         }
     }

@@ -70,7 +70,7 @@ record KubernetesProbe(Clock clock, Clock working) {
         return node.expiredAt(clock.instant()).stream()
                 .map(kind -> new ExpiredCertificate(
                         node.member(),
-                        kind.certificate(node.folder()).toString(),
+                        kind.certificate(node.directory()).toString(),
                         node.get(kind).orElseThrow().validity().notAfter()))
                 .sorted(Comparator.comparing(ExpiredCertificate::name))
                 .toList();

@@ -73,7 +73,7 @@ public final class DataArchive {
                 .computeIfAbsent(parent, _ -> target.resolve(Integer.toString(directories.size())))
                 .resolve(part);
         Path file = directory.resolve(name.group(2));
-        PrivateFiles.createFolder(directory);
+        PrivateFiles.createDirectory(directory);
         Files.deleteIfExists(file);
         packed.extract(entry.content(), file);
         Files.setLastModifiedTime(file, FileTime.from(entry.modified()));

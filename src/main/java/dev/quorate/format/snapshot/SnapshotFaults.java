@@ -63,20 +63,20 @@ public final class SnapshotFaults {
     /** @throws OperatorException if {@code path} does not exist or is a directory */
     static void requireFile(Path path) {
         if (Files.isDirectory(path)) {
-            throw folder(path);
+            throw directory(path);
         }
         if (!Files.exists(path)) {
             requireLocal(path, "download it first with snapshot copy");
             throw OperatorException.of(
                     ExitCode.ERROR,
-                    missingFolder(path).orElse("file " + path + " does not exist"),
+                    missingDirectory(path).orElse("file " + path + " does not exist"),
                     "specify a file that was created with snapshot save");
         }
     }
 
     /** @throws OperatorException if the parent directory of {@code file} does not exist */
-    public static void requireFolder(Path file) {
-        missingFolder(file).ifPresent(what -> {
+    public static void requireDirectory(Path file) {
+        missingDirectory(file).ifPresent(what -> {
             requireLocal(file, "save the snapshot on this machine, then upload it with snapshot copy");
             throw OperatorException.of(
                     ExitCode.IO, what, "choose another path, or create the directory: mkdir -p " + file.getParent());
@@ -90,18 +90,18 @@ public final class SnapshotFaults {
         }
     }
 
-    private static Optional<String> missingFolder(Path file) {
-        Path folder = file.getParent();
-        if (folder == null || Files.isDirectory(folder)) {
+    private static Optional<String> missingDirectory(Path file) {
+        Path directory = file.getParent();
+        if (directory == null || Files.isDirectory(directory)) {
             return Optional.empty();
         }
         return Optional.of(
-                Files.exists(folder)
-                        ? folder + " is a file, not a directory"
-                        : "directory " + folder + " does not exist");
+                Files.exists(directory)
+                        ? directory + " is a file, not a directory"
+                        : "directory " + directory + " does not exist");
     }
 
-    private static OperatorException folder(Path path) {
+    private static OperatorException directory(Path path) {
         for (Path database : List.of(Path.of("member", "snap", "db"), Path.of("snap", "db"))) {
             Path found = path.resolve(database);
             if (Files.isRegularFile(found)) {

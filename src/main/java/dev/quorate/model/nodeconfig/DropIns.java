@@ -19,7 +19,7 @@ import java.util.TreeMap;
 public record DropIns(Map<Path, String> texts) {
 
     private static final String SERVICE = ".service";
-    private static final String FOLDER = ".service.d";
+    private static final String DIRECTORY = ".service.d";
     private static final String ALL = "service.d";
     private static final String ENDING = ".conf";
 
@@ -34,18 +34,18 @@ public record DropIns(Map<Path, String> texts) {
     }
 
     public static boolean isOne(Path path) {
-        String folder = folder(path);
-        return path.toString().endsWith(ENDING) && (folder.endsWith(FOLDER) || folder.equals(ALL));
+        String directory = directory(path);
+        return path.toString().endsWith(ENDING) && (directory.endsWith(DIRECTORY) || directory.equals(ALL));
     }
 
-    private static String folder(Path path) {
+    private static String directory(Path path) {
         Path parent = path.getParent();
         return parent == null ? "" : String.valueOf(parent.getFileName());
     }
 
     /** The directories next to {@code file} that can have drop-ins for this unit. */
-    public static List<Path> foldersOf(Path file) {
-        return folders(String.valueOf(file.getFileName())).stream()
+    public static List<Path> directoriesOf(Path file) {
+        return directories(String.valueOf(file.getFileName())).stream()
                 .map(file::resolveSibling)
                 .toList();
     }
@@ -54,28 +54,28 @@ public record DropIns(Map<Path, String> texts) {
      * The names of the drop-in directories, highest precedence first: those of the unit itself, its template, its prefixes
      * ({@code etcd-} for {@code etcd-a@b.service}) and all services.
      */
-    private static List<String> folders(String unit) {
+    private static List<String> directories(String unit) {
         String bare = unit.endsWith(SERVICE) ? unit.substring(0, unit.length() - SERVICE.length()) : unit;
-        Set<String> folders = new LinkedHashSet<>();
-        folders.add(bare + FOLDER);
+        Set<String> directories = new LinkedHashSet<>();
+        directories.add(bare + DIRECTORY);
         int at = bare.indexOf('@');
         String prefix = at < 0 ? bare : bare.substring(0, at);
         if (at >= 0) {
-            folders.add(prefix + "@" + FOLDER);
+            directories.add(prefix + "@" + DIRECTORY);
         }
         for (int dash = prefix.lastIndexOf('-'); dash >= 0; dash = prefix.lastIndexOf('-', dash - 1)) {
-            folders.add(prefix.substring(0, dash + 1) + FOLDER);
+            directories.add(prefix.substring(0, dash + 1) + DIRECTORY);
         }
-        folders.add(ALL);
-        return List.copyOf(folders);
+        directories.add(ALL);
+        return List.copyOf(directories);
     }
 
     /** The {@code text} of the unit {@code file}, followed by all its drop-ins. */
     public String appendedTo(Path file, String text) {
-        List<String> folders = folders(String.valueOf(file.getFileName()));
+        List<String> directories = directories(String.valueOf(file.getFileName()));
         List<Path> candidates = new ArrayList<>(texts.keySet());
-        candidates.removeIf(path -> !folders.contains(folder(path)));
-        candidates.sort(Comparator.comparingInt((Path path) -> folders.indexOf(folder(path)))
+        candidates.removeIf(path -> !directories.contains(directory(path)));
+        candidates.sort(Comparator.comparingInt((Path path) -> directories.indexOf(directory(path)))
                 .thenComparingInt(DropIns::distance));
         Map<String, String> byName = new TreeMap<>();
         candidates.forEach(path -> byName.putIfAbsent(String.valueOf(path.getFileName()), texts.get(path)));

@@ -62,18 +62,18 @@ public record AuthorityFiles(Path certificate, Optional<Path> key) {
                 .toList();
     }
 
-    private static List<Path> authorities(Path folder) {
-        if (Files.exists(folder.resolve(INDEX))) {
-            return List.of(PkiStore.at(folder, Clock.systemUTC()).authorityFile());
+    private static List<Path> authorities(Path directory) {
+        if (Files.exists(directory.resolve(INDEX))) {
+            return List.of(PkiStore.at(directory, Clock.systemUTC()).authorityFile());
         }
-        Map<Path, Certificate> authorities = PemFiles.inFolder(folder);
+        Map<Path, Certificate> authorities = PemFiles.inDirectory(directory);
         authorities.values().removeIf(certificate -> !certificate.isAuthority());
         return List.copyOf(authorities.keySet());
     }
 
-    /** Names the self-signed certificates in {@code folder}, one of which may have been meant as the authority. */
-    private static String selfSigned(Path folder) {
-        Map<Path, Certificate> signed = PemFiles.inFolder(folder);
+    /** Names the self-signed certificates in {@code directory}, one of which may have been meant as the authority. */
+    private static String selfSigned(Path directory) {
+        Map<Path, Certificate> signed = PemFiles.inDirectory(directory);
         signed.values().removeIf(certificate -> !certificate.isSignedBy(certificate));
         return signed.isEmpty()
                 ? ""

@@ -167,12 +167,12 @@ public final class AuthorityRotation {
             throw new IllegalStateException("the rotation is not finished");
         }
         try {
-            for (Path folder : DirectoryOperations.list(next.directory())) {
-                if (DirectoryOperations.isFolder(folder)) {
-                    DirectoryOperations.deleteFolder(folder);
+            for (Path directory : DirectoryOperations.list(next.directory())) {
+                if (DirectoryOperations.isDirectory(directory)) {
+                    DirectoryOperations.deleteDirectory(directory);
                 }
             }
-            DirectoryOperations.deleteFolder(next.directory());
+            DirectoryOperations.deleteDirectory(next.directory());
         } catch (IOException e) {
             throw unwritable(next.directory(), e);
         }

@@ -75,7 +75,7 @@ final class DirectoryOperations {
     }
 
     /** Whether {@code path} is a directory and not a link to one. */
-    static boolean isFolder(Path path) {
+    static boolean isDirectory(Path path) {
         return Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS);
     }
 
@@ -87,13 +87,13 @@ final class DirectoryOperations {
      * Deletes a directory and the files in it. A link among the files is deleted, but not its target. A link in place of the
      * directory is refused.
      */
-    static void deleteFolder(Path folder) throws IOException {
-        if (!isFolder(folder)) {
-            throw new NotDirectoryException(folder.toString());
+    static void deleteDirectory(Path directory) throws IOException {
+        if (!isDirectory(directory)) {
+            throw new NotDirectoryException(directory.toString());
         }
-        for (Path file : list(folder)) {
+        for (Path file : list(directory)) {
             Files.delete(file);
         }
-        Files.delete(folder);
+        Files.delete(directory);
     }
 }

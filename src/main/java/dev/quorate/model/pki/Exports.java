@@ -44,7 +44,8 @@ public record Exports(PkiStore store) {
 
     /** The authorities that clients must trust: during a rotation, the old one and the new one. */
     private String trusted() {
-        AuthorityRotation rotation = new AuthorityRotation(store, store.folder().clock());
+        AuthorityRotation rotation =
+                new AuthorityRotation(store, store.directoryPath().clock());
         return text(rotation.trustsFormer() ? rotation.trusted() : store.authorityFile());
     }
 
@@ -164,7 +165,7 @@ public record Exports(PkiStore store) {
 
     private void write(List<ExportedFile> files) {
         try {
-            ExportedFile.writeAll(files, store.folder().stamp());
+            ExportedFile.writeAll(files, store.directoryPath().stamp());
         } catch (IOException e) {
             throw DirectoryFailures.of("write", files.getLast().file(), e);
         }
@@ -216,7 +217,7 @@ public record Exports(PkiStore store) {
             }
             for (ExportedFile each : changed) {
                 Files.move(each.prepared(), each.file(), StandardCopyOption.ATOMIC_MOVE);
-                Disk.flush(each.folder());
+                Disk.flush(each.directory());
             }
         }
 
@@ -235,7 +236,7 @@ public record Exports(PkiStore store) {
         }
 
         private void prepare() throws IOException {
-            PrivateFiles.createFolder(folder());
+            PrivateFiles.createDirectory(directory());
             Files.deleteIfExists(prepared());
             DirectoryOperations.draft(prepared(), content, permissions);
             Disk.flush(prepared());
@@ -243,7 +244,7 @@ public record Exports(PkiStore store) {
 
         private void park(String stamp) throws IOException {
             if (Files.exists(file)) {
-                DirectoryOperations.park(file, folder(), file.getFileName().toString(), stamp);
+                DirectoryOperations.park(file, directory(), file.getFileName().toString(), stamp);
             }
         }
 
@@ -251,7 +252,7 @@ public record Exports(PkiStore store) {
             return file.resolveSibling("." + file.getFileName() + ".new");
         }
 
-        private Path folder() {
+        private Path directory() {
             Path parent = file.getParent();
             return parent == null ? file : parent;
         }

@@ -11,7 +11,7 @@ public record ExternalRenewal(PkiStore store) {
 
     /** Whether {@code found} is valid, has the subject of {@code stored}, and was signed by the store's CA after it. */
     public boolean supersedes(CertificateChain found, Certificate stored) {
-        Instant now = store.folder().clock().instant();
+        Instant now = store.directoryPath().clock().instant();
         Instant issued = stored.validity().notBefore().plus(Validity.BACKDATE);
         return store.hasAuthority()
                 && found.leaf().validity().notBefore().isAfter(issued)

@@ -24,16 +24,17 @@ public record FormerAuthorities(PkiStore store) {
 
     /** Creates the CA of the store. Its file {@code name} has {@code former} too, so whoever gets that file trusts them all. */
     public void createSuccessor(AuthorityRequest request, String name, List<Certificate> former) {
-        StoreDirectory folder = store.folder();
-        KeyedCertificate made = CertificateAuthority.create(request, folder.clock());
+        StoreDirectory directory = store.directoryPath();
+        KeyedCertificate made = CertificateAuthority.create(request, directory.clock());
         FileNames files =
                 store.hasAuthority() ? store.authorityFiles() : new FileNames(name, PkiStore.AUTHORITY + ".key");
         List<Certificate> trusted =
                 Stream.concat(Stream.of(made.certificate()), former.stream()).toList();
-        IndexEntry entry = folder.entry(IndexEntry.Event.AUTHORITY, PkiStore.AUTHORITY)
+        IndexEntry entry = directory
+                .entry(IndexEntry.Event.AUTHORITY, PkiStore.AUTHORITY)
                 .with(made.certificate())
                 .with(files);
-        folder.write(List.of(entry), transaction -> {
+        directory.write(List.of(entry), transaction -> {
             transaction.putPrivate(
                     files.key(),
                     PrivateKeys.encode(made.keyPair(), KeyEncoding.PKCS8).bytes());
@@ -46,10 +47,10 @@ public record FormerAuthorities(PkiStore store) {
 
     /** Those that are still valid and trusted; none once a rotation signs all certificates again. */
     public List<Certificate> certificates() {
-        Path file = store.folder().file(FILE);
+        Path file = store.directoryPath().file(FILE);
         if (!Files.exists(file)
                 || !store.hasAuthority()
-                || new AuthorityRotation(store, store.folder().clock()).isAdopted()) {
+                || new AuthorityRotation(store, store.directoryPath().clock()).isAdopted()) {
             return List.of();
         }
         List<Certificate> trusted = store.authorityChain().certificates();
@@ -76,6 +77,6 @@ public record FormerAuthorities(PkiStore store) {
     }
 
     private boolean isValid(Certificate certificate) {
-        return certificate.validity().holdsAt(store.folder().clock().instant());
+        return certificate.validity().holdsAt(store.directoryPath().clock().instant());
     }
 }

@@ -51,10 +51,10 @@ public final class PkiStore {
         throw OperatorException.of(ExitCode.INVALID_INPUT, what + " is encrypted", "unlock it first with pki unlock");
     };
 
-    private final StoreDirectory folder;
+    private final StoreDirectory directory;
 
-    private PkiStore(StoreDirectory folder) {
-        this.folder = folder;
+    private PkiStore(StoreDirectory directory) {
+        this.directory = directory;
     }
 
     /** The store in {@code directory}, which is created when something is first written. */
@@ -63,21 +63,21 @@ public final class PkiStore {
     }
 
     public Path directory() {
-        return folder.directory();
+        return directory.directory();
     }
 
     /** The store in the directory {@code name} of this one. */
     public PkiStore below(String name) {
-        return at(folder.file(name), folder.clock());
+        return at(directory.file(name), directory.clock());
     }
 
-    StoreDirectory folder() {
-        return folder;
+    StoreDirectory directoryPath() {
+        return directory;
     }
 
     /** All events in this store, oldest first. Cleans up after an interrupted change first. */
     public List<IndexEntry> entries() {
-        return folder.entries();
+        return directory.entries();
     }
 
     public boolean hasAuthority() {
@@ -86,12 +86,12 @@ public final class PkiStore {
 
     /** The file of the authority's certificate. */
     public Path authorityFile() {
-        return folder.file(authorityFiles().certificate());
+        return directory.file(authorityFiles().certificate());
     }
 
     /** The file of the authority's key, which does not exist if the key is kept elsewhere. */
     public Path authorityKeyFile() {
-        return folder.file(authorityFiles().key());
+        return directory.file(authorityFiles().key());
     }
 
     /** Whether the authority's key is here. */
@@ -131,7 +131,7 @@ public final class PkiStore {
     private OperatorException noAuthority() {
         return OperatorException.of(
                 ExitCode.INVALID_INPUT,
-                "there is no CA in " + folder.directory(),
+                "there is no CA in " + directory.directory(),
                 "create a CA with 'pki init', or import your CA with 'pki import'");
     }
 
@@ -148,21 +148,22 @@ public final class PkiStore {
      */
     public CertificateAuthority createAuthority(
             AuthorityRequest request, FileNames files, Optional<Passphrase> passphrase) {
-        KeyedCertificate made = CertificateAuthority.create(request, folder.clock());
+        KeyedCertificate made = CertificateAuthority.create(request, directory.clock());
         Pem key = passphrase
                 .map(secret -> EncryptedKeys.encrypt(made.keyPair().getPrivate(), secret))
                 .orElseGet(() -> PrivateKeys.encode(made.keyPair(), KeyEncoding.PKCS8));
         putAuthority(new CertificateChain(List.of(made.certificate())), Optional.of(key.bytes()), files);
-        return new CertificateAuthority(made.certificate(), made.keyPair().getPrivate(), folder.clock());
+        return new CertificateAuthority(made.certificate(), made.keyPair().getPrivate(), directory.clock());
     }
 
     void putAuthority(CertificateChain chain, Optional<byte[]> key, FileNames files) {
         Certificate certificate = chain.leaf();
-        IndexEntry entry = folder.entry(IndexEntry.Event.AUTHORITY, AUTHORITY)
+        IndexEntry entry = directory
+                .entry(IndexEntry.Event.AUTHORITY, AUTHORITY)
                 .with(certificate)
                 .with(files);
         boolean keyIsAnothers = key.isEmpty() && hasAuthority() && !authorityHasKeyOf(certificate);
-        folder.write(List.of(entry), transaction -> {
+        directory.write(List.of(entry), transaction -> {
             if (key.isPresent()) {
                 transaction.putPrivate(files.key(), key.get());
             }
@@ -202,7 +203,7 @@ public final class PkiStore {
                             + " import the certificates with 'pki import'");
         }
         PrivateKey key = PemFiles.key(keyFile, passphrases);
-        return CertificateAuthority.of(authorityCertificate(), key, folder.clock());
+        return CertificateAuthority.of(authorityCertificate(), key, directory.clock());
     }
 
     /** Creates a key and a certificate and stores both. */
@@ -222,7 +223,7 @@ public final class PkiStore {
         }
         List<byte[]> contents =
                 made.stream().map(each -> withChain(each.certificate())).toList();
-        folder.write(entries, transaction -> {
+        directory.write(entries, transaction -> {
             for (int index = 0; index < made.size(); index++) {
                 put(transaction, requests.get(index), made.get(index), contents.get(index));
             }
@@ -235,7 +236,8 @@ public final class PkiStore {
     }
 
     IndexEntry entry(IndexEntry.Event event, CertificateRequest request, Certificate certificate) {
-        return folder.entry(event, request.name())
+        return directory
+                .entry(event, request.name())
                 .with("profile", request.profile().word())
                 .withUnlessEmpty("member", request.special().member())
                 .with(certificate)
@@ -261,7 +263,7 @@ public final class PkiStore {
         Certificate authority = authorityCertificate();
         Map<String, IssuedCertificate> present = byName();
         Set<String> revoked = new StoreRevocations(this).serials();
-        Instant now = folder.clock().instant();
+        Instant now = directory.clock().instant();
         return requests.stream()
                 .filter(request -> Optional.ofNullable(present.get(request.name()))
                         .filter(each -> !revoked.contains(each.certificate().serialText()))
@@ -293,14 +295,14 @@ public final class PkiStore {
         return find(name)
                 .orElseThrow(() -> OperatorException.of(
                         ExitCode.INVALID_INPUT,
-                        "no certificate named " + name + " in " + folder.directory(),
+                        "no certificate named " + name + " in " + directory.directory(),
                         name.equals(AUTHORITY)
                                 ? "to renew the CA itself, run 'pki renew --ca'; the CA cannot be revoked"
                                 : "to list the certificates, run: pki list"));
     }
 
     private boolean isThere(IndexEntry entry) {
-        return Files.exists(folder.file(entry.files().certificate()));
+        return Files.exists(directory.file(entry.files().certificate()));
     }
 
     private Map<String, IndexEntry> latest() {
@@ -314,7 +316,7 @@ public final class PkiStore {
     }
 
     private IssuedCertificate load(IndexEntry entry) {
-        Path file = folder.file(entry.files().certificate());
+        Path file = directory.file(entry.files().certificate());
         return stored(entry, PemFiles.certificates(file).getFirst());
     }
 
@@ -324,8 +326,8 @@ public final class PkiStore {
                 CertificateProfile.valueOf(entry.get("profile").toUpperCase(Locale.ROOT)),
                 Optional.of(entry.get("member")).filter(member -> !member.isEmpty()),
                 certificate,
-                folder.file(entry.files().certificate()),
-                folder.file(entry.files().key()));
+                directory.file(entry.files().certificate()),
+                directory.file(entry.files().key()));
     }
 
     /** The latest installation at each location, by location. */
@@ -353,12 +355,12 @@ public final class PkiStore {
             return;
         }
         List<IndexEntry> added = installations.stream().map(this::entry).toList();
-        folder.write(added, transaction -> {});
+        directory.write(added, transaction -> {});
     }
 
     private IndexEntry entry(Installation installation) {
-        return folder.entry(
-                        IndexEntry.Event.INSTALLED, installation.certificate().name())
+        return directory
+                .entry(IndexEntry.Event.INSTALLED, installation.certificate().name())
                 .with("serial", installation.certificate().certificate().serialText())
                 .with("where", installation.where());
     }

@@ -105,7 +105,7 @@ final class StoreDirectory {
 
     void write(List<IndexEntry> entries, Writing writing) {
         try {
-            PrivateFiles.createFolder(directory);
+            PrivateFiles.createDirectory(directory);
             locked(() -> {
                 versions.tidy();
                 FileOwners owners = owners();

@@ -39,7 +39,7 @@ public record StoreImports(PkiStore store) {
                     .findFirst()
                     .map(chain::from)
                     .orElse(chain);
-            CertificateAuthority.of(chain.leaf(), opened, store.folder().clock());
+            CertificateAuthority.of(chain.leaf(), opened, store.directoryPath().clock());
             keyContent = Optional.of(bytes(key.get()));
         } else {
             CertificateAuthority.requireSigns(chain.leaf());
@@ -93,14 +93,14 @@ public record StoreImports(PkiStore store) {
             requireNoOther(chosen, certificate);
         }
         FileNames files = freeFiles(certificateFile, key, chosen);
-        IndexEntry entry = store.folder()
+        IndexEntry entry = store.directoryPath()
                 .entry(IndexEntry.Event.IMPORTED, chosen)
                 .with("profile", profile.orElseGet(() -> guess(certificate)).word())
                 .with(certificate)
                 .with(files);
         byte[] keyContent = bytes(key.get());
         byte[] chain = bytes(certificateFile);
-        store.folder().write(List.of(entry), transaction -> {
+        store.directoryPath().write(List.of(entry), transaction -> {
             transaction.putPrivate(files.key(), keyContent);
             transaction.putPublic(files.certificate(), chain);
         });
@@ -128,17 +128,17 @@ public record StoreImports(PkiStore store) {
     /** The original file names, unless another certificate uses them. */
     private FileNames freeFiles(Path certificateFile, Optional<Path> key, String name) {
         FileNames had = files(certificateFile, key);
-        FileOwners owners = store.folder().owners();
+        FileOwners owners = store.directoryPath().owners();
         if (!owners.isTaken(had.certificate(), name) && !owners.isTaken(had.key(), name)) {
             return had;
         }
         return had.certificate().endsWith(".pem") ? FileNames.pem(name) : FileNames.crt(name);
     }
 
-    /** The files in {@code folder} whose certificates answer requests created here. */
-    public List<Path> answersIn(Path folder) {
+    /** The files in {@code directory} whose certificates answer requests created here. */
+    public List<Path> answersIn(Path directory) {
         StoreRequests requests = new StoreRequests(store);
-        Map<Path, Certificate> answers = PemFiles.inFolder(folder);
+        Map<Path, Certificate> answers = PemFiles.inDirectory(directory);
         answers.values()
                 .removeIf(certificate -> requests.answeredBy(certificate).isEmpty());
         return List.copyOf(answers.keySet());
@@ -160,13 +160,13 @@ public record StoreImports(PkiStore store) {
         Certificate certificate = chain.getFirst();
         byte[] content = chain.size() > 1 ? new CertificateChain(chain).pemBytes() : store.withChain(certificate);
         String name = request.get("name");
-        IndexEntry entry = store.folder()
+        IndexEntry entry = store.directoryPath()
                 .entry(IndexEntry.Event.ISSUED, name)
                 .with("profile", request.get("profile"))
                 .withUnlessEmpty("member", Optional.of(request.get("member")).filter(member -> !member.isEmpty()))
                 .with(certificate)
                 .with(request.files());
-        store.folder()
+        store.directoryPath()
                 .write(
                         List.of(entry),
                         transaction -> transaction.putPublic(request.files().certificate(), content));
@@ -213,6 +213,6 @@ public record StoreImports(PkiStore store) {
     /** Stores a cfssl signing policy next to the authority. */
     public void policy(Path file) {
         byte[] content = bytes(file);
-        store.folder().write(List.of(), transaction -> transaction.putPublic(PkiStore.POLICY, content));
+        store.directoryPath().write(List.of(), transaction -> transaction.putPublic(PkiStore.POLICY, content));
     }
 }

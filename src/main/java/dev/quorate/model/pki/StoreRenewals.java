@@ -48,7 +48,7 @@ public record StoreRenewals(PkiStore store) {
                 certificates, old -> newKeys ? withNewKey(authority, old) : withItsKey(authority, old));
         List<byte[]> contents =
                 all.stream().map(each -> store.withChain(each.certificate())).toList();
-        store.folder().write(all.stream().map(this::entry).toList(), transaction -> {
+        store.directoryPath().write(all.stream().map(this::entry).toList(), transaction -> {
             for (int i = 0; i < all.size(); i++) {
                 all.get(i).into(transaction, contents.get(i));
             }

@@ -33,19 +33,19 @@ public record StoreRequests(PkiStore store) {
         KeyPair pair = present.orElseGet(() -> KeyPairs.generate(wanted.keyType()));
         Pem request = SigningRequest.create(wanted, pair);
         Pem key = PrivateKeys.encode(pair, wanted.keyEncoding());
-        IndexEntry entry = store.folder()
+        IndexEntry entry = store.directoryPath()
                 .entry(IndexEntry.Event.REQUESTED, wanted.name())
                 .with("profile", wanted.profile().word())
                 .withUnlessEmpty("member", wanted.special().member())
                 .with(wanted.files());
-        store.folder().write(List.of(entry), transaction -> {
+        store.directoryPath().write(List.of(entry), transaction -> {
             if (present.isEmpty()) {
                 transaction.putPrivate(wanted.files().key(), key.bytes());
                 transaction.park(wanted.files().certificate());
             }
             transaction.putPublic(wanted.name() + SUFFIX, request.bytes());
         });
-        return store.folder().file(wanted.name() + SUFFIX);
+        return store.directoryPath().file(wanted.name() + SUFFIX);
     }
 
     /**
@@ -66,9 +66,9 @@ public record StoreRequests(PkiStore store) {
 
     /** Whether there is a request with the subject and names of {@code wanted}, and its key is here. */
     public boolean isOut(CertificateRequest wanted) {
-        Path file = store.folder().file(wanted.name() + SUFFIX);
+        Path file = store.directoryPath().file(wanted.name() + SUFFIX);
         if (!Files.exists(file)
-                || !Files.exists(store.folder().file(wanted.files().key()))) {
+                || !Files.exists(store.directoryPath().file(wanted.files().key()))) {
             return false;
         }
         SigningRequest present = SigningRequest.read(file);
@@ -78,14 +78,14 @@ public record StoreRequests(PkiStore store) {
 
     /** The file of the request called {@code name}. */
     public Path file(String name) {
-        return store.folder().file(name + SUFFIX);
+        return store.directoryPath().file(name + SUFFIX);
     }
 
     /** The latest request that {@code certificate} answers, which means that it certifies the request's key. */
     Optional<IndexEntry> answeredBy(Certificate certificate) {
         return store.entries().stream()
                 .filter(entry -> entry.is(IndexEntry.Event.REQUESTED))
-                .filter(entry -> isForKey(certificate, store.folder().file(entry.get("name") + SUFFIX)))
+                .filter(entry -> isForKey(certificate, store.directoryPath().file(entry.get("name") + SUFFIX)))
                 .reduce((first, last) -> last);
     }
 
@@ -109,7 +109,7 @@ public record StoreRequests(PkiStore store) {
                 .filter(each -> !each.certificate().isOf(request.publicKey()))
                 .isPresent();
         byte[] content = store.withChain(certificate);
-        store.folder().write(List.of(entry), transaction -> {
+        store.directoryPath().write(List.of(entry), transaction -> {
             transaction.putPublic(granted.files().certificate(), content);
             if (keyIsAnothers) {
                 transaction.park(granted.files().key());

@@ -68,7 +68,7 @@ public record StoreRevocations(PkiStore store) {
         List<String> all = new ArrayList<>(List.of(serial));
         all.addAll(earlier(certificate));
         List<IndexEntry> added = all.stream()
-                .map(each -> store.folder()
+                .map(each -> store.directoryPath()
                         .entry(IndexEntry.Event.REVOKED, certificate.name())
                         .with("serial", each)
                         .with("reason", reason.word()))
@@ -78,7 +78,7 @@ public record StoreRevocations(PkiStore store) {
 
     private List<String> earlier(IssuedCertificate certificate) {
         Set<String> revoked = serials();
-        Instant now = store.folder().clock().instant();
+        Instant now = store.directoryPath().clock().instant();
         return store.entries().stream()
                 .filter(entry -> entry.get("name").equals(certificate.name())
                         && !entry.get("until").isEmpty()
@@ -99,12 +99,12 @@ public record StoreRevocations(PkiStore store) {
         revoked.addAll(added);
         byte[] list = list(authority, revoked, listValidity);
         Pem pem = new Pem("X509 CRL", list);
-        store.folder().write(added, transaction -> transaction.putPublic(LIST, pem.bytes()));
-        return store.folder().file(LIST);
+        store.directoryPath().write(added, transaction -> transaction.putPublic(LIST, pem.bytes()));
+        return store.directoryPath().file(LIST);
     }
 
     private byte[] list(CertificateAuthority authority, List<IndexEntry> entries, Duration validity) {
-        Instant now = store.folder().clock().instant();
+        Instant now = store.directoryPath().clock().instant();
         List<RevocationList.Entry> revoked =
                 entries.stream().map(StoreRevocations::revoked).toList();
         return new RevocationList(revoked, now, Validity.from(now, validity.plus(Validity.BACKDATE))).signed(authority);

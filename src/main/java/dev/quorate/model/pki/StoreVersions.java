@@ -40,7 +40,7 @@ record StoreVersions(Path directory) {
         for (int count = 2; Files.exists(version); count++) {
             version = directory.resolve(PREFIX + stamp + "-" + count);
         }
-        PrivateFiles.createFolder(version);
+        PrivateFiles.createDirectory(version);
         return version;
     }
 
@@ -58,7 +58,7 @@ record StoreVersions(Path directory) {
                     "the link was created by another program; delete the link, and check that the files in"
                             + " this directory belong to your PKI");
         }
-        return Optional.of(visible(target.toString())).filter(DirectoryOperations::isFolder);
+        return Optional.of(visible(target.toString())).filter(DirectoryOperations::isDirectory);
     }
 
     /**
@@ -102,7 +102,7 @@ record StoreVersions(Path directory) {
                     && replacedBy(current.get()).equals(version.getFileName().toString())) {
                 park(version, current.get());
             }
-            DirectoryOperations.deleteFolder(version);
+            DirectoryOperations.deleteDirectory(version);
         }
     }
 
@@ -179,7 +179,7 @@ record StoreVersions(Path directory) {
     }
 
     private static boolean isVersion(Path path) {
-        return VERSION.matcher(path.getFileName().toString()).matches() && DirectoryOperations.isFolder(path);
+        return VERSION.matcher(path.getFileName().toString()).matches() && DirectoryOperations.isDirectory(path);
     }
 
     /** The path by which people reach {@code name}, usually a link. */

@@ -17,7 +17,7 @@ import java.util.List;
 public record ClusterAuthority(ClusterSpec spec, Scope scope) {
 
     /** The directory of the peer CA's store. */
-    public static final String PEER_FOLDER = "peer";
+    public static final String PEER_DIRECTORY = "peer";
 
     /** The ports that a CA is for. */
     public enum Scope {
@@ -69,7 +69,7 @@ public record ClusterAuthority(ClusterSpec spec, Scope scope) {
 
     /** @param pki the cluster's store */
     public PkiStore store(PkiStore pki) {
-        return isOnlyForPeers() ? pki.below(PEER_FOLDER) : pki;
+        return isOnlyForPeers() ? pki.below(PEER_DIRECTORY) : pki;
     }
 
     /** Whether it is in its store, or will be imported. */

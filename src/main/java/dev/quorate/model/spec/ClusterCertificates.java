@@ -89,7 +89,7 @@ public record ClusterCertificates(ClusterSpec spec) {
         for (CertificateRequest request : plan().requests()) {
             if (belongsTo(request, member) && isUsed(request.profile())) {
                 for (Pair pair : targets(request, member)) {
-                    String stored = folder(request);
+                    String stored = directory(request);
                     files.add(new CertificateFile(stored + request.files().certificate(), pair.certificate(), false));
                     files.add(new CertificateFile(stored + request.files().key(), pair.key(), true));
                 }
@@ -123,8 +123,8 @@ public record ClusterCertificates(ClusterSpec spec) {
     }
 
     /** The directory of a certificate in the cluster's store, as the start of its name. */
-    public String folder(CertificateRequest request) {
-        return ClusterAuthority.ofClients(spec).signs(request.profile()) ? "" : ClusterAuthority.PEER_FOLDER + "/";
+    public String directory(CertificateRequest request) {
+        return ClusterAuthority.ofClients(spec).signs(request.profile()) ? "" : ClusterAuthority.PEER_DIRECTORY + "/";
     }
 
     private boolean isUsed(CertificateProfile profile) {

@@ -99,7 +99,7 @@ public record ServiceSpec(
     public static final ServiceSpec STATIC_PODS = new ServiceSpec(
             Manager.STATIC_POD,
             DEFAULT.name,
-            StaticPods.FOLDER.resolve(DEFAULT.name + StaticPods.SUFFIX),
+            StaticPods.DIRECTORY.resolve(DEFAULT.name + StaticPods.SUFFIX),
             DEFAULT.description,
             List.of(),
             new Account("root", "root", Optional.empty(), Account.DEFAULT.shell()),

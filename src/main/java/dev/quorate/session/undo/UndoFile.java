@@ -43,8 +43,8 @@ public record UndoFile(Path path) {
     private static final long LARGEST = 1_000_000_000;
     private static final ResponseHeader NO_HEADER = new ResponseHeader(0, 0, 0, 0);
 
-    static UndoFile in(Path folder, long cluster, long revision) {
-        return new UndoFile(folder.resolve(Long.toHexString(cluster) + "-" + revision + EXTENSION));
+    static UndoFile in(Path directory, long cluster, long revision) {
+        return new UndoFile(directory.resolve(Long.toHexString(cluster) + "-" + revision + EXTENSION));
     }
 
     /**
@@ -53,10 +53,10 @@ public record UndoFile(Path path) {
      * @throws IOException also if it would take more than 1 GB, or half of the free space
      */
     public void write(long cluster, KeyRange range, Iterable<KeyValue> deleted) throws IOException {
-        Path folder = Objects.requireNonNull(path.getParent());
-        PrivateFiles.createFolder(folder);
+        Path directory = Objects.requireNonNull(path.getParent());
+        PrivateFiles.createDirectory(directory);
         AtomicFile.replace(path, draft -> write(draft, cluster, range, deleted));
-        try (Stream<Path> files = Files.list(folder)) {
+        try (Stream<Path> files = Files.list(directory)) {
             Comparator<Path> oldestFirst =
                     Comparator.comparingLong(file -> file.toFile().lastModified());
             for (Path old : files.filter(file -> file.toString().endsWith(EXTENSION) && !file.equals(path))

@@ -91,7 +91,7 @@ class HostRulesIT {
             "[etcd1]");
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void goDecidesAlike() throws Exception {
@@ -116,12 +116,12 @@ class HostRulesIT {
     }
 
     private List<String> answers(Path go, List<String> lines) throws Exception {
-        Path program = folder.resolve("hostnames.go");
+        Path program = directory.resolve("hostnames.go");
         try (InputStream source = HostRulesIT.class.getResourceAsStream("hostnames.go")) {
             Files.write(program, source.readAllBytes());
         }
-        Path questions = Files.write(folder.resolve("questions"), lines);
-        Path answers = folder.resolve("answers");
+        Path questions = Files.write(directory.resolve("questions"), lines);
+        Path answers = directory.resolve("answers");
         ProcessBuilder builder = new ProcessBuilder(go.toString(), "run", program.toString())
                 .redirectInput(questions.toFile())
                 .redirectOutput(answers.toFile())

@@ -30,7 +30,7 @@ public final class BackupDestinationFuzzer implements Fuzzer {
     @Override
     public void round(FuzzRound round) throws Exception {
         Random random = round.random();
-        Path directory = Files.createDirectory(round.folder().resolve("place"));
+        Path directory = Files.createDirectory(round.directory().resolve("place"));
         WrittenDestination written = new WrittenDestination(directory);
         List<Path> files = List.of(
                 written.snapshot(1),
@@ -46,7 +46,7 @@ public final class BackupDestinationFuzzer implements Fuzzer {
             Files.delete(files.get(random.nextInt(files.size())));
         }
         try (BackupDestination place =
-                new BackupDestination(new LocalStorage(directory), new StateDirectory(round.folder()))) {
+                new BackupDestination(new LocalStorage(directory), new StateDirectory(round.directory()))) {
             for (Span span : place.verify().spans()) {
                 requireRestorable(place, span.lastRevision());
             }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 class NamedFileIT {
 
     @TempDir
-    Path folder;
+    Path directory;
 
     @Test
     void aPipeThatNobodyWritesToIsRefused() throws Exception {
@@ -41,7 +41,7 @@ class NamedFileIT {
     }
 
     private Path pipe() throws Exception {
-        Path pipe = folder.resolve("pipe");
+        Path pipe = directory.resolve("pipe");
         assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
                 .isZero();
         assertThat(Files.exists(pipe)).isTrue();

@@ -68,7 +68,7 @@ class FairStopwatchTest {
     }
 
     private void write(String thread, Duration ran, Duration wait) throws IOException {
-        Path folder = Files.createDirectories(threads.resolve(thread));
-        Files.writeString(folder.resolve("schedstat"), ran.toNanos() + " " + wait.toNanos() + " 7\n");
+        Path directory = Files.createDirectories(threads.resolve(thread));
+        Files.writeString(directory.resolve("schedstat"), ran.toNanos() + " " + wait.toNanos() + " 7\n");
     }
 }

@@ -68,14 +68,14 @@ class ApprovedPlansIT {
     }
 
     @Test
-    void theHashOfARestoreCoversTheContentOfTheSnapshot(@TempDir Path folder) throws IOException {
-        Path file = folder.resolve("backup.db");
+    void theHashOfARestoreCoversTheContentOfTheSnapshot(@TempDir Path directory) throws IOException {
+        Path file = directory.resolve("backup.db");
         List<String> hashes = new ArrayList<>();
 
         for (String role : List.of("one", "two")) {
             program().runCommand("--cluster lab role add " + role); // leaves the revision as it is
-            program().runCommand("--cluster lab snapshot save " + folder.resolve(role));
-            Files.copy(folder.resolve(role), file, StandardCopyOption.REPLACE_EXISTING);
+            program().runCommand("--cluster lab snapshot save " + directory.resolve(role));
+            Files.copy(directory.resolve(role), file, StandardCopyOption.REPLACE_EXISTING);
             Files.setLastModifiedTime(file, FileTime.fromMillis(0));
             hashes.add(hashOf("recover restore " + file + " lab"));
         }

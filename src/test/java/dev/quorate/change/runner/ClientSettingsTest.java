@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ClientSettingsTest {
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void takesTheFirstClient() {
@@ -154,8 +154,8 @@ class ClientSettingsTest {
     private EtcdSettings settings(ClusterSpec spec) {
         return ClientSettings.of(
                 spec,
-                new ClusterDirectory(folder),
-                PkiStore.at(folder.resolve("pki"), Clock.systemUTC()),
+                new ClusterDirectory(directory),
+                PkiStore.at(directory.resolve("pki"), Clock.systemUTC()),
                 _ -> Optional.empty());
     }
 

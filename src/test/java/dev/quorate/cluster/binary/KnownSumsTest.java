@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 class KnownSumsTest {
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private final List<String> summed = new ArrayList<>();
     private KnownSums sums;
@@ -23,8 +23,8 @@ class KnownSumsTest {
 
     @BeforeEach
     void anOldFile() throws Exception {
-        sums = new KnownSums(folder.resolve("cache"));
-        file = Files.writeString(folder.resolve("etcd"), "one");
+        sums = new KnownSums(directory.resolve("cache"));
+        file = Files.writeString(directory.resolve("etcd"), "one");
         Files.setLastModifiedTime(file, FileTime.from(Instant.parse("2026-01-01T00:00:00Z")));
     }
 
@@ -63,7 +63,7 @@ class KnownSumsTest {
     @Test
     void doesNotTrustTheSumOfAFileThatTookAnothersPlace() throws Exception {
         sum("first");
-        Path other = Files.writeString(folder.resolve("other"), "six");
+        Path other = Files.writeString(directory.resolve("other"), "six");
         Files.setLastModifiedTime(other, Files.getLastModifiedTime(file));
         Files.move(other, file, java.nio.file.StandardCopyOption.REPLACE_EXISTING);
 

@@ -98,7 +98,7 @@ class MemberStorageTest {
     }
 
     @Test
-    void aProcessOfThisMachineHasNoDataMovedOutsideOfItsFolder() throws Exception {
+    void aProcessOfThisMachineHasNoDataMovedOutsideOfItsDirectory() throws Exception {
         Path disk = linkedNode().dataDirectory().toRealPath();
         Path root = Files.createDirectory(directory.toRealPath().resolve("etcd1"));
         Host host = new LocalHost("etcd1", root, stoppedEtcd());

@@ -35,8 +35,8 @@ class CompletionTest {
 
     @Test
     void knowsClustersAndTheirHostsByTheirFiles() throws IOException {
-        Path folder = Files.createDirectories(home.resolve("clusters/prod"));
-        Files.writeString(folder.resolve("cluster.yaml"), """
+        Path directory = Files.createDirectories(home.resolve("clusters/prod"));
+        Files.writeString(directory.resolve("cluster.yaml"), """
                 name: prod
                 members:
                   - { name: etcd1, address: 10.0.0.1 }

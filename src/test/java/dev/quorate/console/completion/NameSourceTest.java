@@ -20,11 +20,11 @@ class NameSourceTest {
     }
 
     @Test
-    void proposesFilesBehindASlash(@TempDir Path folder) throws IOException {
-        Files.writeString(folder.resolve("other.crt"), "");
+    void proposesFilesBehindASlash(@TempDir Path directory) throws IOException {
+        Files.writeString(directory.resolve("other.crt"), "");
 
-        assertThat(source.propose(folder + "/o").list())
+        assertThat(source.propose(directory + "/o").list())
                 .extracting(Proposal::value)
-                .containsExactly(folder + "/other.crt");
+                .containsExactly(directory + "/other.crt");
     }
 }

@@ -14,11 +14,11 @@ import org.junit.jupiter.api.io.TempDir;
 class FenceTest {
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void whatHelpThrowsIsNotedWithoutWhatWasTyped() throws IOException {
-        Path file = folder.resolve("home/debug.log");
+        Path file = directory.resolve("home/debug.log");
         Fence fence = new Fence(new DebugLog(file, Clock.systemUTC()));
 
         String answer = fence.guard(
@@ -37,7 +37,7 @@ class FenceTest {
 
     @Test
     void whereTheLogCannotBeKeptTheLineStaysAllTheSame() throws IOException {
-        Path file = Files.createFile(folder.resolve("file")).resolve("debug.log");
+        Path file = Files.createFile(directory.resolve("file")).resolve("debug.log");
 
         assertThat(new Fence(new DebugLog(file, Clock.systemUTC())).guard(() -> Integer.parseInt("x"), 7))
                 .isEqualTo(7);

@@ -155,11 +155,11 @@ public final class LineFuzzer implements Fuzzer {
     }
 
     @Override
-    public void prepare(Path folder) {
-        thrown = folder.resolve("thrown");
+    public void prepare(Path directory) {
+        thrown = directory.resolve("thrown");
         fence = new Fence(new DebugLog(thrown, Clock.systemUTC()));
         parser = new LineParser(fence);
-        binder = new Binder(Catalogs.real(folder));
+        binder = new Binder(Catalogs.real(directory));
         text = new SafeText(binder.catalog());
         hints = new LineHints(binder);
         List<CompletionSource> sources = new ArrayList<>();

@@ -56,8 +56,8 @@ class StatementsIT extends SharedConsole {
     }
 
     @Test
-    void aRecordingKeepsVariablesAndLeavesOutLiveViews(@TempDir Path folder) throws Exception {
-        Path script = folder.resolve("recorded");
+    void aRecordingKeepsVariablesAndLeavesOutLiveViews(@TempDir Path directory) throws Exception {
+        Path script = directory.resolve("recorded");
         console.enter("record start " + script);
         console.enter("let v = 7");
         console.enter("echo $v").await("[7]");

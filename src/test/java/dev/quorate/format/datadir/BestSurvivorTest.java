@@ -20,7 +20,7 @@ class BestSurvivorTest {
     private static final int CASES = 500;
 
     @TempDir
-    private Path folder;
+    private Path directoryPath;
 
     /** What was written to a directory. */
     private record Written(Path directory, LogPosition last, long consistentIndex, boolean damaged) {}
@@ -32,7 +32,7 @@ class BestSurvivorTest {
             Random random = new Random(seed);
             List<Written> members = new ArrayList<>();
             for (int member = 0; member < 1 + random.nextInt(5); member++) {
-                members.add(new Member(random, folder.resolve(seed + "-" + member)).write());
+                members.add(new Member(random, directoryPath.resolve(seed + "-" + member)).write());
             }
 
             Optional<Written> expected = members.stream()

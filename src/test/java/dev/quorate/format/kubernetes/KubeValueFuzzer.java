@@ -20,7 +20,7 @@ public final class KubeValueFuzzer implements Fuzzer {
     }
 
     @Override
-    public void prepare(Path folder) {
+    public void prepare(Path directory) {
         samples = KubeSamples.all();
         types = KubeSamples.read("types.txt")
                 .lines()

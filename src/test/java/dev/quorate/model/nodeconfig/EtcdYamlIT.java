@@ -91,7 +91,7 @@ class EtcdYamlIT {
             List.of("name: .inf", "name: -.Inf", "other: .nan", "log-outputs: [.NAN]");
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @ParameterizedTest
     @ValueSource(strings = {"3.4.23", "3.5.30", "3.6.16", "3.7.3"})
@@ -132,10 +132,10 @@ class EtcdYamlIT {
     }
 
     private String complaint(String version, String line) throws Exception {
-        Path file = Files.writeString(folder.resolve("etcd.yml"), line + "\nwal-dir: {}\n");
-        Path output = folder.resolve("output");
+        Path file = Files.writeString(directory.resolve("etcd.yml"), line + "\nwal-dir: {}\n");
+        Path output = directory.resolve("output");
         Process etcd = new ProcessBuilder(EtcdBinaries.etcd(version).toString(), "--config-file", file.toString())
-                .directory(folder.toFile())
+                .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
                 .start();

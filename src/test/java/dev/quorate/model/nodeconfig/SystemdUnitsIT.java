@@ -109,10 +109,10 @@ class SystemdUnitsIT {
     @MethodSource("variants")
     void aProgramGetsWhatWeSay(Variant variant) {
         String unit = "[Service]\nType=oneshot\nStandardOutput=file:/run/etcd-look.out\n" + variant.unit() + "\n";
-        String folder = "/run/systemd/system/";
-        put(folder + "etcd-look@.service", unit);
-        put(folder + "etcd-look@.service.d/10.conf", "[Service]\n" + variant.first() + "\n");
-        put(folder + UNIT + ".d/20.conf", "[Service]\n" + variant.second() + "\n");
+        String directory = "/run/systemd/system/";
+        put(directory + "etcd-look@.service", unit);
+        put(directory + "etcd-look@.service.d/10.conf", "[Service]\n" + variant.first() + "\n");
+        put(directory + UNIT + ".d/20.conf", "[Service]\n" + variant.second() + "\n");
         put(FILE, variant.file());
         hosts.run("etcd1", "rm", "-f", "/run/etcd-look.out");
         hosts.run("etcd1", "systemctl", "daemon-reload");

@@ -102,7 +102,7 @@ class UnitFileTest {
     }
 
     @Test
-    void dropInsFollowTheirNamesAndTheFolderThatCountsMore() {
+    void dropInsFollowTheirNamesAndTheDirectoryThatCountsMore() {
         Map<Path, String> texts = new TreeMap<>(Map.of(
                 Path.of("h/etc/systemd/system/etcd.service.d/20-b.conf"), "b of etc",
                 Path.of("h/usr/lib/systemd/system/etcd.service.d/20-b.conf"), "b of lib",

@@ -59,26 +59,26 @@ class ExportsTest {
     @Test
     void leavesNoKeyBehindWhereItCannotWrite() throws IOException {
         IssuedCertificate client = issue();
-        Path folder = Files.createDirectory(home.resolve("folder"));
-        Files.writeString(folder.resolve("precious"), "");
+        Path directory = Files.createDirectory(home.resolve("folder"));
+        Files.writeString(directory.resolve("precious"), "");
 
-        assertThatThrownBy(() -> new Exports(store()).bundle(client, folder)).isInstanceOf(OperatorException.class);
+        assertThatThrownBy(() -> new Exports(store()).bundle(client, directory)).isInstanceOf(OperatorException.class);
 
         assertThat(names(home)).containsExactly("folder", "pki");
-        assertThat(names(folder)).containsExactly("precious");
+        assertThat(names(directory)).containsExactly("precious");
     }
 
     @Test
     void leavesAloneWhatIsThere() throws IOException {
         IssuedCertificate client = issue();
-        Path folder = home.resolve("kubernetes");
-        new Exports(store()).kubeadm(client, folder);
-        FileTime before = Files.getLastModifiedTime(folder.resolve(KEY));
+        Path directory = home.resolve("kubernetes");
+        new Exports(store()).kubeadm(client, directory);
+        FileTime before = Files.getLastModifiedTime(directory.resolve(KEY));
 
-        new Exports(store()).kubeadm(client, folder);
+        new Exports(store()).kubeadm(client, directory);
 
-        assertThat(names(folder)).containsExactly(CERTIFICATE, KEY, "etcd");
-        assertThat(Files.getLastModifiedTime(folder.resolve(KEY))).isEqualTo(before);
+        assertThat(names(directory)).containsExactly(CERTIFICATE, KEY, "etcd");
+        assertThat(Files.getLastModifiedTime(directory.resolve(KEY))).isEqualTo(before);
     }
 
     /** Plain files cannot change at one instant; what must not be is a certificate beside another's key. */
@@ -86,27 +86,27 @@ class ExportsTest {
     void neverLeavesACertificateBesideAnothersKey() throws IOException {
         boolean alive = false;
         for (int instant = 0; !alive; instant++) {
-            Path folder = home.resolve("kubernetes-" + instant);
+            Path directory = home.resolve("kubernetes-" + instant);
             IssuedCertificate old = issue();
-            new Exports(store()).kubeadm(old, folder);
+            new Exports(store()).kubeadm(old, directory);
             IssuedCertificate next = issue();
 
-            alive = survives(next, MortalFiles.of(folder, instant));
+            alive = survives(next, MortalFiles.of(directory, instant));
 
-            if (Files.exists(folder.resolve(CERTIFICATE))) {
-                assertThat(certificate(folder.resolve(CERTIFICATE))
-                                .belongsTo(PemFiles.key(folder.resolve(KEY), PkiStore.NO_PASSPHRASE)))
+            if (Files.exists(directory.resolve(CERTIFICATE))) {
+                assertThat(certificate(directory.resolve(CERTIFICATE))
+                                .belongsTo(PemFiles.key(directory.resolve(KEY), PkiStore.NO_PASSPHRASE)))
                         .isTrue();
             }
-            assertThat(certificates(folder)).contains(old.certificate());
-            new Exports(store()).kubeadm(next, folder);
-            assertThat(certificate(folder.resolve(CERTIFICATE))).isEqualTo(next.certificate());
+            assertThat(certificates(directory)).contains(old.certificate());
+            new Exports(store()).kubeadm(next, directory);
+            assertThat(certificate(directory.resolve(CERTIFICATE))).isEqualTo(next.certificate());
         }
     }
 
-    private boolean survives(IssuedCertificate client, Path folder) {
+    private boolean survives(IssuedCertificate client, Path directory) {
         try {
-            new Exports(store()).kubeadm(client, folder);
+            new Exports(store()).kubeadm(client, directory);
             return true;
         } catch (MortalFiles.Death _) {
             return false;
@@ -117,11 +117,11 @@ class ExportsTest {
         return PemFiles.certificates(file).getFirst();
     }
 
-    private static List<Certificate> certificates(Path folder) throws IOException {
+    private static List<Certificate> certificates(Path directory) throws IOException {
         List<Certificate> found = new ArrayList<>();
-        for (String name : names(folder)) {
+        for (String name : names(directory)) {
             if (name.startsWith(CERTIFICATE)) {
-                found.add(certificate(folder.resolve(name)));
+                found.add(certificate(directory.resolve(name)));
             }
         }
         return found;

@@ -169,7 +169,7 @@ class PkiStoreTest {
     }
 
     @Test
-    void aFolderThatCannotBeReachedIsNotTakenForAnEmptyOne() throws IOException {
+    void aDirectoryThatCannotBeReachedIsNotTakenForAnEmptyOne() throws IOException {
         Path circle = home.resolve("circle");
         PkiStore store = PkiStore.at(Files.createSymbolicLink(circle, circle), Clock.systemUTC());
 

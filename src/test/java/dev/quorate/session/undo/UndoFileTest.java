@@ -21,11 +21,11 @@ class UndoFileTest {
             new KeyValue(Bytes.of("b"), Bytes.EMPTY, 0, 0, 0, 0));
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void findsEveryChangedByte() throws IOException {
-        UndoFile file = UndoFile.in(folder, 1, 2);
+        UndoFile file = UndoFile.in(directory, 1, 2);
         file.write(1, KeyRange.all(), KEYS);
         byte[] whole = Files.readAllBytes(file.path());
         assertThat(read(file)).isEqualTo(KEYS);
@@ -42,16 +42,16 @@ class UndoFileTest {
     @Test
     void keepsTheNewestTenAndAllRecentOnes() throws IOException {
         for (int revision = 1; revision <= 11; revision++) {
-            UndoFile file = UndoFile.in(folder, 1, revision);
+            UndoFile file = UndoFile.in(directory, 1, revision);
             file.write(1, KeyRange.all(), KEYS);
             Files.setLastModifiedTime(file.path(), FileTime.fromMillis(revision * 1000L));
         }
 
-        assertThat(folder.toFile().list()).hasSize(10).doesNotContain("1-1.undo");
+        assertThat(directory.toFile().list()).hasSize(10).doesNotContain("1-1.undo");
         for (int revision = 20; revision < 32; revision++) {
-            UndoFile.in(folder, 1, revision).write(1, KeyRange.all(), KEYS);
+            UndoFile.in(directory, 1, revision).write(1, KeyRange.all(), KEYS);
         }
-        assertThat(folder.toFile().list()).hasSize(12).contains("1-20.undo");
+        assertThat(directory.toFile().list()).hasSize(12).contains("1-20.undo");
     }
 
     private static List<KeyValue> read(UndoFile file) {

@@ -14,13 +14,13 @@ public final class FuzzRound {
 
     private final long seed;
     private final Random random;
-    private final Path folder;
+    private final Path directory;
     private volatile String input = "";
 
-    FuzzRound(long seed, Path folder) {
+    FuzzRound(long seed, Path directory) {
         this.seed = seed;
         this.random = new Random(mixed(seed));
-        this.folder = folder;
+        this.directory = directory;
     }
 
     /** Seeds that follow each other would begin with the same numbers (the finalizer of SplitMix64). */
@@ -40,8 +40,8 @@ public final class FuzzRound {
     }
 
     /** Is deleted after the round. */
-    public Path folder() {
-        return folder;
+    public Path directory() {
+        return directory;
     }
 
     /** Keeps what is tried for the report of a fault. */

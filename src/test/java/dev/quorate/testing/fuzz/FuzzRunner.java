@@ -80,11 +80,11 @@ public final class FuzzRunner {
 
     private static Optional<FuzzFault> round(Fuzzer fuzzer, long seed) {
         try {
-            Path folder = Files.createTempDirectory("fuzz");
+            Path directory = Files.createTempDirectory("fuzz");
             try {
-                return watched(fuzzer, new FuzzRound(seed, folder));
+                return watched(fuzzer, new FuzzRound(seed, directory));
             } finally {
-                delete(folder);
+                delete(directory);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -130,13 +130,13 @@ public final class FuzzRunner {
     }
 
     /** As far as it can be: a round that hangs may still write there. */
-    private static void delete(Path folder) throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
+    private static void delete(Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
             for (Path each : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.deleteIfExists(each);
             }
         } catch (DirectoryNotEmptyException | UncheckedIOException stillWritten) {
-            folder.toFile().deleteOnExit();
+            directory.toFile().deleteOnExit();
         }
     }
 }

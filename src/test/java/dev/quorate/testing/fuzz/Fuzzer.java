@@ -11,9 +11,9 @@ public interface Fuzzer extends AutoCloseable {
     /**
      * Makes what all rounds share, such as a server or the whole file that is damaged then. Whatever it throws ends the run.
      *
-     * @param folder of the fuzzer, there until the last round
+     * @param directory of the fuzzer, there until the last round
      */
-    default void prepare(Path folder) throws Exception {}
+    default void prepare(Path directory) throws Exception {}
 
     /**
      * Makes one input of {@link FuzzRound#random} alone, so that its seed repeats it, and gives it to the program. Says

@@ -46,7 +46,7 @@ class FuzzersTest {
             }
 
             @Override
-            public void prepare(Path folder) {
+            public void prepare(Path directory) {
                 throw OperatorException.of(ExitCode.ERROR, "no server");
             }
 

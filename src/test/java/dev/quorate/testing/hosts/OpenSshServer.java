@@ -32,37 +32,37 @@ public final class OpenSshServer implements AutoCloseable {
         mount -t tmpfs none /run && mkdir -m 755 /run/sshd && shift && exec "$@"
         """;
 
-    private final Path folder;
+    private final Path directory;
     private final int port;
     private final Process process;
 
-    private OpenSshServer(Path folder, int port, Process process) {
-        this.folder = folder;
+    private OpenSshServer(Path directory, int port, Process process) {
+        this.directory = directory;
         this.port = port;
         this.process = process;
     }
 
     /**
-     * @param folder for the server's files; empty, or with host keys such as {@code host_ed25519}
+     * @param directory for the server's files; empty, or with host keys such as {@code host_ed25519}
      * @param settings lines of {@code sshd_config} that count before the usual ones
      */
-    public static OpenSshServer start(Path folder, String... settings) throws IOException, InterruptedException {
+    public static OpenSshServer start(Path directory, String... settings) throws IOException, InterruptedException {
         Path program = Tools.require("sshd");
         Tools.require("ssh-keygen");
-        Files.createDirectories(folder);
+        Files.createDirectories(directory);
         int port = TestPorts.next(ADDRESS);
-        configure(folder, port, settings);
+        configure(directory, port, settings);
         List<String> command = new ArrayList<>();
         if (isRoot()) {
-            addUsers(folder);
-            command.addAll(List.of("unshare", "--mount", "sh", "-c", WITH_USERS, "sh", folder.toString()));
+            addUsers(directory);
+            command.addAll(List.of("unshare", "--mount", "sh", "-c", WITH_USERS, "sh", directory.toString()));
         }
-        Path configuration = folder.resolve("sshd_config");
+        Path configuration = directory.resolve("sshd_config");
         command.addAll(List.of(program.toString(), "-D", "-e", "-f", configuration.toString()));
         ProcessBuilder builder = new ProcessBuilder(command)
                 .redirectErrorStream(true)
-                .redirectOutput(folder.resolve("log").toFile());
-        OpenSshServer server = new OpenSshServer(folder, port, builder.start());
+                .redirectOutput(directory.resolve("log").toFile());
+        OpenSshServer server = new OpenSshServer(directory, port, builder.start());
         server.awaitListening();
         return server;
     }
@@ -97,13 +97,13 @@ public final class OpenSshServer implements AutoCloseable {
 
     /** Its line in {@code known_hosts} with the key of a type: ed25519, ecdsa or rsa. */
     public String knownLine(String type) throws IOException {
-        return knownAs() + " " + Files.readString(hostKey(folder, type + ".pub"));
+        return knownAs() + " " + Files.readString(hostKey(directory, type + ".pub"));
     }
 
     /** Lets in whoever has the key. */
     public void authorize(Path publicKey) throws IOException {
         Files.writeString(
-                folder.resolve("authorized_keys"),
+                directory.resolve("authorized_keys"),
                 Files.readString(publicKey),
                 StandardOpenOption.CREATE,
                 StandardOpenOption.APPEND);
@@ -111,7 +111,7 @@ public final class OpenSshServer implements AutoCloseable {
 
     /** What it said so far. */
     public String log() throws IOException {
-        return Files.readString(folder.resolve("log"));
+        return Files.readString(directory.resolve("log"));
     }
 
     @Override
@@ -139,28 +139,28 @@ public final class OpenSshServer implements AutoCloseable {
         throw new IllegalStateException("sshd does not start: " + log());
     }
 
-    private static void configure(Path folder, int port, String... settings) throws IOException {
+    private static void configure(Path directory, int port, String... settings) throws IOException {
         List<String> lines = new ArrayList<>(List.of(settings));
         lines.addAll(List.of(
                 "Port " + port,
                 "ListenAddress " + ADDRESS,
                 "PidFile none",
-                "AuthorizedKeysFile " + folder.resolve("authorized_keys"),
+                "AuthorizedKeysFile " + directory.resolve("authorized_keys"),
                 "StrictModes no",
                 "UsePAM no",
                 "PermitRootLogin yes",
                 "PasswordAuthentication yes",
                 "Subsystem sftp internal-sftp"));
         for (String type : List.of("ed25519", "ecdsa", "rsa")) {
-            Path key = hostKey(folder, type);
+            Path key = hostKey(directory, type);
             if (!Files.exists(key)) {
                 Shell.run(
-                        folder,
+                        directory,
                         List.of("ssh-keygen", "-q", "-t", type, "-b", bits(type), "-N", "", "-f", key.toString()));
             }
             lines.add("HostKey " + key);
         }
-        Files.write(folder.resolve("sshd_config"), lines);
+        Files.write(directory.resolve("sshd_config"), lines);
     }
 
     /** The size of a test's key of this type. An RSA key of the default size takes seconds to generate. */
@@ -168,23 +168,23 @@ public final class OpenSshServer implements AutoCloseable {
         return type.equals("rsa") ? "2048" : "256";
     }
 
-    private static void addUsers(Path folder) throws IOException {
+    private static void addUsers(Path directory) throws IOException {
         Files.writeString(
-                folder.resolve("passwd"),
+                directory.resolve("passwd"),
                 String.join(
                         "\n",
                         "root:x:0:0:root:/root:/bin/sh",
                         "sshd:x:4093:65534::/run/sshd:/usr/sbin/nologin",
                         GUEST + ":x:4094:4094::/:/bin/sh",
                         ""));
-        String hash = Shell.run(folder, List.of("openssl", "passwd", "-6", GUEST_PASSWORD))
+        String hash = Shell.run(directory, List.of("openssl", "passwd", "-6", GUEST_PASSWORD))
                 .strip();
         Files.writeString(
-                folder.resolve("shadow"),
+                directory.resolve("shadow"),
                 "root:*:19000::::::\nsshd:*:19000::::::\n%s:%s:19000::::::\n".formatted(GUEST, hash));
     }
 
-    private static Path hostKey(Path folder, String name) {
-        return folder.resolve("host_" + name);
+    private static Path hostKey(Path directory, String name) {
+        return directory.resolve("host_" + name);
     }
 }

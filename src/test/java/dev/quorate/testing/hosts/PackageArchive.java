@@ -39,15 +39,15 @@ public final class PackageArchive {
 
     /** Lets {@code host} install etcd {@code version} by apt. */
     public static void on(TestHosts hosts, String host, Path binaries, String version) throws IOException {
-        Path folder = Files.createDirectories(hosts.disk(host).resolve("srv/packages"));
-        String index = pack(folder, "etcd-server", version, binaries, List.of("etcd"))
-                + pack(folder, "etcd-client", version, binaries, List.of("etcdctl"));
-        Files.writeString(folder.resolve("Packages"), index);
+        Path directory = Files.createDirectories(hosts.disk(host).resolve("srv/packages"));
+        String index = pack(directory, "etcd-server", version, binaries, List.of("etcd"))
+                + pack(directory, "etcd-client", version, binaries, List.of("etcdctl"));
+        Files.writeString(directory.resolve("Packages"), index);
         Files.writeString(
                 hosts.disk(host).resolve("etc/apt/sources.list"), "deb [trusted=yes] file:/srv/packages ./\n");
     }
 
-    private static String pack(Path folder, String name, String version, Path binaries, List<String> programs)
+    private static String pack(Path directory, String name, String version, Path binaries, List<String> programs)
             throws IOException {
         Path tree = Files.createTempDirectory("package");
         Path bin = Files.createDirectories(tree.resolve("usr/bin"));
@@ -65,9 +65,10 @@ public final class PackageArchive {
             Path after = Files.writeString(control.resolve("postinst"), AFTER);
             Files.setPosixFilePermissions(after, PosixFilePermissions.fromString("rwxr-xr-x"));
         }
-        Path file = folder.resolve(name + ".deb");
-        Shell.run(folder, List.of("dpkg-deb", "-Znone", "--root-owner-group", "-b", tree.toString(), file.toString()));
-        String sum = Shell.run(folder, List.of("sha256sum", file.toString())).split(" ")[0];
+        Path file = directory.resolve(name + ".deb");
+        Shell.run(
+                directory, List.of("dpkg-deb", "-Znone", "--root-owner-group", "-b", tree.toString(), file.toString()));
+        String sum = Shell.run(directory, List.of("sha256sum", file.toString())).split(" ")[0];
         return "%sFilename: ./%s.deb%nSize: %d%nSHA256: %s%n%n".formatted(fields, name, Files.size(file), sum);
     }
 }

@@ -28,14 +28,14 @@ public final class TestHosts {
             CHECKOUT.resolve("scripts/dev/testhosts").toString();
 
     private final Map<String, String> addresses = new TreeMap<>();
-    private final Path folder;
+    private final Path directory;
 
     private TestHosts(String action, int count) {
-        this(action, count, Path.of(SetOfThisProcess.FOLDER));
+        this(action, count, Path.of(SetOfThisProcess.DIRECTORY));
     }
 
-    private TestHosts(String action, int count, Path folder) {
-        this.folder = folder;
+    private TestHosts(String action, int count, Path directory) {
+        this.directory = directory;
         testhosts((action + " " + count).split(" "))
                 .lines()
                 .filter(line -> line.matches("etcd\\d [\\d.]+ running"))
@@ -54,23 +54,23 @@ public final class TestHosts {
     public static TestHosts fresh(int count, int set) {
         requireTag();
         skipUnless("able");
-        return new TestHosts("fresh", count, Path.of(SetOfThisProcess.FOLDER + "-0" + set));
+        return new TestHosts("fresh", count, Path.of(SetOfThisProcess.DIRECTORY + "-0" + set));
     }
 
     /** Like {@link #fresh(int)}, with {@code engine}, docker or podman, and its image {@link ContainerCluster#IMAGE}. */
     public static TestHosts containers(String engine, int count) {
-        return containers(engine, count, Path.of(SetOfThisProcess.FOLDER));
+        return containers(engine, count, Path.of(SetOfThisProcess.DIRECTORY));
     }
 
     /** Like {@link #containers(String, int)}, in the further set number {@code set}. */
     public static TestHosts containers(String engine, int count, int set) {
-        return containers(engine, count, Path.of(SetOfThisProcess.FOLDER + "-0" + set));
+        return containers(engine, count, Path.of(SetOfThisProcess.DIRECTORY + "-0" + set));
     }
 
-    private static TestHosts containers(String engine, int count, Path folder) {
+    private static TestHosts containers(String engine, int count, Path directory) {
         requireTag();
         skipUnless("able", "containers");
-        return new TestHosts("containers " + engine, count, folder);
+        return new TestHosts("containers " + engine, count, directory);
     }
 
     /** See {@link KubernetesNodes}. */
@@ -93,7 +93,7 @@ public final class TestHosts {
 
     private static void skipUnless(String... able) {
         try {
-            testhosts(Path.of(SetOfThisProcess.FOLDER), able);
+            testhosts(Path.of(SetOfThisProcess.DIRECTORY), able);
         } catch (IllegalStateException e) {
             Assumptions.abort(e.getMessage());
         }
@@ -113,22 +113,22 @@ public final class TestHosts {
 
     /** The root of a host's file system. */
     public Path disk(String name) {
-        return folder.resolve(name).resolve("system");
+        return directory.resolve(name).resolve("system");
     }
 
     /** The private key that root, ops and deploy let in. */
     public Path key() {
-        return folder.resolve("key");
+        return directory.resolve("key");
     }
 
     /** The right host keys of all hosts, by address. */
     public Path knownHosts() {
-        return folder.resolve("known_hosts");
+        return directory.resolve("known_hosts");
     }
 
     /** Knows all hosts by name, and the key. */
     public Path sshConfig() {
-        return folder.resolve("ssh_config");
+        return directory.resolve("ssh_config");
     }
 
     /** The password of a user, for login and sudo. */
@@ -193,7 +193,7 @@ public final class TestHosts {
     }
 
     private String testhosts(String... words) {
-        return testhosts(folder, words);
+        return testhosts(directory, words);
     }
 
     private static String testhosts(Path set, String... words) {
@@ -205,7 +205,7 @@ public final class TestHosts {
     /** Processes of Maven that test side by side have a set each; the first has that of the checkout. */
     private static final class SetOfThisProcess {
         private static final int NUMBER = Integer.getInteger("quorate.fork", 1);
-        private static final String FOLDER =
+        private static final String DIRECTORY =
                 Shell.run(CHECKOUT, List.of(SCRIPT, "folder")).strip() + (NUMBER == 1 ? "" : "-" + NUMBER);
     }
 }

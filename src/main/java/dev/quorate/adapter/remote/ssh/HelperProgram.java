@@ -44,8 +44,8 @@ final class HelperProgram {
 
     static Optional<Path> find(String name, Map<String, String> environment) {
         return Stream.of(environment.getOrDefault("PATH", "/usr/bin:/bin").split(":"))
-                .filter(folder -> folder.startsWith("/"))
-                .map(folder -> Path.of(folder, name))
+                .filter(directory -> directory.startsWith("/"))
+                .map(directory -> Path.of(directory, name))
                 .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
                 .findFirst();
     }

@@ -79,19 +79,19 @@ final class SshConfigFiles {
     static List<Path> matching(Path base, String pattern) {
         List<Path> found = List.of(pattern.startsWith("/") ? Path.of("/") : base);
         for (String name : pattern.split("/")) {
-            found = found.stream().flatMap(folder -> named(folder, name)).toList();
+            found = found.stream().flatMap(directory -> named(directory, name)).toList();
         }
         return found;
     }
 
-    private static Stream<Path> named(Path folder, String name) {
+    private static Stream<Path> named(Path directory, String name) {
         if (!GLOB.matcher(name).find()) {
-            return Stream.of(folder.resolve(name));
+            return Stream.of(directory.resolve(name));
         }
-        if (!Files.isDirectory(folder) || !Files.isReadable(folder)) {
+        if (!Files.isDirectory(directory) || !Files.isReadable(directory)) {
             return Stream.empty();
         }
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, name)) {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, name)) {
             List<Path> found = new ArrayList<>();
             files.forEach(found::add);
             return found.stream()
@@ -99,9 +99,9 @@ final class SshConfigFiles {
                             || !String.valueOf(file.getFileName()).startsWith("."))
                     .sorted();
         } catch (PatternSyntaxException e) {
-            return Stream.of(folder.resolve(name));
+            return Stream.of(directory.resolve(name));
         } catch (IOException e) {
-            throw cannotRead(folder, e);
+            throw cannotRead(directory, e);
         }
     }
 

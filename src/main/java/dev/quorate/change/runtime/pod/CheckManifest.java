@@ -67,7 +67,7 @@ record CheckManifest(NodeLayout layout, boolean reverts) implements CheckStep {
         for (Path twin : found.files().twins()) {
             return StepState.blocked(
                     twin + " defines the same pod, and the kubelet reads every file in that directory",
-                    "move the file out of " + StaticPods.FOLDER);
+                    "move the file out of " + StaticPods.DIRECTORY);
         }
         Optional<SeparateRestore> restore = SeparateRestore.of(layout, found.content());
         if (restore.isEmpty()) {

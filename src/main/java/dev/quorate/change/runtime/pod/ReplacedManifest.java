@@ -12,8 +12,8 @@ import java.util.Map;
 
 /** The manifest of a pod whose flags a drill changes. The original and the replacement are kept outside of the kubelet's directory. */
 record ReplacedManifest(Node node) implements TemporaryFlags {
-    private static final Path ORIGINAL = StaticPods.FOLDER.resolveSibling("quorate-drill.before");
-    private static final Path REPLACEMENT = StaticPods.FOLDER.resolveSibling("quorate-drill.after");
+    private static final Path ORIGINAL = StaticPods.DIRECTORY.resolveSibling("quorate-drill.before");
+    private static final Path REPLACEMENT = StaticPods.DIRECTORY.resolveSibling("quorate-drill.after");
 
     @Override
     public void set(Map<Setting, String> changed) throws InterruptedException {

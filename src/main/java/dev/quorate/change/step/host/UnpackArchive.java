@@ -16,9 +16,9 @@ import java.util.List;
  * Unpacks a release archive on the operator's machine. If the project's list of checksums is next to it, the archive must
  * match it.
  *
- * @param folder where to put the programs; named after the archive
+ * @param directory where to put the programs; named after the archive
  */
-public record UnpackArchive(Host here, Path archive, Path folder) implements Step {
+public record UnpackArchive(Host here, Path archive, Path directory) implements Step {
 
     private static final ShellScript SUM = ShellScript.file("check-archive", "compare the archive with SHA256SUMS");
 
@@ -31,8 +31,8 @@ public record UnpackArchive(Host here, Path archive, Path folder) implements Ste
 
     @Override
     public StepState inspect() throws InterruptedException {
-        if (here.files().stat(folder.resolve("etcd")).isPresent()) {
-            return StepState.done(folder.toString());
+        if (here.files().stat(directory.resolve("etcd")).isPresent()) {
+            return StepState.done(directory.toString());
         }
         String sum = here.run(sum()).orThrow().text().strip();
         return switch (sum) {
@@ -55,7 +55,7 @@ public record UnpackArchive(Host here, Path archive, Path folder) implements Ste
 
     private StepState toUnpack(String remark) {
         return StepState.needed(
-                archive + " has not been unpacked yet", List.of("unpack it to %s (%s)".formatted(folder, remark)));
+                archive + " has not been unpacked yet", List.of("unpack it to %s (%s)".formatted(directory, remark)));
     }
 
     private ShellCommand sum() {
@@ -64,7 +64,7 @@ public record UnpackArchive(Host here, Path archive, Path folder) implements Ste
 
     @Override
     public void apply() throws InterruptedException {
-        CommandResult result = here.run(UNPACK.changes(archive.toAbsolutePath(), folder));
+        CommandResult result = here.run(UNPACK.changes(archive.toAbsolutePath(), directory));
         if (!result.succeeded()) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,

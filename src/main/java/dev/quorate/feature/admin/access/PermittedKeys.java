@@ -53,8 +53,9 @@ record PermittedKeys(
     Optional<String> takenLiterally(Values line) {
         String word = line.get(key);
         boolean pattern = word.endsWith("*") || word.contains("/*/");
-        boolean folder = word.endsWith("/") && KeyRange.single(Bytes.of(word)).equals(of(line));
-        if (!pattern && !folder || line.get(end).isPresent()) {
+        boolean directory =
+                word.endsWith("/") && KeyRange.single(Bytes.of(word)).equals(of(line));
+        if (!pattern && !directory || line.get(end).isPresent()) {
             return Optional.empty();
         }
         String meant = pattern ? word.substring(0, word.indexOf('*')) : word;

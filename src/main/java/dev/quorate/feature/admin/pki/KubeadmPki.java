@@ -80,7 +80,7 @@ record KubeadmPki(SharedServices shared) {
                         kind.profile(),
                         certificate,
                         StoredCertificates.stateAt(certificate, shared.clock().instant()),
-                        List.of(node.member() + ":" + kind.certificate(node.folder()))));
+                        List.of(node.member() + ":" + kind.certificate(node.directory()))));
             }
         });
         return rows;

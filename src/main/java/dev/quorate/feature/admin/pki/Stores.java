@@ -80,12 +80,12 @@ record Stores(Sessions sessions, StateDirectory home, Clock clock) {
                             file + " uses the same CA for clients and peers",
                             "omit --peer, or configure a separate CA for peers in certificates.peer-authority");
                 });
-        return store.below(ClusterAuthority.PEER_FOLDER);
+        return store.below(ClusterAuthority.PEER_DIRECTORY);
     }
 
     /** {@code store}, and that of the peers if they have a CA of their own. */
     static List<PkiStore> withPeers(PkiStore store) {
-        PkiStore peers = store.below(ClusterAuthority.PEER_FOLDER);
+        PkiStore peers = store.below(ClusterAuthority.PEER_DIRECTORY);
         return Files.isDirectory(peers.directory()) && peers.hasAuthority() ? List.of(store, peers) : List.of(store);
     }
 

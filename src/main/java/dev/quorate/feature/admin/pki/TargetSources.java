@@ -142,19 +142,19 @@ final class TargetSources {
     /** The text of a systemd unit with its drop-ins added and its specifiers replaced. */
     private static String unit(Path file, String text) {
         Map<Path, String> dropIns = new LinkedHashMap<>();
-        DropIns.foldersOf(file).stream()
+        DropIns.directoriesOf(file).stream()
                 .filter(Files::isDirectory)
-                .flatMap(folder -> files(folder).stream())
+                .flatMap(directory -> files(directory).stream())
                 .forEach(each -> dropIns.put(each, text(each)));
         String name = String.valueOf(file.getFileName()).replaceFirst("\\.service$", "");
         return new UnitName(name, Optional.empty()).fill(DropIns.among(dropIns).appendedTo(file, text));
     }
 
-    private static List<Path> files(Path folder) {
-        try (Stream<Path> files = Files.list(folder)) {
+    private static List<Path> files(Path directory) {
+        try (Stream<Path> files = Files.list(directory)) {
             return files.filter(Files::isRegularFile).sorted().toList();
         } catch (IOException e) {
-            throw unreadable(folder, e);
+            throw unreadable(directory, e);
         }
     }
 

@@ -72,19 +72,19 @@ final class SaveFullDatabase implements Step {
 
     /** The nearest parent directory that exists. */
     private Path existing() {
-        Path folder = file.toAbsolutePath().getParent();
-        while (folder != null && !Files.isDirectory(folder)) {
-            folder = folder.getParent();
+        Path directory = file.toAbsolutePath().getParent();
+        while (directory != null && !Files.isDirectory(directory)) {
+            directory = directory.getParent();
         }
-        return folder == null ? Path.of("/") : folder;
+        return directory == null ? Path.of("/") : directory;
     }
 
     @Override
     public void apply() throws InterruptedException {
         try {
-            Path folder = file.toAbsolutePath().getParent();
-            if (folder != null) {
-                PrivateFiles.createFolder(folder);
+            Path directory = file.toAbsolutePath().getParent();
+            if (directory != null) {
+                PrivateFiles.createDirectory(directory);
             }
         } catch (IOException e) {
             throw OperatorException.of(

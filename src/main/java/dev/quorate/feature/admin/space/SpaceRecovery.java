@@ -41,8 +41,8 @@ record SpaceRecovery(
     record SnapshotDestination(Sessions sessions, StateDirectory home, Clock clock, SnapshotTaker taker) {
 
         Path file(long clusterId) {
-            Path folder = sessions.current().cluster().map(home::cluster).orElseGet(() -> home.seen(clusterId));
-            return folder.resolve("snapshots").resolve("full-" + TIMESTAMP.format(clock.instant()) + ".db");
+            Path directory = sessions.current().cluster().map(home::cluster).orElseGet(() -> home.seen(clusterId));
+            return directory.resolve("snapshots").resolve("full-" + TIMESTAMP.format(clock.instant()) + ".db");
         }
     }
 

@@ -125,12 +125,12 @@ record ObjectSources(
                 .formatted(wanted.words(), snapshotsThatHaveIt());
     }
 
-    private SnapshotDirectory folder() {
-        return past.backups().locations().folder();
+    private SnapshotDirectory directory() {
+        return past.backups().locations().directoryPath();
     }
 
     private String snapshotsThatHaveIt() {
-        List<String> all = folder().names();
+        List<String> all = directory().names();
         List<String> having = all.stream()
                 .limit(SNAPSHOTS_READ)
                 .filter(this::hasIt)
@@ -154,7 +154,7 @@ record ObjectSources(
 
     /** A snapshot that cannot be read does not have it. */
     private boolean hasIt(String name) {
-        try (OpenedSnapshot snapshot = folder().open(name);
+        try (OpenedSnapshot snapshot = directory().open(name);
                 SnapshotRanges objects =
                         new SnapshotRanges(new SnapshotPast(name, snapshot.file(), 0, () -> {}), now.prefix())) {
             return wanted.in(objects.registry())

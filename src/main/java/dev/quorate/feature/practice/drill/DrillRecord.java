@@ -115,7 +115,7 @@ record DrillRecord(
         try {
             StringWriter text = new StringWriter();
             values.store(text, "The drill that is running. 'drill end' deletes this file.");
-            PrivateFiles.createFolder(home.drill());
+            PrivateFiles.createDirectory(home.drill());
             AtomicFile.write(file(home), text.toString());
         } catch (IOException e) {
             throw new OperatorException(Failure.of(ExitCode.IO, "cannot write " + file(home)), e);

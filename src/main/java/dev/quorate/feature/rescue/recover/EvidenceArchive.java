@@ -60,7 +60,7 @@ record EvidenceArchive(ClusterHosts hosts, Clock clock, Clock working) {
                 cluster.known().isPresent() ? papers(cluster.known().get()) : Map.of();
         Instant now = clock.instant();
         try {
-            PrivateFiles.createFolder(file.toAbsolutePath().resolveSibling(""));
+            PrivateFiles.createDirectory(file.toAbsolutePath().resolveSibling(""));
             AtomicFile.replace(file, draft -> {
                 try (TarFile archive = new TarFile(Channels.newOutputStream(PrivateFiles.open(draft)), now)) {
                     write(archive, assessment, papers);

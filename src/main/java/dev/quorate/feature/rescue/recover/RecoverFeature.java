@@ -55,10 +55,10 @@ public record RecoverFeature(
     }
 
     private Assessments assessments() {
-        var folder = new SnapshotDirectory(shared.home(), shared.sessions(), shared.clock());
+        var directory = new SnapshotDirectory(shared.home(), shared.sessions(), shared.clock());
         return new Assessments(
                 collector(),
-                new EndpointRecords(shared.home(), folder, contextSnapshots),
+                new EndpointRecords(shared.home(), directory, contextSnapshots),
                 new AuditFile(shared.home().audit()),
                 shared.auditor(),
                 parser);

@@ -51,7 +51,7 @@ final class PartFile implements Maintenance.SnapshotSink, AutoCloseable {
         if (Files.isDirectory(file)) {
             throw OperatorException.of(ExitCode.IO, file + " is a directory", "specify a file in that directory");
         }
-        SnapshotFaults.requireFolder(file);
+        SnapshotFaults.requireDirectory(file);
         Path part = file.resolveSibling(file.getFileName() + ".part");
         try {
             removeLeftover(part);

@@ -28,7 +28,7 @@ import java.util.function.Supplier;
 
 /** {@code snapshot diff|put-back}: compares a snapshot with the cluster or another snapshot, and restores keys from it. */
 public record SnapshotChangeCommands(
-        Connections connections, KeyRestore restore, SnapshotDirectory folder, Supplier<ClusterPast> past)
+        Connections connections, KeyRestore restore, SnapshotDirectory directory, Supplier<ClusterPast> past)
         implements CommandGroup {
 
     private static final Argument<Optional<String>> OTHER = Argument.optional(
@@ -73,14 +73,14 @@ public record SnapshotChangeCommands(
 
     private void diff(Invocation line) {
         KeyRange range = KeyRange.prefix(Bytes.of(line.get(ONLY)));
-        try (OpenedSnapshot first = folder.open(line.get(SnapshotCommands.FILE));
+        try (OpenedSnapshot first = directory.open(line.get(SnapshotCommands.FILE));
                 SnapshotKeys keys = SnapshotKeys.open(first.file(), range)) {
             Optional<String> other = line.get(OTHER);
             if (other.isEmpty()) {
                 print(line, keys, KeyChanges.at(connections.client().keys(), range, 0));
                 return;
             }
-            try (OpenedSnapshot second = folder.open(other.get());
+            try (OpenedSnapshot second = directory.open(other.get());
                     SnapshotKeys later = SnapshotKeys.open(second.file(), range)) {
                 print(line, keys, later.pages());
             }

@@ -10,7 +10,7 @@ import dev.quorate.kernel.command.ValueTypes;
 import java.util.List;
 
 /** {@code snapshot hashkv|drill}: checks the data in a snapshot. */
-record SnapshotCheckCommands(SnapshotDirectory folder, BackupCheck check) implements CommandGroup {
+record SnapshotCheckCommands(SnapshotDirectory directory, BackupCheck check) implements CommandGroup {
 
     private static final Flag<Long> REVISION =
             Flag.value("rev", ValueTypes.INT64, 0L, "maximum revision to hash (0: the newest)");
@@ -44,6 +44,6 @@ record SnapshotCheckCommands(SnapshotDirectory folder, BackupCheck check) implem
 
     private void hash(Invocation line) {
         line.print(new HistoryHashView(
-                folder.read(line.get(SnapshotCommands.FILE), file -> file.historyHash(line.get(REVISION)))));
+                directory.read(line.get(SnapshotCommands.FILE), file -> file.historyHash(line.get(REVISION)))));
     }
 }

@@ -32,13 +32,13 @@ public final class SnapshotCommands implements CommandGroup {
     static final Flag<Boolean> COMPRESS = Flag.bool("compress", "compress with gzip, and add .gz to the file name");
 
     private final SnapshotWriter writer;
-    private final SnapshotDirectory folder;
+    private final SnapshotDirectory directory;
     private final LocalRestore restore;
     private final BackupCheck check;
 
-    SnapshotCommands(SnapshotWriter writer, SnapshotDirectory folder, LocalRestore restore, BackupCheck check) {
+    SnapshotCommands(SnapshotWriter writer, SnapshotDirectory directory, LocalRestore restore, BackupCheck check) {
         this.writer = writer;
-        this.folder = folder;
+        this.directory = directory;
         this.restore = restore;
         this.check = check;
     }
@@ -59,7 +59,7 @@ public final class SnapshotCommands implements CommandGroup {
                             """)
                         .arguments(TARGET)
                         .flags(COMPRESS)
-                        .runs(line -> writer.save(line, folder.target(line.get(TARGET)), line.get(COMPRESS))),
+                        .runs(line -> writer.save(line, directory.target(line.get(TARGET)), line.get(COMPRESS))),
                 command("snapshot status", "Shows the hash, revision, key count and size of a snapshot")
                         .details("""
                                 Works like etcdutl snapshot status. No cluster is required.
@@ -67,9 +67,9 @@ public final class SnapshotCommands implements CommandGroup {
                                   snapshot status backup.db -w table
                                 """)
                         .arguments(FILE)
-                        .runs(line ->
-                                line.print(new SnapshotStatusView(folder.read(line.get(FILE), SnapshotFile::inspect)
-                                        .status()))),
+                        .runs(line -> line.print(new SnapshotStatusView(directory
+                                .read(line.get(FILE), SnapshotFile::inspect)
+                                .status()))),
                 command("snapshot verify", "Checks that a snapshot is complete and undamaged")
                         .details("""
                                 No cluster is required. For a continuous backup, the command reads every file and shows what can be

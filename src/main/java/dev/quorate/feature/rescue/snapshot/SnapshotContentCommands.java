@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** {@code snapshot inspect|ls|get}: shows what a snapshot contains. Needs no running etcd. */
-public record SnapshotContentCommands(SnapshotDirectory folder, Supplier<ClusterPast> past) implements CommandGroup {
+public record SnapshotContentCommands(SnapshotDirectory directory, Supplier<ClusterPast> past) implements CommandGroup {
 
     private static final Argument<Optional<String>> BEGINNING =
             Argument.optional("prefix", ValueTypes.BYTES, "list only keys with this prefix");
@@ -43,7 +43,7 @@ public record SnapshotContentCommands(SnapshotDirectory folder, Supplier<Cluster
                                 """)
                         .arguments(SnapshotCommands.FILE)
                         .runs(line -> line.print(new SnapshotContentsView(
-                                folder.read(line.get(SnapshotCommands.FILE), SnapshotContents::of)))),
+                                directory.read(line.get(SnapshotCommands.FILE), SnapshotContents::of)))),
                 SnapshotCommands.command("snapshot ls", "Lists the keys in a snapshot")
                         .details("""
                                 No cluster is required.

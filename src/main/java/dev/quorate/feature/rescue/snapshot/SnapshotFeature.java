@@ -49,16 +49,16 @@ public record SnapshotFeature(SharedServices shared) implements Feature {
         return List.of(
                 new SnapshotCommands(
                         new SnapshotWriter(saving(), manifests(), shared.home()),
-                        folder(),
+                        directory(),
                         new LocalRestore(this::restoring, shared::past),
                         check),
                 new FollowCommands(
                         shared,
                         (file, problems) -> manifests().write(file, saving().save(file, _ -> {}, problems), problems)),
-                new SnapshotCheckCommands(folder(), check),
-                new SnapshotContentCommands(folder(), shared::past),
+                new SnapshotCheckCommands(directory(), check),
+                new SnapshotContentCommands(directory(), shared::past),
                 new SnapshotChangeCommands(
-                        shared.connections(), new KeyRestore(shared.connections(), journal), folder(), shared::past),
+                        shared.connections(), new KeyRestore(shared.connections(), journal), directory(), shared::past),
                 new SnapshotDirectoryCommands(
                         shared.backups(),
                         new SnapshotCopier(shared.home()),
@@ -70,7 +70,7 @@ public record SnapshotFeature(SharedServices shared) implements Feature {
 
     @Override
     public Map<CompletionKind, Supplier<List<String>>> names() {
-        return Map.of(CompletionKind.SNAPSHOT, folder()::names);
+        return Map.of(CompletionKind.SNAPSHOT, directory()::names);
     }
 
     /** Saves a verified snapshot of the cluster that {@code client} is connected to. */
@@ -149,9 +149,9 @@ public record SnapshotFeature(SharedServices shared) implements Feature {
     }
 
     private Stream<StoredSnapshot> newestFirst(String cluster) {
-        Path folder = shared.home().cluster(cluster).resolve("snapshots");
-        return Files.isDirectory(folder)
-                ? new LocalStorage(folder).snapshots().stream().sorted(StoredSnapshot.NEWEST_FIRST)
+        Path directory = shared.home().cluster(cluster).resolve("snapshots");
+        return Files.isDirectory(directory)
+                ? new LocalStorage(directory).snapshots().stream().sorted(StoredSnapshot.NEWEST_FIRST)
                 : Stream.empty();
     }
 
@@ -177,7 +177,7 @@ public record SnapshotFeature(SharedServices shared) implements Feature {
         return new SnapshotSaver(shared.sessions(), shared.connections());
     }
 
-    private SnapshotDirectory folder() {
+    private SnapshotDirectory directory() {
         return new SnapshotDirectory(shared.home(), shared.sessions(), shared.clock());
     }
 

@@ -75,7 +75,7 @@ record SnapshotListing(ContinuousBackups backups) {
             throws InterruptedException {
         List<StoredSnapshot> all =
                 snapshots.stream().map(SnapshotLocations.Found::snapshot).toList();
-        Optional<RevisionRecord> record = backups.locations().folder().revisionRecord();
+        Optional<RevisionRecord> record = backups.locations().directoryPath().revisionRecord();
         List<DataLoss> losses = DataLoss.among(all).stream()
                 .filter(loss -> loss.empties(loss.after(), record))
                 .toList();

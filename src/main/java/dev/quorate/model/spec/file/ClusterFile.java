@@ -91,7 +91,7 @@ public final class ClusterFile {
     private static final class WholeFile {
 
         static void write(Path file, String text) throws IOException {
-            PrivateFiles.createFolder(file.toAbsolutePath().resolveSibling(""));
+            PrivateFiles.createDirectory(file.toAbsolutePath().resolveSibling(""));
             AtomicFile.write(file, text.getBytes(StandardCharsets.UTF_8), _ -> keep(file));
         }
 

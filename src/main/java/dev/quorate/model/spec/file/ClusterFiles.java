@@ -52,8 +52,8 @@ public record ClusterFiles(Path directory) {
 
     /** The name of the cluster that {@code file} belongs to. */
     public static String nameOf(Path file) {
-        Path folder = file.toAbsolutePath().getParent();
-        return folder == null ? "" : String.valueOf(folder.getFileName());
+        Path directory = file.toAbsolutePath().getParent();
+        return directory == null ? "" : String.valueOf(directory.getFileName());
     }
 
     /**

@@ -99,7 +99,7 @@ public final class HostileEtcdFuzzer implements Fuzzer {
     }
 
     @Override
-    public void prepare(Path folder) throws IOException {
+    public void prepare(Path directory) throws IOException {
         etcd = new HostileEtcd();
         port = new HostilePort();
     }
@@ -133,7 +133,7 @@ public final class HostileEtcdFuzzer implements Fuzzer {
             words.add(
                     word.equals("%s")
                             ? endpoint
-                            : word.replace("%s", round.folder().toString()));
+                            : word.replace("%s", round.directory().toString()));
         }
         words.addAll(List.of("--endpoints=" + endpoint, "--dial-timeout=300ms", "--command-timeout=600ms", "--yes"));
         words.add("--write-out=" + FORMATS.get(random.nextInt(FORMATS.size())));
@@ -158,7 +158,7 @@ public final class HostileEtcdFuzzer implements Fuzzer {
                 terminal ? Surface.terminal(100) : Surface.PIPE,
                 new StreamQuestions(in, false));
         Map<String, String> environment =
-                Map.of("QUORATE_HOME", round.folder().resolve("home").toString());
+                Map.of("QUORATE_HOME", round.directory().resolve("home").toString());
 
         QuorateApplication.run(new ProgramStart(words, environment, streams, false));
 

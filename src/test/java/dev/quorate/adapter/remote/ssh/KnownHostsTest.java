@@ -24,7 +24,7 @@ class KnownHostsTest {
     private static final HostKey RSA = key("ssh-rsa", "three");
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void knowsAHostByNamePatternAndPort() throws Exception {
@@ -41,7 +41,7 @@ class KnownHostsTest {
 
     @Test
     void refusesAFileThatIsLargerThanTheLimit() throws Exception {
-        Path file = folder.resolve("huge");
+        Path file = directory.resolve("huge");
         try (var content = new RandomAccessFile(file.toFile(), "rw")) {
             content.setLength((32 << 20) + 1);
         }
@@ -52,7 +52,7 @@ class KnownHostsTest {
 
     @Test
     void remembersHostsThatAreMetAtTheSameTimeThoughThereIsNoFileYet() throws Exception {
-        Path file = folder.resolve("new/known_hosts");
+        Path file = directory.resolve("new/known_hosts");
         int hosts = 16;
         CountDownLatch start = new CountDownLatch(hosts);
         try (ExecutorService meeting = Executors.newFixedThreadPool(hosts)) {
@@ -80,14 +80,14 @@ class KnownHostsTest {
     void aKeyThatDiffersIsChangedAndTheLineOfItsTypeIsNamed() throws Exception {
         KnownHosts known = known("# hosts", "", "etcd1 " + RSA.text(), "etcd1 " + OTHER.text());
 
-        assertThat(known.judge("etcd1", KEY)).isEqualTo(new KnownHosts.Match.Changed(folder.resolve("known"), 4));
+        assertThat(known.judge("etcd1", KEY)).isEqualTo(new KnownHosts.Match.Changed(directory.resolve("known"), 4));
     }
 
     @Test
     void aServerCannotEscapeItsKnownKeyByShowingOneOfAnotherType() throws Exception {
         KnownHosts known = known("etcd1 " + RSA.text());
 
-        assertThat(known.judge("etcd1", KEY)).isEqualTo(new KnownHosts.Match.Changed(folder.resolve("known"), 1));
+        assertThat(known.judge("etcd1", KEY)).isEqualTo(new KnownHosts.Match.Changed(directory.resolve("known"), 1));
         assertThat(known.algorithms("etcd1")).containsExactly("rsa-sha2-512", "rsa-sha2-256", "ssh-rsa");
     }
 
@@ -96,13 +96,13 @@ class KnownHostsTest {
         KnownHosts known =
                 known("etcd1 " + KEY.text(), "@revoked * " + KEY.text(), "@cert-authority * " + OTHER.text());
 
-        assertThat(known.judge("etcd1", KEY)).isEqualTo(new KnownHosts.Match.Revoked(folder.resolve("known"), 2));
+        assertThat(known.judge("etcd1", KEY)).isEqualTo(new KnownHosts.Match.Revoked(directory.resolve("known"), 2));
         assertThat(known.judge("etcd9", OTHER)).isEqualTo(new KnownHosts.Match.Unknown());
     }
 
     @Test
     void aKeyIsAddedOnALineOfItsOwn() throws Exception {
-        Path file = folder.resolve("known");
+        Path file = directory.resolve("known");
         Files.writeString(file, "etcd1 " + KEY.text());
         KnownHosts known = new KnownHosts(List.of(file));
 
@@ -121,7 +121,8 @@ class KnownHostsTest {
     }
 
     private KnownHosts known(String... lines) throws Exception {
-        return new KnownHosts(List.of(Files.write(folder.resolve("known"), List.of(lines)), folder.resolve("none")));
+        return new KnownHosts(
+                List.of(Files.write(directory.resolve("known"), List.of(lines)), directory.resolve("none")));
     }
 
     private static HostKey key(String type, String blob) {

@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SshConfigIT {
 
     @TempDir
-    private static Path folder;
+    private static Path directory;
 
     private static OpenSshServer server;
 
@@ -50,7 +50,7 @@ class SshConfigIT {
 
     @BeforeAll
     static void start() throws Exception {
-        server = OpenSshServer.start(folder);
+        server = OpenSshServer.start(directory);
     }
 
     @AfterAll

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SshHostIT {
 
     @TempDir
-    private static Path folder;
+    private static Path directory;
 
     private static OpenSshServer server;
 
@@ -48,7 +48,7 @@ class SshHostIT {
 
     @BeforeAll
     static void start() throws Exception {
-        server = OpenSshServer.start(folder.resolve("server"));
+        server = OpenSshServer.start(directory.resolve("server"));
     }
 
     @AfterAll

@@ -41,7 +41,7 @@ class SshLoginIT {
     private static final String AGAIN = "Incorrect, try again. ";
 
     @TempDir
-    private static Path folder;
+    private static Path directory;
 
     private static OpenSshServer server;
     private static OpenSshServer keysOnly;
@@ -55,10 +55,10 @@ class SshLoginIT {
 
     @BeforeAll
     static void start() throws Exception {
-        server = OpenSshServer.start(folder.resolve("first"));
+        server = OpenSshServer.start(directory.resolve("first"));
         keysOnly = OpenSshServer.start(
-                folder.resolve("second"), "PasswordAuthentication no", "KbdInteractiveAuthentication no");
-        third = OpenSshServer.start(folder.resolve("third"));
+                directory.resolve("second"), "PasswordAuthentication no", "KbdInteractiveAuthentication no");
+        third = OpenSshServer.start(directory.resolve("third"));
     }
 
     @AfterAll

@@ -26,7 +26,7 @@ public final class SshServerFuzzer implements Fuzzer {
         round.input(mode.name());
         try (HostileSshServer server = HostileSshServer.start(mode, round.seed());
                 SshHosts hosts = new SshHosts(
-                        SshQuestions.nobody(), Map.of("HOME", round.folder().toString()), LIMITS)) {
+                        SshQuestions.nobody(), Map.of("HOME", round.directory().toString()), LIMITS)) {
             hosts.host(SshSettings.of(server.login())).run(ShellCommand.reads("true"));
             throw new AssertionError("a host that is none ran a command");
         } catch (OperatorException e) {

@@ -321,12 +321,12 @@ class SshTrustIT {
     }
 
     /** @param options of {@code ssh-keygen} */
-    private Path sign(Path folder, String type, String options) throws IOException {
-        Path key = Files.writeString(folder.resolve("signed_" + type + ".pub"), hostKey(type));
+    private Path sign(Path directory, String type, String options) throws IOException {
+        Path key = Files.writeString(directory.resolve("signed_" + type + ".pub"), hostKey(type));
         Stream<Object> start = Stream.of("-q", "-s", authority, "-I", "host");
         ssh.keygen(Stream.concat(Stream.concat(start, Stream.of(options.split(" "))), Stream.of(key))
                 .toArray());
-        return folder.resolve("signed_" + type + "-cert.pub");
+        return directory.resolve("signed_" + type + "-cert.pub");
     }
 
     private Path serve(String type, String options) throws Exception {
@@ -341,13 +341,13 @@ class SshTrustIT {
 
     /** Starts a server with the same host keys as all others, and makes it the target. */
     private void start(String... settings) throws Exception {
-        Path folder = Files.createTempDirectory(home, "server");
+        Path directory = Files.createTempDirectory(home, "server");
         for (String type : TYPES) {
             for (String name : List.of("host_" + type, "host_" + type + ".pub")) {
-                Files.copy(keys.resolve(name), folder.resolve(name));
+                Files.copy(keys.resolve(name), directory.resolve(name));
             }
         }
-        server = OpenSshServer.start(folder, settings);
+        server = OpenSshServer.start(directory, settings);
         started.add(server);
         new LoopbackLogin(server, home).authorized("key", "ed25519", "");
         ssh.config(server.port());

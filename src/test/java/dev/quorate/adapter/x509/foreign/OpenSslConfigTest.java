@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class OpenSslConfigTest {
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     /** Lines before {@code [req]}, and the name that the request is to have. */
     @ParameterizedTest
@@ -50,13 +50,13 @@ class OpenSslConfigTest {
                 "!DNS:${V",
             })
     void namesAreThoseThatOpensslWouldWrite(String variant) throws Exception {
-        Files.writeString(folder.resolve("more.cnf"), "MORE = more.example\n");
-        String placed = variant.replace("FOLDER", folder.toString());
+        Files.writeString(directory.resolve("more.cnf"), "MORE = more.example\n");
+        String placed = variant.replace("FOLDER", directory.toString());
         int mark = placed.indexOf('!');
         String rest = placed.substring(mark + 1);
         int end = rest.indexOf('\n') < 0 ? rest.length() : rest.indexOf('\n');
         Path file = Files.writeString(
-                folder.resolve("openssl.cnf"),
+                directory.resolve("openssl.cnf"),
                 placed.substring(0, mark) + """
                     [req]
                     distinguished_name = dn
@@ -93,15 +93,15 @@ class OpenSslConfigTest {
                 "ec_paramgen_curve:P-256",
                 "-nodes",
                 "-keyout",
-                folder.resolve("k"),
+                directory.resolve("k"),
                 "-config",
                 file,
                 "-out",
-                folder.resolve("r"));
+                directory.resolve("r"));
         if (made.status() != 0) {
             return Optional.empty();
         }
-        String text = OpenSsl.output("req", "-in", folder.resolve("r"), "-noout", "-text");
+        String text = OpenSsl.output("req", "-in", directory.resolve("r"), "-noout", "-text");
         return Optional.of(text.lines()
                 .map(String::strip)
                 .filter(line -> line.startsWith("DNS:") || line.startsWith("IP Address:"))
@@ -123,7 +123,7 @@ class OpenSslConfigTest {
 
     @Test
     void sectionsThatNobodyAsksForDoNotMatter() throws Exception {
-        Path file = Files.writeString(folder.resolve("openssl.cnf"), """
+        Path file = Files.writeString(directory.resolve("openssl.cnf"), """
             [ca]
             dir = $ENV::NOT_SET_ANYWHERE/x
             [v3]
@@ -149,7 +149,8 @@ class OpenSslConfigTest {
 
     @Test
     void aNumberWithoutEndInARequestOfCfsslIsRefused() throws Exception {
-        Path file = Files.writeString(folder.resolve("csr.json"), "{\"key\": {\"size\": " + "9".repeat(2_000) + "}}");
+        Path file =
+                Files.writeString(directory.resolve("csr.json"), "{\"key\": {\"size\": " + "9".repeat(2_000) + "}}");
 
         assertThatThrownBy(() -> RequestFile.read(file))
                 .isInstanceOf(OperatorException.class)
@@ -158,7 +159,7 @@ class OpenSslConfigTest {
 
     @Test
     void aFileThatIncludesItselfEnds() throws Exception {
-        Path file = Files.writeString(folder.resolve("openssl.cnf"), ".include openssl.cnf\n[req]\n");
+        Path file = Files.writeString(directory.resolve("openssl.cnf"), ".include openssl.cnf\n[req]\n");
 
         assertThatThrownBy(() -> RequestFile.read(file)).hasMessageContaining("includes openssl.cnf");
     }

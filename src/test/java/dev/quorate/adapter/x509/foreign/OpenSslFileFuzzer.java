@@ -48,9 +48,9 @@ public final class OpenSslFileFuzzer implements Fuzzer {
     public void round(FuzzRound round) throws IOException {
         String text = new TextMutations(round.random()).of(WHOLE);
         round.input(text);
-        Path file = round.folder().resolve("x.cnf");
+        Path file = round.directory().resolve("x.cnf");
         Files.write(file, text.getBytes(StandardCharsets.UTF_8));
-        Files.writeString(round.folder().resolve("more.cnf"), "MORE = 1\n.include x.cnf\n");
+        Files.writeString(round.directory().resolve("more.cnf"), "MORE = 1\n.include x.cnf\n");
 
         RequestFile read =
                 RequestFile.read(file, round.random().nextInt(4) == 0 ? Optional.of("member") : Optional.empty());

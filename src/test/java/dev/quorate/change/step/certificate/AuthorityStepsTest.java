@@ -36,15 +36,15 @@ class AuthorityStepsTest {
             "etcd1", CertificateProfile.COMBINED, List.of(AlternativeName.of("etcd1"), AlternativeName.of("10.0.0.1")));
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private Path theirs;
     private PkiStore store;
 
     @BeforeEach
     void prepare() throws IOException {
-        theirs = Files.createDirectory(folder.resolve("theirs"));
-        store = PkiStore.at(folder.resolve("pki"), Clock.systemUTC());
+        theirs = Files.createDirectory(directory.resolve("theirs"));
+        store = PkiStore.at(directory.resolve("pki"), Clock.systemUTC());
     }
 
     @Test
@@ -78,7 +78,7 @@ class AuthorityStepsTest {
 
     @Test
     void whereTheKeyIsElsewhereRequestsGoOutAndCertificatesComeIn() throws Exception {
-        Path away = Files.createDirectory(folder.resolve("away")).resolve("key.pem");
+        Path away = Files.createDirectory(directory.resolve("away")).resolve("key.pem");
         OpenSsl.output("ecparam", "-name", "prime256v1", "-genkey", "-noout", "-out", away);
         authority(away, "ca.pem");
         takeIn(PkiStore.NO_PASSPHRASE).apply();
@@ -106,9 +106,9 @@ class AuthorityStepsTest {
     /** As somebody signs who has terms of his own: fewer usages, other days. */
     private Path signed(Path request, Path key) throws IOException {
         Path extensions = Files.writeString(
-                folder.resolve("extensions"),
+                directory.resolve("extensions"),
                 "subjectAltName=DNS:etcd1,IP:10.0.0.1\nextendedKeyUsage=serverAuth,clientAuth\n");
-        Path certificate = folder.resolve("signed.pem");
+        Path certificate = directory.resolve("signed.pem");
         OpenSsl.output(
                 "x509",
                 "-req",
@@ -144,7 +144,7 @@ class AuthorityStepsTest {
 
     @Test
     void cfsslsAndOpensslsKeysAreFound() throws IOException {
-        Path key = folder.resolve("key");
+        Path key = directory.resolve("key");
         OpenSsl.output("ecparam", "-name", "prime256v1", "-genkey", "-noout", "-out", key);
         Path certificate = authority(key, "cacert.pem");
         Path hidden = Files.createDirectory(theirs.resolve("private")).resolve("cakey.pem");
@@ -157,7 +157,7 @@ class AuthorityStepsTest {
     }
 
     @Test
-    void aFolderWithSeveralAuthoritiesOrNoneIsRefused() {
+    void aDirectoryWithSeveralAuthoritiesOrNoneIsRefused() {
         assertThatThrownBy(() -> AuthorityFiles.find(theirs))
                 .isInstanceOf(OperatorException.class)
                 .hasMessage("there is no CA certificate in " + theirs);

@@ -158,8 +158,8 @@ class ArchiveStepsTest {
     }
 
     private void write(String architecture, String content) throws IOException {
-        Path folder = Files.createDirectories(here.resolve(architecture));
-        Files.writeString(folder.resolve("etcd"), content, StandardCharsets.ISO_8859_1);
+        Path directory = Files.createDirectories(here.resolve(architecture));
+        Files.writeString(directory.resolve("etcd"), content, StandardCharsets.ISO_8859_1);
     }
 
     private Step install(String machine) {

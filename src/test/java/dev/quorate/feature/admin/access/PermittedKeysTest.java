@@ -34,7 +34,7 @@ class PermittedKeysTest {
                 "/* --prefix|the * in /* is an ordinary character, not a wildcard; specify / --prefix to"
                         + " select all keys that begin with /",
             })
-    void saysThatEtcdKnowsNoPatternsAndNoFolders(String words, String said) {
+    void saysThatEtcdKnowsNoPatternsAndNoDirectories(String words, String said) {
         assertThat(KEYS.takenLiterally(bind(words))).contains(said);
     }
 

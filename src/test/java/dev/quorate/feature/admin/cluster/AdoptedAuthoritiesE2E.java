@@ -89,7 +89,7 @@ class AdoptedAuthoritiesE2E {
         try (var text = AdoptE2E.class.getResourceAsStream("/dev/quorate/change/adoption/two-cas.sh")) {
             Files.copy(text, script);
         }
-        Path folder = home.resolve("made");
+        Path directory = home.resolve("made");
         Shell.run(
                 home,
                 List.of(
@@ -97,11 +97,11 @@ class AdoptedAuthoritiesE2E {
                         script.toString(),
                         EtcdBinaries.etcd(EtcdBinaries.V3_5_OLD).getParent().toString(),
                         cluster.hosts().key().getParent().toString(),
-                        folder.toString(),
+                        directory.toString(),
                         cluster.address(1),
                         cluster.address(2),
                         cluster.address(3)));
-        return folder;
+        return directory;
     }
 
     private void replaceWithNewAuthority(String member) throws Exception {

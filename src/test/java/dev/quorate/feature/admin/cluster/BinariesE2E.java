@@ -123,17 +123,17 @@ class BinariesE2E {
 
     /** As the project packs it: one directory with the programs. */
     private Path archive() throws IOException {
-        Path folder = Files.createDirectory(home.resolve(NAME));
+        Path directory = Files.createDirectory(home.resolve(NAME));
         Path binaries = EtcdBinaries.etcd(EtcdBinaries.V3_5_OLD).getParent();
         for (String program : List.of("etcd", "etcdctl", "etcdutl")) {
-            Files.copy(binaries.resolve(program), folder.resolve(program));
+            Files.copy(binaries.resolve(program), directory.resolve(program));
         }
         Path archive = home.resolve(NAME + ".tar.gz");
         Shell.run(home, List.of("tar", "--use-compress-program=gzip -1", "-cf", archive.toString(), NAME));
         return archive;
     }
 
-    private static String sum(Path folder, Path file) {
-        return Shell.run(folder, List.of("sha256sum", file.toString())).split(" ")[0];
+    private static String sum(Path directory, Path file) {
+        return Shell.run(directory, List.of("sha256sum", file.toString())).split(" ")[0];
     }
 }

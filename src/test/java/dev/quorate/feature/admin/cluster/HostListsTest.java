@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class HostListsTest {
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @ParameterizedTest
     @ValueSource(
@@ -36,7 +36,7 @@ class HostListsTest {
             })
     void sshReadsTheVeryFileThatTheClusterFileNames(String file) throws Exception {
         Path config = Files.writeString(
-                folder.resolve("config"), HostLists.sshConfig(spec("identity: [" + quoted(file) + "]")));
+                directory.resolve("config"), HostLists.sshConfig(spec("identity: [" + quoted(file) + "]")));
 
         assertThat(ssh(config)).contains("hostname 203.0.113.1", "user ops", "identityfile " + file.replace("%", "%%"));
     }

@@ -19,7 +19,7 @@ class ImportLimitsTest {
     private Path source;
 
     @Test
-    void refusesAFolderByTheSizeOfItsFilesBeforeItReadsThem() throws Exception {
+    void refusesADirectoryByTheSizeOfItsFilesBeforeItReadsThem() throws Exception {
         for (int number = 0; number < 17; number++) {
             try (var file = new RandomAccessFile(source.resolve("file" + number).toFile(), "rw")) {
                 file.setLength(1 << 20);

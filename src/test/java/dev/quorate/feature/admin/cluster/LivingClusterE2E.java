@@ -112,7 +112,7 @@ class LivingClusterE2E {
 
     @Test
     @Order(3)
-    void theMemberIsRestartedAgainWhenTheFolderOfWhatWasAddedIsGone() throws Exception {
+    void theMemberIsRestartedAgainWhenTheDirectoryOfWhatWasAddedIsGone() throws Exception {
         ClusterSpec spec = spec(FIRST_THREE, EtcdBinaries.V3_5);
         hosts.run("etcd2", "sh", "-c", "sleep 1; rm -r /etc/systemd/system/etcd.service.d");
 

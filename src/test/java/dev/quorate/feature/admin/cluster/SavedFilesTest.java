@@ -79,12 +79,12 @@ class SavedFilesTest {
 
     @Test
     void namesWhyTheUnitOfAFileWithExportHasNoSettings() throws IOException {
-        Path folder = Files.createDirectory(home.resolve("db1"));
-        Files.writeString(folder.resolve("db.env"), VARIABLES.replace("ETCD_", "export ETCD_"));
+        Path directory = Files.createDirectory(home.resolve("db1"));
+        Files.writeString(directory.resolve("db.env"), VARIABLES.replace("ETCD_", "export ETCD_"));
         Files.writeString(
-                folder.resolve("etcd.service"), "[Service]\nEnvironmentFile=/etc/db.env\nExecStart=/bin/etcd\n");
+                directory.resolve("etcd.service"), "[Service]\nEnvironmentFile=/etc/db.env\nExecStart=/bin/etcd\n");
 
-        assertThatThrownBy(() -> imported(folder))
+        assertThatThrownBy(() -> imported(directory))
                 .hasMessageContaining(
                         "db.env: line 1: systemd ignores ETCD_NAME because it does not support \"export\"");
     }

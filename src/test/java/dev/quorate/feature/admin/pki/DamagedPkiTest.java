@@ -52,9 +52,9 @@ class DamagedPkiTest {
     }
 
     @Test
-    void deletesNoFolderThatOnlyBeginsLikeAVersion() throws IOException {
-        Path folder = Files.createDirectory(console.file(".version-mine"));
-        Path precious = Files.writeString(folder.resolve("precious"), "x");
+    void deletesNoDirectoryThatOnlyBeginsLikeAVersion() throws IOException {
+        Path directory = Files.createDirectory(console.file(".version-mine"));
+        Path precious = Files.writeString(directory.resolve("precious"), "x");
 
         console.run("pki", "list");
         console.run("pki", "issue", "--client", "other");

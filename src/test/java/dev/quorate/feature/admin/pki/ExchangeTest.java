@@ -168,18 +168,18 @@ class ExchangeTest {
     }
 
     @Test
-    void aFolderBringsAllThatWasSignedElsewhere() throws IOException {
+    void aDirectoryBringsAllThatWasSignedElsewhere() throws IOException {
         foreignAuthority();
         console.run("pki", "import", path("ca.pem"));
-        Path folder = Files.createDirectories(home.resolve("signed"));
+        Path directory = Files.createDirectories(home.resolve("signed"));
         for (String name : List.of("etcd1", "etcd2")) {
             console.run("pki", "request", name, "--profile", "combined", "--san", name);
-            sign(name, folder.resolve(name + "-by-the-office.crt"));
+            sign(name, directory.resolve(name + "-by-the-office.crt"));
         }
-        Files.copy(home.resolve("ca.pem"), folder.resolve("ca.pem"));
-        Files.writeString(folder.resolve("readme.pem"), "no certificate");
+        Files.copy(home.resolve("ca.pem"), directory.resolve("ca.pem"));
+        Files.writeString(directory.resolve("readme.pem"), "no certificate");
 
-        FakeInvocation imported = console.run("pki", "import", folder.toString());
+        FakeInvocation imported = console.run("pki", "import", directory.toString());
 
         assertThat(imported.written().lines())
                 .hasSize(2)
@@ -189,7 +189,7 @@ class ExchangeTest {
     }
 
     @Test
-    void aFolderBringsTheAuthorityWithItsKey() {
+    void aDirectoryBringsTheAuthorityWithItsKey() {
         foreignAuthority();
 
         console.run("pki", "import", home.toString());

@@ -48,7 +48,7 @@ class ForeignAuthorityE2E {
 
     @Test
     @Order(1)
-    void whatIsSignedElsewhereIsTakenInAsAFolderAndUpGoesOn() throws Exception {
+    void whatIsSignedElsewhereIsTakenInAsADirectoryAndUpGoesOn() throws Exception {
         hosts = TestHosts.fresh(3);
         authority("office", "elsewhere", "");
         Path given = Files.createDirectories(home.resolve("given"));
@@ -169,8 +169,8 @@ class ForeignAuthorityE2E {
     }
 
     /** {@code ca.pem} and {@code ca-key.pem} in a directory. */
-    private static void authority(String folder, String name, String passphrase) throws IOException {
-        Path place = Files.createDirectories(home.resolve(folder));
+    private static void authority(String directory, String name, String passphrase) throws IOException {
+        Path place = Files.createDirectories(home.resolve(directory));
         List<String> command =
                 new ArrayList<>(List.of("openssl", "req", "-x509", "-newkey", "rsa:2048", "-days", "90"));
         command.addAll(passphrase.isEmpty() ? List.of("-nodes") : List.of("-passout", "pass:" + passphrase));

@@ -84,8 +84,8 @@ class ForeignFilesTest {
     @Test
     void certificatesOfTheSameFileNameStandBesideEachOther() throws IOException {
         for (String host : List.of("etcd1", "etcd2")) {
-            String folder = home.resolve(host).toString();
-            console.run("pki", "init", "--directory", folder);
+            String directory = home.resolve(host).toString();
+            console.run("pki", "init", "--directory", directory);
             console.run(
                     "pki",
                     "issue",
@@ -97,7 +97,7 @@ class ForeignFilesTest {
                     "--subject",
                     "CN=" + host,
                     "--directory",
-                    folder);
+                    directory);
         }
 
         console.run("pki", "import", path("etcd1/server.crt"), path("etcd1/server.key"));

@@ -49,23 +49,23 @@ public final class GivenCertificateFileFuzzer implements Fuzzer {
     }
 
     @Override
-    public void prepare(Path folder) throws Exception {
+    public void prepare(Path directory) throws Exception {
         for (String each : KEYS.keySet().stream().sorted().toList()) {
-            Path key = folder.resolve("key");
-            Path sealed = folder.resolve("sealed");
+            Path key = directory.resolve("key");
+            Path sealed = directory.resolve("sealed");
             openssl(each + " -out " + key);
-            openssl("req -x509 -key " + key + " -out " + folder
+            openssl("req -x509 -key " + key + " -out " + directory
                     + "/crt -subj /O=etcd/CN=a -addext subjectAltName=DNS:a,IP:::1"
                     + " -addext extendedKeyUsage=serverAuth,clientAuth -addext crlDistributionPoints=URI:http://a/b");
-            openssl("req -new -key " + key + " -out " + folder
+            openssl("req -new -key " + key + " -out " + directory
                     + "/csr -subj /CN=a -addext subjectAltName=DNS:a,email:a@b");
             if (!KEYS.get(each).isEmpty()) {
                 openssl(KEYS.get(each) + " -in " + key + " -out " + sealed + " -passout pass:correct\u0000horse");
                 Files.move(sealed, key, StandardCopyOption.REPLACE_EXISTING);
             }
             kinds.add(Map.of(
-                    "crt", Files.readAllBytes(folder.resolve("crt")),
-                    "csr", Files.readAllBytes(folder.resolve("csr")),
+                    "crt", Files.readAllBytes(directory.resolve("crt")),
+                    "csr", Files.readAllBytes(directory.resolve("csr")),
                     "key", Files.readAllBytes(key)));
         }
     }
@@ -79,17 +79,17 @@ public final class GivenCertificateFileFuzzer implements Fuzzer {
     @Override
     public void round(FuzzRound round) throws Exception {
         Map<String, byte[]> kind = kinds.get(round.random().nextInt(kinds.size()));
-        String line = LINES.get(round.random().nextInt(LINES.size())).formatted(round.folder() + "/a");
+        String line = LINES.get(round.random().nextInt(LINES.size())).formatted(round.directory() + "/a");
         var tried = new StringBuilder(line);
         var mutations = new Mutations(round.random());
         for (String ending : Stream.of("crt", "csr", "key").toList()) {
             byte[] content = round.random().nextBoolean() ? kind.get(ending) : mutations.ofPemOrText(kind.get(ending));
-            Files.write(round.folder().resolve("a." + ending), content);
+            Files.write(round.directory().resolve("a." + ending), content);
             tried.append('\n').append(new String(content, StandardCharsets.ISO_8859_1));
         }
         round.input(tried.toString());
 
-        var console = new PkiConsole(round.folder(), Clock.systemUTC());
+        var console = new PkiConsole(round.directory(), Clock.systemUTC());
         if (line.startsWith("pki issue")) {
             PkiLines.require(console, "pki init");
         }

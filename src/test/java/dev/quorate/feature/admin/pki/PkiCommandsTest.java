@@ -206,7 +206,7 @@ class PkiCommandsTest {
     }
 
     @Test
-    void nothingIsLostWhereTheFolderCannotBeWritten() throws IOException {
+    void nothingIsLostWhereTheDirectoryCannotBeWritten() throws IOException {
         Path blocked = Files.writeString(home.resolve("file"), "");
 
         assertThatThrownBy(() -> console.run(

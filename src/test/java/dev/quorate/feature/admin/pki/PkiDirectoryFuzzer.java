@@ -36,8 +36,8 @@ public final class PkiDirectoryFuzzer implements Fuzzer {
     }
 
     @Override
-    public void prepare(Path folder) throws IOException {
-        var console = new PkiConsole(folder, Clock.systemUTC());
+    public void prepare(Path directory) throws IOException {
+        var console = new PkiConsole(directory, Clock.systemUTC());
         PkiLines.require(console, "pki init");
         PkiLines.require(console, "pki issue --mode per-member --member etcd1=10.0.0.1");
         PkiLines.require(console, "pki issue --client root,gone");
@@ -60,12 +60,13 @@ public final class PkiDirectoryFuzzer implements Fuzzer {
         String line = LINES.get(round.random().nextInt(LINES.size()));
         round.input(line + " with " + damaged + ": " + new String(content, StandardCharsets.ISO_8859_1));
 
-        var console = new PkiConsole(round.folder(), Clock.systemUTC());
+        var console = new PkiConsole(round.directory(), Clock.systemUTC());
         Files.createDirectories(console.pki());
         for (String name : names) {
             Files.write(console.file(name), name.equals(damaged) ? content : files.get(name));
         }
         boolean exports = line.startsWith("pki export");
-        PkiLines.run(round, console, exports ? line + " --to " + round.folder().resolve("exported") : line);
+        PkiLines.run(
+                round, console, exports ? line + " --to " + round.directory().resolve("exported") : line);
     }
 }

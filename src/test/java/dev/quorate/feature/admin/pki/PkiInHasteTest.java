@@ -242,20 +242,20 @@ class PkiInHasteTest {
     }
 
     @Test
-    void anEmptyPathIsNoFolder() {
+    void anEmptyPathIsNoDirectory() {
         assertThatThrownBy(() -> console.line("pki", "init", "--directory", ""))
                 .hasMessageContaining("a path cannot be empty");
     }
 
     @Test
-    void exportsIntoAFolderUnderTheUsualName() throws IOException {
+    void exportsIntoADirectoryUnderTheUsualName() throws IOException {
         console.run("pki", "init");
         console.run("pki", "issue", "root", "--profile", "client");
-        Path folder = Files.createDirectory(home.resolve("folder"));
+        Path directory = Files.createDirectory(home.resolve("folder"));
 
-        console.run("pki", "export", "root", "--to", folder.toString());
+        console.run("pki", "export", "root", "--to", directory.toString());
 
-        assertThat(folder.resolve("root.pem")).isRegularFile();
+        assertThat(directory.resolve("root.pem")).isRegularFile();
     }
 
     @Test

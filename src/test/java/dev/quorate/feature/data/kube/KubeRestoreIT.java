@@ -152,11 +152,11 @@ class KubeRestoreIT {
         String before = stored("/registry/");
         program().runCommand("connect " + etcd.endpoints().getFirst().text() + " --save prod");
         Program prod = new Program(home);
-        Path folder = home.resolve("clusters/prod/snapshots");
+        Path directory = home.resolve("clusters/prod/snapshots");
         assertThat(prod.run("snapshot", "save", "--context", "prod").status()).isZero();
-        String good = folder.toFile().list((_, name) -> name.endsWith(".db"))[0];
+        String good = directory.toFile().list((_, name) -> name.endsWith(".db"))[0];
         long last = deleteShop();
-        prod.run("snapshot", "save", folder.resolve("late.db").toString(), "--context", "prod");
+        prod.run("snapshot", "save", directory.resolve("late.db").toString(), "--context", "prod");
         client.keys().compact(last, true);
 
         for (String source : List.of("", " --rev " + (last - 2))) {

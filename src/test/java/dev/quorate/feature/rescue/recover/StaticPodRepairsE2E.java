@@ -230,7 +230,7 @@ class StaticPodRepairsE2E {
     }
 
     @Test
-    void aCopyInTheManifestsFolderIsRefusedBeforeAMemberLeaves() {
+    void aCopyInTheManifestsDirectoryIsRefusedBeforeAMemberLeaves() {
         nodes.shell("etcd3", "cp -p %1$s %1$s.bak".formatted(AdoptedNodes.MANIFEST));
         try {
             assertThat(console.refused("member replace etcd3 --yes")).contains("etcd.yaml.bak defines the same pod");

@@ -192,7 +192,7 @@ class SnapshotFileTest {
     }
 
     @Test
-    void callsAMissingFolderAMissingFolderAndADataDirectoryADataDirectory() throws IOException {
+    void callsAMissingDirectoryAMissingDirectoryAndADataDirectoryADataDirectory() throws IOException {
         Path data = directory.resolve("etcd1.etcd");
         Path database = Files.write(
                 Files.createDirectories(data.resolve("member/snap")).resolve("db"), TinyDatabase.database());

@@ -33,7 +33,7 @@ public final class SnapshotFuzzer implements Fuzzer {
         byte[] database = random.nextBoolean() ? damaged(random) : crafted(random);
         byte[] snapshot = random.nextInt(4) == 0 ? database : TinyDatabase.withDigest(database);
         round.input(snapshot);
-        Path file = Files.write(round.folder().resolve("a.db"), snapshot);
+        Path file = Files.write(round.directory().resolve("a.db"), snapshot);
 
         try {
             SnapshotFile found = SnapshotFile.existing(file.toString());

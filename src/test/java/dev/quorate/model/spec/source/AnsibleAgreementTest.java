@@ -59,7 +59,7 @@ class AnsibleAgreementTest {
         """;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private static Imported read(String text) {
         return ImportFormats.read("hosts", text, Optional.empty(), Optional.empty());
@@ -68,18 +68,18 @@ class AnsibleAgreementTest {
     @Test
     void readsAnInventoryAsAnsibleDoes() throws IOException, InterruptedException {
         Tools.require("ansible-inventory");
-        Path inventory = Files.writeString(folder.resolve("hosts.ini"), INVENTORY);
-        Path list = folder.resolve("list.json");
+        Path inventory = Files.writeString(directory.resolve("hosts.ini"), INVENTORY);
+        Path list = directory.resolve("list.json");
         var ansible = new ProcessBuilder(
                         "sh", "-c", "exec ansible-inventory --list -i \"$0\" </dev/null", inventory.toString())
                 .redirectOutput(list.toFile())
-                .redirectError(folder.resolve("errors").toFile());
-        ansible.environment().putAll(Map.of("ANSIBLE_HOME", folder.toString(), "LC_ALL", "C.UTF-8"));
+                .redirectError(directory.resolve("errors").toFile());
+        ansible.environment().putAll(Map.of("ANSIBLE_HOME", directory.toString(), "LC_ALL", "C.UTF-8"));
         int status = ansible.start().waitFor();
 
         Imported own = read(INVENTORY);
 
-        assertThat(status).as(Files.readString(folder.resolve("errors"))).isZero();
+        assertThat(status).as(Files.readString(directory.resolve("errors"))).isZero();
         assertThat(own.mistakes()).isEmpty();
         assertThat(own.members())
                 .hasSize(16)

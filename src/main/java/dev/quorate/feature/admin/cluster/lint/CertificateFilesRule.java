@@ -21,7 +21,7 @@ final class CertificateFilesRule implements Check<ClusterSpec> {
         for (CertificateRequest request : certificates.plan().requests()) {
             BiConsumer<String, String> take = (file, key) -> take(
                     stored,
-                    certificates.folder(request) + file,
+                    certificates.directory(request) + file,
                     request.name(),
                     clash -> findings.blocker(
                             "certificates." + request.profile().word() + "." + key,

@@ -64,7 +64,7 @@ final class SortedEntries implements Iterable<KeyEntry>, AutoCloseable {
     }
 
     private void writeRun() throws IOException {
-        PrivateFiles.createFolder(directory);
+        PrivateFiles.createDirectory(directory);
         FileChannel file = FileChannel.open(
                 Files.createTempFile(directory, "import-", ".tmp"),
                 StandardOpenOption.READ,

@@ -41,7 +41,7 @@ record RestoreSource(KnownCluster cluster, VerifiedSnapshot snapshot, Optional<S
         }
         try (BackupDestination place = backups.open(word)) {
             RestorePoint point = PointFlags.point(line, place, shared.clock());
-            Path file = folder(cluster)
+            Path file = directory(cluster)
                     .resolve("revision-%d-%d.db"
                             .formatted(point.revision(), point.series().toEpochMilli()));
             BackupDestination.Rebuilt rebuilt = place.snapshot(point);
@@ -73,7 +73,7 @@ record RestoreSource(KnownCluster cluster, VerifiedSnapshot snapshot, Optional<S
         }
         Path shown = opened.file().shown();
         String name = Files.exists(shown) ? "unpacked" : shown.toString().replaceAll(".*[/:]|\\.db.*", "");
-        Path file = folder(cluster).resolve(name + "-" + snapshot.sha256().substring(0, 16) + ".db");
+        Path file = directory(cluster).resolve(name + "-" + snapshot.sha256().substring(0, 16) + ".db");
         keep(snapshot.file(), file);
         String origin = "the data in %s (revision %d, saved %s)"
                 .formatted(shown, snapshot.revision(), PointInTime.text(snapshot.saved()));
@@ -95,13 +95,13 @@ record RestoreSource(KnownCluster cluster, VerifiedSnapshot snapshot, Optional<S
                                 PointInTime.text(end.complete())));
     }
 
-    private static Path folder(KnownCluster cluster) {
+    private static Path directory(KnownCluster cluster) {
         return cluster.home().directory().toAbsolutePath().resolve("restore");
     }
 
     private static void keep(Path rebuilt, Path file) {
         try {
-            PrivateFiles.createFolder(file.resolveSibling(""));
+            PrivateFiles.createDirectory(file.resolveSibling(""));
             Files.move(rebuilt, file, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
             throw SnapshotFaults.unwritable(file, e);
@@ -117,7 +117,7 @@ record RestoreSource(KnownCluster cluster, VerifiedSnapshot snapshot, Optional<S
     @Override
     public void close() {
         Path file = snapshot.file().toAbsolutePath();
-        if (file.startsWith(folder(cluster)) && !isOnRecord(cluster, file)) {
+        if (file.startsWith(directory(cluster)) && !isOnRecord(cluster, file)) {
             RecoveryRecord.delete(file);
         }
     }

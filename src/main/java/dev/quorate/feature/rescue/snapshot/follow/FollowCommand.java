@@ -104,7 +104,7 @@ record FollowCommand(SharedServices shared, SnapshotSaving saving) {
 
     private static void create(Path directory) {
         try {
-            PrivateFiles.createFolder(directory);
+            PrivateFiles.createDirectory(directory);
         } catch (IOException e) {
             throw SnapshotFaults.unwritable(directory, e);
         }
