@@ -59,9 +59,9 @@ final class BackgroundProcessMain {
         }
 
         @Override
-        public Session session(ParsedCommand line) {
+        public Session session(ParsedCommand parsed) {
             SharedServices shared = program.shared();
-            return shared.resolver().overlay(shared.sessions().standing(), line.settings());
+            return shared.resolver().overlay(shared.sessions().standing(), parsed.settings());
         }
 
         @Override

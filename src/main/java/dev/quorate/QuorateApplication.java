@@ -179,13 +179,13 @@ public final class QuorateApplication {
         return EtcdctlMode.isOn(launch.environment());
     }
 
-    private int executeAsEtcdctl(ParsedCommand line) {
-        if (EtcdctlRun.handlesSignals(line)) {
+    private int executeAsEtcdctl(ParsedCommand parsed) {
+        if (EtcdctlRun.handlesSignals(parsed)) {
             shutdown.leaveToProgram();
         }
         Supplier<Session> session =
-                () -> shared.resolver().overlay(shared.sessions().standing(), line.settings());
-        return new EtcdctlRun(console.executor(), console.reporter(), debug()).run(line, session, streams());
+                () -> shared.resolver().overlay(shared.sessions().standing(), parsed.settings());
+        return new EtcdctlRun(console.executor(), console.reporter(), debug()).run(parsed, session, streams());
     }
 
     private Optional<ParsedCommand> bindStart(SourceText line) {

@@ -16,12 +16,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LauncherWordsTest {
 
     private static final List<CommandSpec> COMMANDS = List.of(
-            CommandSpec.named("compaction", "Compacts").alias("compact").runs(line -> {}),
-            CommandSpec.named("lease grant", "Grants").runs(line -> {}),
-            CommandSpec.named("make-mirror", "Copies").longRunning().runs(line -> {}),
-            CommandSpec.named("run", "Runs").longRunning().runs(line -> {}),
-            CommandSpec.named("pki list", "Lists").runs(line -> {}),
-            CommandSpec.named("pki init", "Makes").longRunning().runs(line -> {}));
+            CommandSpec.named("compaction", "Compacts").alias("compact").runs(invocation -> {}),
+            CommandSpec.named("lease grant", "Grants").runs(invocation -> {}),
+            CommandSpec.named("make-mirror", "Copies").longRunning().runs(invocation -> {}),
+            CommandSpec.named("run", "Runs").longRunning().runs(invocation -> {}),
+            CommandSpec.named("pki list", "Lists").runs(invocation -> {}),
+            CommandSpec.named("pki init", "Makes").longRunning().runs(invocation -> {}));
 
     @Test
     void tellsTheLauncherWhichCommandsRunLong() {

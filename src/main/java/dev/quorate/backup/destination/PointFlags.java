@@ -22,9 +22,9 @@ public final class PointFlags {
 
     private PointFlags() {}
 
-    public static RestorePoint point(Values line, BackupDestination place, Clock clock) throws InterruptedException {
-        requireOne(line.get(AT), line.get(REVISION));
-        return point(place, line.get(AT).map(typed -> typed.instant(clock)), line.get(REVISION));
+    public static RestorePoint point(Values values, BackupDestination place, Clock clock) throws InterruptedException {
+        requireOne(values.get(AT), values.get(REVISION));
+        return point(place, values.get(AT).map(typed -> typed.instant(clock)), values.get(REVISION));
     }
 
     /** With neither {@code time} nor {@code revision}, the latest point. */
@@ -45,8 +45,8 @@ public final class PointFlags {
     }
 
     /** @throws OperatorException if one is given, although {@code word} is not the destination of a continuous backup */
-    public static void requireNone(Values line, String word) {
-        if (line.given(AT) || line.given(REVISION)) {
+    public static void requireNone(Values values, String word) {
+        if (values.given(AT) || values.given(REVISION)) {
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS,
                     "--at and --rev require a continuous backup, but " + word + " does not contain one",

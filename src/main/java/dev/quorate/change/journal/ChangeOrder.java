@@ -40,7 +40,7 @@ public record ChangeOrder(Kind kind, List<String> arguments, Duration soak, bool
     /** Carries out orders of some kind, from where the cluster is. */
     @FunctionalInterface
     public interface Handler {
-        void run(Invocation line, KnownCluster cluster, ChangeOrder order) throws Exception;
+        void run(Invocation invocation, KnownCluster cluster, ChangeOrder order) throws Exception;
     }
 
     public ChangeOrder {
@@ -64,7 +64,7 @@ public record ChangeOrder(Kind kind, List<String> arguments, Duration soak, bool
     }
 
     /** An outage must be allowed on each line again. */
-    public RestartRules rules(Values line) {
-        return new RestartRules(line.get(RollingFlags.OUTAGE), soak);
+    public RestartRules rules(Values values) {
+        return new RestartRules(values.get(RollingFlags.OUTAGE), soak);
     }
 }

@@ -19,7 +19,7 @@ public final class RollingFlags {
 
     private RollingFlags() {}
 
-    public static RestartRules rules(Values line) {
-        return new RestartRules(line.get(OUTAGE), line.get(SOAK));
+    public static RestartRules rules(Values values) {
+        return new RestartRules(values.get(OUTAGE), values.get(SOAK));
     }
 }

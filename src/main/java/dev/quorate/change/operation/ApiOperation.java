@@ -30,7 +30,7 @@ public interface ApiOperation {
     Risk risk(PlanReport preview);
 
     /** Tells the operator what to do while the plan runs. */
-    default PlanListener listener(Invocation line) {
+    default PlanListener listener(Invocation invocation) {
         return PlanListener.NONE;
     }
 }

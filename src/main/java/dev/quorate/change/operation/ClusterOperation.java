@@ -133,5 +133,5 @@ public interface ClusterOperation {
     default void begin(KnownCluster cluster) {}
 
     /** Called when the plan is complete; {@code report} shows which hosts were left out. */
-    default void done(Invocation line, KnownCluster cluster, PlanReport report) throws Exception {}
+    default void done(Invocation invocation, KnownCluster cluster, PlanReport report) throws Exception {}
 }

@@ -70,35 +70,35 @@ public final class ApiOperationRunner {
      * @throws OperatorException if something is in the way, a step fails, or the operator does not
      *     agree
      */
-    public PlanReport run(Invocation line, ApiOperation operation) throws Exception {
-        return run(line, operation, connections.settings());
+    public PlanReport run(Invocation invocation, ApiOperation operation) throws Exception {
+        return run(invocation, operation, connections.settings());
     }
 
     /** Like {@link #run(Invocation, ApiOperation)}, for an operation that must not use all endpoints of the session. */
-    public PlanReport run(Invocation line, ApiOperation operation, EtcdSettings settings) throws Exception {
-        PlanConfirmation.requireApprovable(line.command());
+    public PlanReport run(Invocation invocation, ApiOperation operation, EtcdSettings settings) throws Exception {
+        PlanConfirmation.requireApprovable(invocation.command());
         try (CachedClients clients = new CachedClients(tools.clients())) {
             Session session = sessions.current();
             RunningCluster cluster = new RunningCluster(session.shownName(), clients, settings, tools.polling());
             ClusterState state = cluster.look();
             Supplier<Plan> plan = () -> Plan.ofCommand(operation.name(), operation.plan(cluster, state));
             PlanConfirmation agreement = new PlanConfirmation(
-                    line, OwnNames.NONE, Long.toHexString(state.clusterId()), operation::risk, _ -> true);
-            if (line.dryRun()) {
+                    invocation, OwnNames.NONE, Long.toHexString(state.clusterId()), operation::risk, _ -> true);
+            if (invocation.dryRun()) {
                 PlanReport report = preview(plan.get());
-                line.print(agreement.view(report));
+                invocation.print(agreement.view(report));
                 report.requireClearAsShown();
                 return report;
             }
             LockKind kind = state.alarms().isEmpty() ? LockKind.CHANGE : LockKind.RECOVERY;
             Optional<LockRequest> lock = session.cluster()
                     .flatMap(this::known)
-                    .map(known -> new LockRequest(line, known, operation.name(), kind, tools));
+                    .map(known -> new LockRequest(invocation, known, operation.name(), kind, tools));
             return ClusterLock.during(
                     home(session.cluster(), state),
                     operation.name(),
                     tools.clock(),
-                    () -> runAlone(agreement, plan, lock, operation.listener(line)));
+                    () -> runAlone(agreement, plan, lock, operation.listener(invocation)));
         }
     }
 
@@ -124,40 +124,40 @@ public final class ApiOperationRunner {
 
     private PlanReport runAlone(
             PlanConfirmation agreement, Supplier<Plan> plan, Optional<LockRequest> lock, PlanListener own) {
-        Invocation line = agreement.line();
+        Invocation invocation = agreement.invocation();
         if (agreement.isNeeded()) {
             PlanReport agreed = agreement.on(() -> preview(plan.get()));
             if (agreed.settled()) {
-                tellWhy(line, agreed);
+                tellWhy(invocation, agreed);
                 return agreed;
             }
         }
         if (lock.isEmpty()) {
-            return change(line, plan.get(), StepGate.OPEN, own);
+            return change(invocation, plan.get(), StepGate.OPEN, own);
         }
         ClusterSpec spec = lock.get().cluster().spec();
         try (Hosts open = hosts.open(spec);
                 ChangeLock held = new ChangeLock(spec.name())) {
             lock.get().take(held, open, _ -> true);
-            return change(line, plan.get(), held, own);
+            return change(invocation, plan.get(), held, own);
         }
     }
 
-    private PlanReport change(Invocation line, Plan plan, StepGate gate, PlanListener own) {
-        try (ProgressLine progress = new ProgressLine(line, tools.working())) {
+    private PlanReport change(Invocation invocation, Plan plan, StepGate gate, PlanListener own) {
+        try (ProgressLine progress = new ProgressLine(invocation, tools.working())) {
             PlanListener listener =
                     auditor.plan(sessions.current().shownName()).and(progress).and(own);
             return runner().run(plan, listener, PlanQuestions.NONE, gate);
         }
     }
 
-    private static void tellWhy(Invocation line, PlanReport settled) {
+    private static void tellWhy(Invocation invocation, PlanReport settled) {
         for (StepOutcome outcome : settled.outcomes()) {
             if (outcome.before() instanceof StepState.Done done) {
-                line.note(outcome.step().target() + ": " + done.found());
+                invocation.note(outcome.step().target() + ": " + done.found());
             }
         }
-        line.note(settled.plan().name() + ": nothing to do");
+        invocation.note(settled.plan().name() + ": nothing to do");
     }
 
     public OperationTools tools() {

@@ -91,27 +91,27 @@ public record BackupReinstaller(ClusterHosts hosts, OperationRunner operations, 
         }
     }
 
-    public void run(Invocation line, KnownCluster cluster, String member) throws Exception {
-        if (line.dryRun() || !MemberRuntime.of(cluster.spec()).hasSshHosts()) {
+    public void run(Invocation invocation, KnownCluster cluster, String member) throws Exception {
+        if (invocation.dryRun() || !MemberRuntime.of(cluster.spec()).hasSshHosts()) {
             return;
         }
         Map<String, Services> found = new LinkedHashMap<>();
         HostReply.fromAll(hosts, cluster, Services::of)
                 .forEach(reply -> reply.value().ifPresent(services -> found.put(reply.member(), services)));
         if (!found.containsKey(member)) {
-            line.note("warning: cannot check the backups of " + member + "; run snapshot schedule status");
+            invocation.note("warning: cannot check the backups of " + member + "; run snapshot schedule status");
             return;
         }
         if (found.get(member).timer().isEmpty()) {
-            installTimer(line, cluster, member, found.values());
+            installTimer(invocation, cluster, member, found.values());
         }
         if (found.values().stream().noneMatch(Services::agent)) {
-            installAgent(line, cluster, member);
+            installAgent(invocation, cluster, member);
         }
     }
 
     /** The other hosts know a schedule for all members better than this machine, whose record may be outdated. */
-    private void installTimer(Invocation line, KnownCluster cluster, String member, Collection<Services> all)
+    private void installTimer(Invocation invocation, KnownCluster cluster, String member, Collection<Services> all)
             throws Exception {
         Optional<InstalledServices.Service> own = new InstalledServices(cluster.home())
                 .of(InstalledServices.Kind.TIMER, member)
@@ -123,7 +123,7 @@ public record BackupReinstaller(ClusterHosts hosts, OperationRunner operations, 
         if (own.isEmpty() && shared.isEmpty()) {
             return;
         }
-        install(line, cluster, "snapshot timer", "snapshot schedule", new Installation(member, (_, host) -> {
+        install(invocation, cluster, "snapshot timer", "snapshot schedule", new Installation(member, (_, host) -> {
             var files = new WriteSchedule(
                     new ScheduleLayout(host),
                     own.map(ScheduleReader::of).or(() -> shared).orElseThrow());
@@ -133,19 +133,19 @@ public record BackupReinstaller(ClusterHosts hosts, OperationRunner operations, 
         }));
     }
 
-    private void installAgent(Invocation line, KnownCluster cluster, String member) throws Exception {
+    private void installAgent(Invocation invocation, KnownCluster cluster, String member) throws Exception {
         String command = "snapshot schedule --continuous --member " + member;
         Optional<InstalledServices.Service> own =
                 new InstalledServices(cluster.home()).of(InstalledServices.Kind.AGENT, member);
         if (own.isEmpty()) {
             if (!new KnownDestinations(cluster.home().backups()).all().isEmpty()) {
-                line.note(
+                invocation.note(
                         "warning: no backup agent was found on the hosts; if it ran on %s, install it again with its earlier flags: %s"
                                 .formatted(member, command));
             }
             return;
         }
-        install(line, cluster, "backup agent", command, new Installation(member, (context, host) -> {
+        install(invocation, cluster, "backup agent", command, new Installation(member, (context, host) -> {
             var layout = new BackupAgentLayout(host);
             QuoratePackage source =
                     own.get().sources().archive().map(QuoratePackage::archive).orElseGet(QuoratePackage::running);
@@ -156,15 +156,15 @@ public record BackupReinstaller(ClusterHosts hosts, OperationRunner operations, 
     }
 
     private void install(
-            Invocation line, KnownCluster cluster, String service, String command, Installation installation)
+            Invocation invocation, KnownCluster cluster, String service, String command, Installation installation)
             throws Exception {
         String member = installation.member();
-        line.note("Installing the %s on %s again.".formatted(service, member));
+        invocation.note("Installing the %s on %s again.".formatted(service, member));
         try {
-            operations.run(line, cluster, installation);
-            line.note("The %s on %s works again.".formatted(service, member));
+            operations.run(invocation, cluster, installation);
+            invocation.note("The %s on %s works again.".formatted(service, member));
         } catch (OperatorException e) {
-            line.note(
+            invocation.note(
                     "warning: the %s on %s does not work: %s. Correct this, then run this command with its earlier flags: %s"
                             .formatted(service, member, e.failure().what(), command));
         }

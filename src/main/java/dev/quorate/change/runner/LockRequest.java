@@ -18,7 +18,7 @@ import java.util.function.Predicate;
  *
  * @param operation its name
  */
-record LockRequest(Invocation line, KnownCluster cluster, String operation, LockKind kind, OperationTools tools) {
+record LockRequest(Invocation invocation, KnownCluster cluster, String operation, LockKind kind, OperationTools tools) {
 
     /** @throws OperatorException if another console holds the lock on the host of one of {@code members} */
     void requireFree(Hosts open, Predicate<NodeSpec> members) {
@@ -32,7 +32,7 @@ record LockRequest(Invocation line, KnownCluster cluster, String operation, Lock
     /** @throws OperatorException if another console holds the lock on the host of one of {@code members} */
     void take(ChangeLock lock, Hosts open, Predicate<NodeSpec> members) {
         try {
-            lock.take(locks(open, members), line::note);
+            lock.take(locks(open, members), invocation::note);
         } catch (InterruptedException e) {
             throw new Interruption(e);
         }
@@ -54,8 +54,8 @@ record LockRequest(Invocation line, KnownCluster cluster, String operation, Lock
 
     /** Not the whole line, which may contain secrets. */
     private String change() {
-        return line.command().arguments().contains(MemberChanges.MEMBER)
-                ? operation + " " + line.get(MemberChanges.MEMBER)
+        return invocation.command().arguments().contains(MemberChanges.MEMBER)
+                ? operation + " " + invocation.get(MemberChanges.MEMBER)
                 : operation;
     }
 }

@@ -43,13 +43,13 @@ public record MemberChanges(
                 .flags(ClusterChoice.FILE, SudoFlags.FILE, SudoFlags.ENVIRONMENT, PlanHash.APPROVE);
     }
 
-    public PlanOptions options(Invocation line) {
-        return PlanOptions.of(passphrases.get().once(line)).withPark(line.get(PARK));
+    public PlanOptions options(Invocation invocation) {
+        return PlanOptions.of(passphrases.get().once(invocation)).withPark(invocation.get(PARK));
     }
 
     /** Lets the saved connection follow members that have new addresses. */
-    public void updateConnection(Invocation line, KnownCluster changed) {
-        if (line.dryRun()) {
+    public void updateConnection(Invocation invocation, KnownCluster changed) {
+        if (invocation.dryRun()) {
             return;
         }
         contexts.get().update(changed.spec().name(), operations.get().connection(changed));

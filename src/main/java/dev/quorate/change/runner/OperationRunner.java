@@ -97,13 +97,13 @@ public final class OperationRunner {
      * @throws OperatorException if a step fails or the operator does not agree; also if hosts were left out, after
      *     everything else is done
      */
-    public void run(Invocation line, KnownCluster cluster, ClusterOperation operation) throws Exception {
-        run(line, cluster, operation, LockKind.CHANGE, _ -> StepGate.OPEN);
+    public void run(Invocation invocation, KnownCluster cluster, ClusterOperation operation) throws Exception {
+        run(invocation, cluster, operation, LockKind.CHANGE, _ -> StepGate.OPEN);
     }
 
     /** Runs {@code operation} under the lock of the cluster, without a plan, a question or progress. */
-    public void runSilently(Invocation line, KnownCluster cluster, ClusterOperation operation) throws Exception {
-        LockRequest lock = new LockRequest(line, cluster, operation.name(), LockKind.CHANGE, tools);
+    public void runSilently(Invocation invocation, KnownCluster cluster, ClusterOperation operation) throws Exception {
+        LockRequest lock = new LockRequest(invocation, cluster, operation.name(), LockKind.CHANGE, tools);
         Control control =
                 new Control(Optional.of(lock), () -> operation.begin(cluster), _ -> StepGate.OPEN, Optional.empty());
         Dialogue none = new Dialogue(PlanListener.NONE, PlanQuestions.NONE);
@@ -121,18 +121,18 @@ public final class OperationRunner {
 
     /** Returns what was done or, in a dry run, would be done. */
     PlanReport run(
-            Invocation line,
+            Invocation invocation,
             KnownCluster cluster,
             ClusterOperation operation,
             LockKind kind,
             Function<OperationContext, StepGate> gate)
             throws Exception {
         LockRequest lock = new LockRequest(
-                line, cluster, operation.name(), operation.isRecovery() ? LockKind.RECOVERY : kind, tools);
+                invocation, cluster, operation.name(), operation.isRecovery() ? LockKind.RECOVERY : kind, tools);
         DownMembers down = new DownMembers(cluster, operation, kind);
         try {
             return runOrShow(
-                    line,
+                    invocation,
                     cluster,
                     operation,
                     new Control(Optional.of(lock), () -> operation.begin(cluster), gate, Optional.of(down)));
@@ -141,18 +141,19 @@ public final class OperationRunner {
         }
     }
 
-    private PlanReport runOrShow(Invocation line, KnownCluster cluster, ClusterOperation operation, Control control)
-            throws Exception {
+    private PlanReport runOrShow(
+            Invocation invocation, KnownCluster cluster, ClusterOperation operation, Control control) throws Exception {
         if (operation.asks()) {
-            PlanConfirmation.requireApprovable(line.command());
+            PlanConfirmation.requireApprovable(invocation.command());
         }
         String timestamp = tools.timestamp();
-        if (line.dryRun()) {
+        if (invocation.dryRun()) {
             PlanReport found = preview(cluster, operation, timestamp, Control.NONE);
-            line.print(
-                    line.command().flags().contains(PlanHash.APPROVE)
-                            ? PlanConfirmation.of(line, cluster, operation).view(found)
-                            : PlanView.of(found, cluster.spec(), detail(line, operation)));
+            invocation.print(
+                    invocation.command().flags().contains(PlanHash.APPROVE)
+                            ? PlanConfirmation.of(invocation, cluster, operation)
+                                    .view(found)
+                            : PlanView.of(found, cluster.spec(), detail(invocation, operation)));
             found.requireClearAsShown();
             return found;
         }
@@ -160,26 +161,30 @@ public final class OperationRunner {
                 cluster.home(),
                 operation.name(),
                 tools.clock(),
-                () -> runAlone(line, cluster, operation, timestamp, control));
+                () -> runAlone(invocation, cluster, operation, timestamp, control));
         ReturnedData returned = ReturnedData.after(report, cluster.home(), corruption, tools.clock());
-        operation.done(line, cluster, report);
-        returned.report(line::note);
+        operation.done(invocation, cluster, report);
+        returned.report(invocation::note);
         report.requireClear();
         return report;
     }
 
     private PlanReport runAlone(
-            Invocation line, KnownCluster cluster, ClusterOperation operation, String timestamp, Control control) {
-        if (operation.isAgreed() || (!operation.asks() && !line.given(PlanHash.APPROVE))) {
+            Invocation invocation,
+            KnownCluster cluster,
+            ClusterOperation operation,
+            String timestamp,
+            Control control) {
+        if (operation.isAgreed() || (!operation.asks() && !invocation.given(PlanHash.APPROVE))) {
             return change(
                     cluster,
                     operation,
                     timestamp,
-                    new Dialogue(new PlanLog(line::note, detail(line, operation)), PlanQuestions.NONE),
+                    new Dialogue(new PlanLog(invocation::note, detail(invocation, operation)), PlanQuestions.NONE),
                     control);
         }
-        try (ProgressLine progress = new ProgressLine(line, tools.working())) {
-            PlanConfirmation agreement = PlanConfirmation.of(line, cluster, operation);
+        try (ProgressLine progress = new ProgressLine(invocation, tools.working())) {
+            PlanConfirmation agreement = PlanConfirmation.of(invocation, cluster, operation);
             if (agreement.isNeeded()) {
                 PlanReport agreed = agreement.on(() -> preview(cluster, operation, timestamp, control));
                 if (agreed.settled()) {
@@ -189,7 +194,11 @@ public final class OperationRunner {
                 }
             }
             return change(
-                    cluster, operation, timestamp, new Dialogue(progress, question -> ask(line, question)), control);
+                    cluster,
+                    operation,
+                    timestamp,
+                    new Dialogue(progress, question -> ask(invocation, question)),
+                    control);
         }
     }
 
@@ -199,28 +208,29 @@ public final class OperationRunner {
      * @param whole whether to show new files in full, and each host separately
      * @throws OperatorException if a host could not be inspected or a step is refused
      */
-    public void show(Invocation line, KnownCluster cluster, ClusterOperation operation, boolean whole) {
+    public void show(Invocation invocation, KnownCluster cluster, ClusterOperation operation, boolean whole) {
         PlanReport found = preview(cluster, operation);
-        Optional<PlanHash> hash = PlanConfirmation.of(line, cluster, operation).hash(found);
-        PlanDetail detail = whole ? PlanDetail.FULL : detail(line, operation);
-        line.print(PlanView.of(found, cluster.spec(), detail).with(hash));
-        hash.ifPresent(_ -> line.note("Pass --approve to the command '" + operation.name() + "'."));
+        Optional<PlanHash> hash =
+                PlanConfirmation.of(invocation, cluster, operation).hash(found);
+        PlanDetail detail = whole ? PlanDetail.FULL : detail(invocation, operation);
+        invocation.print(PlanView.of(found, cluster.spec(), detail).with(hash));
+        hash.ifPresent(_ -> invocation.note("Pass --approve to the command '" + operation.name() + "'."));
         found.requireClearAsShown();
     }
 
-    private static PlanDetail detail(Invocation line, ClusterOperation operation) {
-        return operation.detail().orDebug(line.debug());
+    private static PlanDetail detail(Invocation invocation, ClusterOperation operation) {
+        return operation.detail().orDebug(invocation.debug());
     }
 
-    private static void ask(Invocation line, String question) {
-        if (line.given(PlanHash.APPROVE)) {
-            line.note(question + ": continuing because of --approve");
+    private static void ask(Invocation invocation, String question) {
+        if (invocation.given(PlanHash.APPROVE)) {
+            invocation.note(question + ": continuing because of --approve");
             return;
         }
-        if (line.assumeYes()) {
-            line.note(question + ": continuing because of --yes");
+        if (invocation.assumeYes()) {
+            invocation.note(question + ": continuing because of --yes");
         }
-        new Confirmation(line).of(new Risk.Disruption(question), "not confirmed");
+        new Confirmation(invocation).of(new Risk.Disruption(question), "not confirmed");
     }
 
     /** Returns what {@code operation} would do. Changes nothing. */

@@ -30,15 +30,15 @@ import java.util.function.Supplier;
  * @param stops whether an obstacle prevents the whole operation
  */
 record PlanConfirmation(
-        Invocation line,
+        Invocation invocation,
         OwnNames names,
         String subject,
         Function<PlanReport, Risk> risk,
         Predicate<StepOutcome> stops) {
 
-    static PlanConfirmation of(Invocation line, KnownCluster cluster, ClusterOperation operation) {
+    static PlanConfirmation of(Invocation invocation, KnownCluster cluster, ClusterOperation operation) {
         return new PlanConfirmation(
-                line,
+                invocation,
                 OwnNames.of(cluster.spec()),
                 cluster.document().text() + "\0" + operation.inputs(),
                 operation::risk,
@@ -54,7 +54,7 @@ record PlanConfirmation(
 
     /** Whether the plan must be inspected before it runs: {@code --yes} does not override {@code --approve}. */
     boolean isNeeded() {
-        return !line.assumeYes() || line.given(PlanHash.APPROVE);
+        return !invocation.assumeYes() || invocation.given(PlanHash.APPROVE);
     }
 
     /** The view of a dry run, with its hash if it can run. */
@@ -63,7 +63,7 @@ record PlanConfirmation(
     }
 
     private PlanView steps(PlanReport found) {
-        return new PlanView(found, names, PlanDetail.NORMAL.orDebug(line.debug()));
+        return new PlanView(found, names, PlanDetail.NORMAL.orDebug(invocation.debug()));
     }
 
     /** Empty if the plan cannot run. */
@@ -77,7 +77,8 @@ record PlanConfirmation(
      * @throws OperatorException if the operator does not agree, or an obstacle prevents the operation
      */
     PlanReport on(Supplier<PlanReport> dryRun) {
-        return line.get(PlanHash.APPROVE)
+        return invocation
+                .get(PlanHash.APPROVE)
                 .map(approved -> by(approved, view(dryRun.get())))
                 .orElseGet(() -> byAsking(dryRun));
     }
@@ -91,15 +92,15 @@ record PlanConfirmation(
         PlanReport found = dryRun.get();
         while (!found.settled() && !found.isPartOf(shown)) {
             if (shown.open()) {
-                line.note("The plan has changed since it was shown. This is the new plan:");
+                invocation.note("The plan has changed since it was shown. This is the new plan:");
             }
-            if (!shown.open() && line.interactive() && canRun(found)) {
-                line.note("Quorate will do the following:");
+            if (!shown.open() && invocation.interactive() && canRun(found)) {
+                invocation.note("Quorate will do the following:");
             }
             PlanView steps = steps(found);
-            line.preview(canRun(found) ? ShortPlan.toConfirm(steps, line) : steps);
+            invocation.preview(canRun(found) ? ShortPlan.toConfirm(steps, invocation) : steps);
             requireWay(found);
-            new Confirmation(line).offering(() -> line.preview(steps), risk.apply(found));
+            new Confirmation(invocation).offering(() -> invocation.preview(steps), risk.apply(found));
             shown = found;
             found = dryRun.get();
         }
@@ -116,7 +117,7 @@ record PlanConfirmation(
         if (plan.report().settled() || plan.hash().equals(Optional.of(approved))) {
             return plan.report();
         }
-        line.preview(plan);
+        invocation.preview(plan);
         requireWay(plan.report());
         throw new OperatorException(new Failure(
                 "the plan above differs from the approved plan (" + approved.text() + "), so it was not run",

@@ -49,25 +49,26 @@ public final class RollingChange {
      * @return what was done or, in a dry run, would be done
      * @throws OperatorException also if the command must stop, or another one is paused
      */
-    public PlanReport run(Invocation line, KnownCluster cluster, ClusterOperation operation, boolean last)
+    public PlanReport run(Invocation invocation, KnownCluster cluster, ClusterOperation operation, boolean last)
             throws Exception {
-        if (cluster.isNew() || line.dryRun()) {
-            return operations.run(line, cluster, operation, LockKind.CHANGE, _ -> StepGate.OPEN);
+        if (cluster.isNew() || invocation.dryRun()) {
+            return operations.run(invocation, cluster, operation, LockKind.CHANGE, _ -> StepGate.OPEN);
         }
-        PlanReport report = runRecorded(line, cluster, operation);
+        PlanReport report = runRecorded(invocation, cluster, operation);
         if (last) {
             operations.withRecords(cluster, this::finish);
         }
         return report;
     }
 
-    private PlanReport runRecorded(Invocation line, KnownCluster cluster, ClusterOperation operation) throws Exception {
+    private PlanReport runRecorded(Invocation invocation, KnownCluster cluster, ClusterOperation operation)
+            throws Exception {
         AtomicBoolean begun = new AtomicBoolean();
         LockKind kind = order.resumed() ? LockKind.RESUMED : LockKind.ROLLING;
         try {
-            return operations.run(line, cluster, operation, kind, context -> {
+            return operations.run(invocation, cluster, operation, kind, context -> {
                 begun.set(true);
-                return new Gate(line, context);
+                return new Gate(invocation, context);
             });
         } catch (Stop stop) {
             throw new OperatorException(stop.failure, stop);
@@ -76,9 +77,10 @@ public final class RollingChange {
                     && !begun.get()
                     && e.failure().refusal() == Refusal.NOT_CONFIRMED
                     && operations.withRecords(cluster, this::pause)) {
-                line.note(("%s is paused. To continue, run 'cluster resume %2$s'. To cancel the remaining steps, run"
-                                + " 'cluster abort %2$s'.")
-                        .formatted(order.title(), cluster.spec().name()));
+                invocation.note(
+                        ("%s is paused. To continue, run 'cluster resume %2$s'. To cancel the remaining steps, run"
+                                        + " 'cluster abort %2$s'.")
+                                .formatted(order.title(), cluster.spec().name()));
             }
             throw e;
         }
@@ -126,12 +128,12 @@ public final class RollingChange {
 
     /** Decides before each change of one operation whether it may be made. */
     private final class Gate implements StepGate {
-        private final Invocation line;
+        private final Invocation invocation;
         private final OperationContext cluster;
         private boolean passed;
 
-        Gate(Invocation line, OperationContext cluster) {
-            this.line = line;
+        Gate(Invocation invocation, OperationContext cluster) {
+            this.invocation = invocation;
             this.cluster = cluster;
         }
 
@@ -185,8 +187,9 @@ public final class RollingChange {
                 throw new Stop(other.refusal(cluster.spec().name()));
             }
             if (other.mayRunBesides(console)) {
-                line.note("taking over from %s. If that console is still running, it will stop before the next member"
-                        .formatted(other.console()));
+                invocation.note(
+                        "taking over from %s. If that console is still running, it will stop before the next member"
+                                .formatted(other.console()));
             }
         }
 

@@ -35,12 +35,12 @@ public record ClusterUp(PlanOptions options, Ending ending) implements ClusterOp
     /** An action that follows an operation. */
     @FunctionalInterface
     public interface Ending {
-        void of(Invocation line, KnownCluster cluster) throws Exception;
+        void of(Invocation invocation, KnownCluster cluster) throws Exception;
     }
 
     /** Runs nothing afterwards, as for a preview. */
     public ClusterUp(PlanOptions options) {
-        this(options, (line, cluster) -> {});
+        this(options, (invocation, cluster) -> {});
     }
 
     @Override
@@ -158,7 +158,7 @@ public record ClusterUp(PlanOptions options, Ending ending) implements ClusterOp
     }
 
     @Override
-    public void done(Invocation line, KnownCluster cluster, PlanReport report) throws Exception {
+    public void done(Invocation invocation, KnownCluster cluster, PlanReport report) throws Exception {
         if (report.obstacles().none()) {
             cluster.recordApplied();
             cluster.home().recordAdoptionVerified();
@@ -166,7 +166,7 @@ public record ClusterUp(PlanOptions options, Ending ending) implements ClusterOp
         if (RevisionRecord.of(cluster.home()).isEmpty()) {
             RevisionRecord.write(cluster.home(), 0);
         }
-        ending.of(line, cluster);
+        ending.of(invocation, cluster);
     }
 
     /** The step that records the cluster file as the one that the hosts match. */

@@ -226,8 +226,8 @@ public record ReplaceMember(String name, NodeSpec old, NodeSpec member, PlanOpti
     }
 
     @Override
-    public void done(Invocation line, KnownCluster cluster, PlanReport report) {
-        line.note(
+    public void done(Invocation invocation, KnownCluster cluster, PlanReport report) {
+        invocation.note(
                 member.name() + " has rejoined the cluster with a complete copy of the cluster's data. No data was lost"
                         + " from the other members.");
     }

@@ -136,12 +136,12 @@ public record ReplaceUnmanagedMember(
     }
 
     @Override
-    public PlanListener listener(Invocation line) {
+    public PlanListener listener(Invocation invocation) {
         return new PlanListener() {
             @Override
             public void stepApplying(Step step) {
                 if (step instanceof AwaitMemberStart start) {
-                    instructions(start).forEach(line::note);
+                    instructions(start).forEach(invocation::note);
                 }
             }
         };

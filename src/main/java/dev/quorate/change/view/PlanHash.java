@@ -37,14 +37,14 @@ public record PlanHash(String text) {
     /**
      * For a command that has a plan only with the flag {@code planning}.
      *
-     * @throws OperatorException if {@code line}, which has no plan, approves one
+     * @throws OperatorException if {@code values}, which has no plan, approves one
      */
-    public static void requireNone(Values line, Flag<?> planning) {
-        if (line.given(APPROVE)) {
+    public static void requireNone(Values values, Flag<?> planning) {
+        if (values.given(APPROVE)) {
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS,
                     "%s has no plan to approve without %s"
-                            .formatted(line.command().words(), planning),
+                            .formatted(values.command().words(), planning),
                     "add %s, or omit --approve".formatted(planning));
         }
     }

@@ -43,8 +43,8 @@ public final class ProgressLine implements PlanListener, AutoCloseable {
     private boolean drawing;
     private Instant start = Instant.EPOCH;
 
-    public ProgressLine(Invocation line, Clock clock) {
-        this(line::note, line.statusRow(), PlanDetail.NORMAL.orDebug(line.debug()), clock);
+    public ProgressLine(Invocation invocation, Clock clock) {
+        this(invocation::note, invocation.statusRow(), PlanDetail.NORMAL.orDebug(invocation.debug()), clock);
     }
 
     ProgressLine(Consumer<String> notes, Optional<Consumer<String>> row, PlanDetail detail, Clock clock) {

@@ -44,10 +44,10 @@ public final class ShortPlan implements View {
         this.open = plan.rows(PlanRow.State.NEEDED, PlanRow.State.LATER);
     }
 
-    /** The short form of a long plan if {@code line} can ask at a terminal, otherwise the plan itself. */
-    public static View toConfirm(PlanView plan, Invocation line) {
-        boolean atTerminal = line.format() == OutputFormat.AUTO || line.redirectedAtPrompt();
-        return line.interactive() && atTerminal && height(plan) > FEW_LINES ? new ShortPlan(plan) : plan;
+    /** The short form of a long plan if {@code invocation} can ask at a terminal, otherwise the plan itself. */
+    public static View toConfirm(PlanView plan, Invocation invocation) {
+        boolean atTerminal = invocation.format() == OutputFormat.AUTO || invocation.redirectedAtPrompt();
+        return invocation.interactive() && atTerminal && height(plan) > FEW_LINES ? new ShortPlan(plan) : plan;
     }
 
     private static long height(PlanView plan) {

@@ -55,24 +55,24 @@ public final class ClusterChoice {
     }
 
     /** The cluster file, which may not exist. */
-    public Path file(Values line) {
-        return file(line, line.get(NAME));
+    public Path file(Values values) {
+        return file(values, values.get(NAME));
     }
 
-    private Path file(Values line, Optional<String> name) {
-        return line.get(FILE)
+    private Path file(Values values, Optional<String> name) {
+        return values.get(FILE)
                 .or(() -> name.map(this::existing))
                 .orElseGet(this::inUse)
                 .toAbsolutePath();
     }
 
-    public ClusterDocument read(Values line) {
-        return ClusterFile.read(file(line));
+    public ClusterDocument read(Values values) {
+        return ClusterFile.read(file(values));
     }
 
     /** @throws OperatorException if the cluster file has errors */
-    public KnownCluster cluster(Values line) {
-        return KnownCluster.of(read(line), home);
+    public KnownCluster cluster(Values values) {
+        return KnownCluster.of(read(values), home);
     }
 
     /**
@@ -80,8 +80,8 @@ public final class ClusterChoice {
      *
      * @throws OperatorException if the cluster file has errors
      */
-    public KnownCluster cluster(Values line, Optional<String> name) {
-        return KnownCluster.of(ClusterFile.read(file(line, name)), home);
+    public KnownCluster cluster(Values values, Optional<String> name) {
+        return KnownCluster.of(ClusterFile.read(file(values, name)), home);
     }
 
     /** The cluster in use, whatever the line names. */
@@ -95,18 +95,18 @@ public final class ClusterChoice {
     }
 
     /** Whether the command names a cluster or its file. */
-    public static boolean isNamed(Values line) {
-        return line.get(NAME).isPresent() || line.get(FILE).isPresent();
+    public static boolean isNamed(Values values) {
+        return values.get(NAME).isPresent() || values.get(FILE).isPresent();
     }
 
     /** Whether the command is about the session's endpoints, and no cluster file is known to describe them. */
-    public boolean meansEndpoints(Values line) {
+    public boolean meansEndpoints(Values values) {
         Session session = sessions.current();
         boolean withoutFile = session.cluster()
                 .map(name -> !files.has(name))
                 .orElseGet(() -> !session.etcd().endpoints().equals(NONE)
                         || files.names().isEmpty());
-        return !isNamed(line) && (withoutFile || hasOtherEndpoints());
+        return !isNamed(values) && (withoutFile || hasOtherEndpoints());
     }
 
     /** Whether {@code --endpoints} leads away from the cluster in use, whose hosts must then not be judged by the answers. */
@@ -120,8 +120,8 @@ public final class ClusterChoice {
     }
 
     /** The cluster that a line changes. */
-    public ChangeTarget target(Values line) {
-        return target(line.get(FILE), line.get(NAME));
+    public ChangeTarget target(Values values) {
+        return target(values.get(FILE), values.get(NAME));
     }
 
     /** The cluster that a line changes, given the values of its {@code file} and {@code name}. */

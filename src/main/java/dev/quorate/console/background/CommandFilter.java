@@ -47,32 +47,32 @@ public final class CommandFilter {
         return COMMANDS.contains(command.words());
     }
 
-    static Admission admit(ParsedCommand line, Session session, Caller caller) throws IOException {
-        if (!includes(line.command())
-                || isEndless(line)
-                || usesProcess(line, session, caller)
+    static Admission admit(ParsedCommand parsed, Session session, Caller caller) throws IOException {
+        if (!includes(parsed.command())
+                || isEndless(parsed)
+                || usesProcess(parsed, session, caller)
                 || usesDirectory(session, caller)) {
             return Admission.NEVER;
         }
-        for (Path named : files(line, session, caller)) {
+        for (Path named : files(parsed, session, caller)) {
             Path file = caller.directory().resolve(named);
             if (!Files.isRegularFile(file) || NamedFile.belongsToProcess(file)) {
                 return Admission.NEVER;
             }
         }
-        return line.command().effectOf().apply(line) == Effect.READS ? Admission.READS : Admission.CHANGES;
+        return parsed.command().effectOf().apply(parsed) == Effect.READS ? Admission.READS : Admission.CHANGES;
     }
 
-    private static boolean isEndless(ParsedCommand line) {
-        boolean once = line.flags().entrySet().stream()
+    private static boolean isEndless(ParsedCommand parsed) {
+        boolean once = parsed.flags().entrySet().stream()
                 .anyMatch(flag ->
                         flag.getKey().name().equals("once") && flag.getValue().equals(true));
-        return line.given(ConsoleFlags.LIVE) || (!line.command().repeatable() && !once);
+        return parsed.given(ConsoleFlags.LIVE) || (!parsed.command().repeatable() && !once);
     }
 
     /** Whether the line starts a program, has a request that may name any file, or changes the logging of the whole JVM. */
-    private static boolean usesProcess(ParsedCommand line, Session session, Caller caller) {
-        return line.pipeline().target().isPresent()
+    private static boolean usesProcess(ParsedCommand parsed, Session session, Caller caller) {
+        return parsed.pipeline().target().isPresent()
                 || session.options().debug()
                 || caller.arguments().stream()
                         .anyMatch(word -> word.equals("--debug")
@@ -80,12 +80,12 @@ public final class CommandFilter {
                                 || word.contains(" --from-file"));
     }
 
-    private static List<Path> files(ParsedCommand line, Session session, Caller caller) {
+    private static List<Path> files(ParsedCommand parsed, Session session, Caller caller) {
         List<Path> files = new ArrayList<>(ClientPool.files(session.etcd()));
         if (session.login().map(Login::password).orElse(null) instanceof Login.InFile(Path file)) {
             files.add(file);
         }
-        line.flagWords().forEach((flag, words) -> {
+        parsed.flagWords().forEach((flag, words) -> {
             if (flag.type().completes() == CompletionKind.FILE) {
                 words.stream().filter(word -> !word.isEmpty()).map(Path::of).forEach(files::add);
             }

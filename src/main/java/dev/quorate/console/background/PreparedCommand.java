@@ -18,8 +18,8 @@ public interface PreparedCommand extends AutoCloseable {
     /** Empty if the words are not a valid command. */
     Optional<ParsedCommand> line();
 
-    /** The session with the settings of {@code line}. */
-    Session session(ParsedCommand line);
+    /** The session with the settings of {@code parsed}. */
+    Session session(ParsedCommand parsed);
 
     /** Runs the line as a new process would, and returns its exit status. */
     int run();

@@ -37,7 +37,7 @@ public record ConditionCommands(Conditions conditions) implements CommandGroup {
                                         + " the condition. The default is 1m. Conditions:\n\n" + GRAMMAR)
                         .arguments(CONDITION)
                         .inScripts(line -> Conditions.checkTimed(PositionalWords.of(line)))
-                        .runs(line -> conditions.await(PositionalWords.of(line), line::note)),
+                        .runs(invocation -> conditions.await(PositionalWords.of(invocation), invocation::note)),
                 CommandSpec.named("assert", "Fails if a condition is false, which stops a script")
                         .details("""
                               assert healthy and not exists /config/lock
@@ -47,6 +47,6 @@ public record ConditionCommands(Conditions conditions) implements CommandGroup {
                             """ + GRAMMAR)
                         .arguments(CONDITION)
                         .inScripts(line -> Conditions.check(PositionalWords.of(line)))
-                        .runs(line -> conditions.require(PositionalWords.of(line))));
+                        .runs(invocation -> conditions.require(PositionalWords.of(invocation))));
     }
 }

@@ -22,10 +22,10 @@ record CommandExport(InnerCommand inner, Consumer<String> note) {
     }
 
     String asScript() throws Exception {
-        if (inner.line().command().changesSession()) {
+        if (inner.parsed().command().changesSession()) {
             throw OperatorException.of(
                     ExitCode.BAD_FEATURE,
-                    inner.line().command().words()
+                    inner.parsed().command().words()
                             + " changes the console session, so it cannot be exported to a bash script",
                     "run it in the console, then export the commands that depend on it");
         }
@@ -49,7 +49,7 @@ record CommandExport(InnerCommand inner, Consumer<String> note) {
                 cmd: !unsafe |
         %s\
         """.formatted(
-                        YamlText.word(inner.line().command().summary()),
+                        YamlText.word(inner.parsed().command().summary()),
                         asScript().indent(10).stripTrailing());
     }
 }

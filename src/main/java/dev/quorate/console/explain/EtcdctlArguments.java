@@ -38,7 +38,7 @@ final class EtcdctlArguments extends ExportedCommand {
 
     EtcdctlArguments(InnerCommand inner) throws NoEquivalentException {
         super(inner);
-        target = EtcdctlCommand.of(inner.line().command());
+        target = EtcdctlCommand.of(inner.parsed().command());
     }
 
     /** @throws NoEquivalentException if etcdctl would refuse the line, or do something else */
@@ -46,7 +46,7 @@ final class EtcdctlArguments extends ExportedCommand {
         if (inner.session().options().dryRun()) {
             throw new NoEquivalentException("does not support --dry-run");
         }
-        if (is("snapshot save") && inner.line().positionals().isEmpty()) {
+        if (is("snapshot save") && inner.parsed().positionals().isEmpty()) {
             throw new NoEquivalentException("requires a file name for snapshot save");
         }
         command.add(target.program());
@@ -59,7 +59,7 @@ final class EtcdctlArguments extends ExportedCommand {
         for (Map.Entry<Word, ValueType<?>> argument : inner.arguments().entrySet()) {
             addArgument(argument.getKey(), argument.getValue());
         }
-        (is("txn") ? transaction() : inner.line().input()).ifPresent(this::addInput);
+        (is("txn") ? transaction() : inner.parsed().input()).ifPresent(this::addInput);
         return command;
     }
 
@@ -182,7 +182,7 @@ final class EtcdctlArguments extends ExportedCommand {
     /** The text of the transaction, with the empty line that etcdctl needs after each section. */
     private Optional<String> transaction() throws NoEquivalentException {
         if (TXN_SECTIONS.stream().allMatch(section -> given(section).isEmpty())) {
-            return inner.line().input().map(text -> text + "\n\n\n");
+            return inner.parsed().input().map(text -> text + "\n\n\n");
         }
         StringBuilder text = new StringBuilder();
         for (String section : TXN_SECTIONS) {

@@ -66,24 +66,24 @@ public final class ExplainCommands implements CommandGroup {
                 .inScripts(line -> InnerCommand.bind(binder.get(), line, LINE));
     }
 
-    private InnerCommand inner(Invocation line) {
-        return new InnerCommand(InnerCommand.bind(binder.get(), line, LINE), binder.get(), shared);
+    private InnerCommand inner(Invocation invocation) {
+        return new InnerCommand(InnerCommand.bind(binder.get(), invocation, LINE), binder.get(), shared);
     }
 
-    private void explain(Invocation line) {
-        InnerCommand inner = inner(line);
-        TracedRun run = TracedRun.of(inner.line(), executor.get());
-        line.print(new Explanation(inner, run).view());
+    private void explain(Invocation invocation) {
+        InnerCommand inner = inner(invocation);
+        TracedRun run = TracedRun.of(inner.parsed(), executor.get());
+        invocation.print(new Explanation(inner, run).view());
         run.requireSuccess();
     }
 
-    private void export(Invocation line) throws Exception {
-        CommandExport export = new CommandExport(inner(line), line::note);
-        String text = switch (line.get(FORM)) {
+    private void export(Invocation invocation) throws Exception {
+        CommandExport export = new CommandExport(inner(invocation), invocation::note);
+        String text = switch (invocation.get(FORM)) {
             case ETCDCTL -> export.asEtcdctl();
             case BASH -> export.asScript();
             case ANSIBLE -> export.asPlaybook();
         };
-        line.output().write(RawText.bytes(text + "\n"));
+        invocation.output().write(RawText.bytes(text + "\n"));
     }
 }

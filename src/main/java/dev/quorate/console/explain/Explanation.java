@@ -51,18 +51,18 @@ record Explanation(InnerCommand inner, TracedRun run) {
         facts.put("files", files());
         return new ExplanationView(
                 facts,
-                TracedRun.canTry(inner.line())
+                TracedRun.canTry(inner.parsed())
                         ? run.printed()
                         : List.of(
                                 "not available for this command, so only the requests and files that it specifies are shown"));
     }
 
     private CommandSpec command() {
-        return inner.line().command();
+        return inner.parsed().command();
     }
 
     private Effect effect() {
-        return command().effectOf().apply(inner.line());
+        return command().effectOf().apply(inner.parsed());
     }
 
     private String effectText() {
@@ -81,20 +81,20 @@ record Explanation(InnerCommand inner, TracedRun run) {
     }
 
     private boolean guarded() {
-        return effect() != Effect.READS && command().onProtected().apply(inner.line()) != OnProtected.RUNS;
+        return effect() != Effect.READS && command().onProtected().apply(inner.parsed()) != OnProtected.RUNS;
     }
 
     private List<String> cluster() {
         if (!guarded() && !command().answeredByMembers()) {
             return List.of();
         }
-        List<String> members = inner.line().get(GlobalOptions.AT);
+        List<String> members = inner.parsed().get(GlobalOptions.AT);
         Session session = inner.session();
         String inUse = session.cluster().map(name -> name + " at ").orElse("")
                 + (members.isEmpty()
                         ? EndpointList.shown(session.endpointList()).replace(",", ", ")
                         : String.join(", ", members));
-        return switch (command().changes().apply(inner.line())) {
+        return switch (command().changes().apply(inner.parsed())) {
             case ChangeTarget.InUse() -> List.of(inUse);
             case ChangeTarget.Named(String name) -> List.of(name);
             case ChangeTarget.Reached(List<String> endpoints) ->
@@ -106,9 +106,9 @@ record Explanation(InnerCommand inner, TracedRun run) {
         if (!guarded()) {
             return List.of();
         }
-        OnProtected rule = command().onProtected().apply(inner.line());
+        OnProtected rule = command().onProtected().apply(inner.parsed());
         Protection.State state =
-                inner.shared().protection().of(command().changes().apply(inner.line()), inner.session());
+                inner.shared().protection().of(command().changes().apply(inner.parsed()), inner.session());
         if (state instanceof Protection.State.Open) {
             return List.of();
         }
@@ -126,8 +126,8 @@ record Explanation(InnerCommand inner, TracedRun run) {
 
     /** The other program or line that it runs. Where keys share an argument with it, it is what follows the dashes. */
     private List<String> program() {
-        List<Word> all = inner.line().positionals();
-        int dashes = all.size() - inner.line().wordsAfterDashes().size();
+        List<Word> all = inner.parsed().positionals();
+        int dashes = all.size() - inner.parsed().wordsAfterDashes().size();
         String words = inner.arguments().entrySet().stream()
                 .filter(word -> word.getValue().secrecy().equals(Secrecy.PROGRAM))
                 .filter(word ->
@@ -140,7 +140,7 @@ record Explanation(InnerCommand inner, TracedRun run) {
     private List<String> hosts() {
         boolean usesHosts = command().flags().stream()
                 .anyMatch(flag -> flag.equals(SudoFlags.FILE) || flag.type().completes() == CompletionKind.HOST);
-        return usesHosts && !TracedRun.canTry(inner.line())
+        return usesHosts && !TracedRun.canTry(inner.parsed())
                 ? List.of("may read from the hosts of the cluster, or from the hosts specified in the command")
                 : run.trace().hosts();
     }

@@ -48,7 +48,7 @@ abstract sealed class ExportedCommand permits EtcdctlArguments, QuorateArguments
     }
 
     final void addCommandWords() {
-        Stream.of(inner.line().command().words().split(" ")).forEach(command::add);
+        Stream.of(inner.parsed().command().words().split(" ")).forEach(command::add);
     }
 
     final void addFlag(Flag<?> flag, String value) {
@@ -61,9 +61,9 @@ abstract sealed class ExportedCommand permits EtcdctlArguments, QuorateArguments
 
     /** Adds {@code --} if it belongs before {@code word}: where the line has it, or before a value that looks like a flag. */
     final void addDashesBefore(Word word) {
-        List<Word> all = inner.line().positionals();
-        int typed = all.size() - inner.line().wordsAfterDashes().size();
-        boolean verbatim = inner.line().command().arguments().getLast().verbatim();
+        List<Word> all = inner.parsed().positionals();
+        int typed = all.size() - inner.parsed().wordsAfterDashes().size();
+        boolean verbatim = inner.parsed().command().arguments().getLast().verbatim();
         int needed = IntStream.range(0, typed)
                 .filter(index -> !verbatim && all.get(index).text().matches("(?s)-.+"))
                 .findFirst()
@@ -75,9 +75,9 @@ abstract sealed class ExportedCommand permits EtcdctlArguments, QuorateArguments
 
     /** Gives the command {@code text} on standard input, unless the text or the line is named like a secret. */
     final void addInput(String text) {
-        String arguments = inner.line().positionals().stream().map(Word::text).collect(Collectors.joining(" "));
+        String arguments = inner.parsed().positionals().stream().map(Word::text).collect(Collectors.joining(" "));
         if (inner.secrets().rule().hides(arguments + "\n" + text)) {
-            command.secretInput("standard input of " + inner.line().command().words(), text);
+            command.secretInput("standard input of " + inner.parsed().command().words(), text);
         } else {
             command.input(text);
         }

@@ -28,7 +28,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 
 /** The line after {@code explain} or {@code export-as}, and what it would run with. */
-record InnerCommand(ParsedCommand line, Binder binder, SharedServices shared) {
+record InnerCommand(ParsedCommand parsed, Binder binder, SharedServices shared) {
     /** @throws OperatorException if the words of {@code argument}, the last one of {@code outer}, are not a valid line */
     static ParsedCommand bind(Binder binder, CheckedCommand outer, Argument<List<String>> argument) {
         List<Word> words = PositionalWords.of(outer);
@@ -42,18 +42,18 @@ record InnerCommand(ParsedCommand line, Binder binder, SharedServices shared) {
 
     /** The current session with the options of the line. References to secrets are not resolved. */
     Session session() {
-        return shared.resolver().overlay(shared.sessions().current(), line.settings());
+        return shared.resolver().overlay(shared.sessions().current(), parsed.settings());
     }
 
     Map<Flag<?>, List<String>> flags() {
-        return binder.flagWords(line);
+        return binder.flagWords(parsed);
     }
 
     /** The type of each word of its arguments, in order. */
     Map<Word, ValueType<?>> arguments() {
         Map<Word, ValueType<?>> types = new LinkedHashMap<>();
-        List<Word> left = line.positionals();
-        for (Argument<?> argument : line.command().arguments()) {
+        List<Word> left = parsed.positionals();
+        for (Argument<?> argument : parsed.command().arguments()) {
             int taken = argument.takes(left.size());
             left.subList(0, taken).forEach(word -> types.put(word, argument.type()));
             left = left.subList(taken, left.size());
@@ -65,7 +65,7 @@ record InnerCommand(ParsedCommand line, Binder binder, SharedServices shared) {
     Optional<Path> valueFile() {
         return arguments().entrySet().stream()
                 .filter(word -> word.getValue().completes() == CompletionKind.VALUE)
-                .flatMap(word -> ValueFile.named(word.getKey().text(), line).stream())
+                .flatMap(word -> ValueFile.named(word.getKey().text(), parsed).stream())
                 .findFirst();
     }
 
@@ -75,12 +75,12 @@ record InnerCommand(ParsedCommand line, Binder binder, SharedServices shared) {
 
     /** {@code word} of the line, with {@code ***} in place of a secret. */
     String shown(Word word) {
-        return secrets().of(line.source()).getOrDefault(word, word.text());
+        return secrets().of(parsed.source()).getOrDefault(word, word.text());
     }
 
     /** Its endpoints. Asks the cluster if the line names members. */
     List<String> endpoints() throws Exception {
-        List<String> names = line.get(GlobalOptions.AT);
+        List<String> names = parsed.get(GlobalOptions.AT);
         return names.isEmpty()
                 ? session().etcd().endpoints().stream().map(Endpoint::text).toList()
                 : loggedIn(() -> new NamedMembers(shared.sessions(), shared.connections()).of(names));
@@ -99,7 +99,7 @@ record InnerCommand(ParsedCommand line, Binder binder, SharedServices shared) {
     }
 
     private <T> T loggedIn(Callable<T> query) throws Exception {
-        ParsedCommand resolved = SecretReferences.in(shared.environment()).resolved(line);
+        ParsedCommand resolved = SecretReferences.in(shared.environment()).resolved(parsed);
         return shared.sessions().under(new InnerCommand(resolved, binder, shared).session(), query);
     }
 }

@@ -26,9 +26,9 @@ final class QuorateArguments extends ExportedCommand {
         inner.flags().forEach((flag, values) -> values.forEach(value -> addFlag(flag, referring(flag.type(), value))));
         inner.valueFile().ifPresent(file -> command.add("--from-file=" + file));
         inner.arguments().forEach(this::addArgument);
-        inner.line()
+        inner.parsed()
                 .input()
-                .ifPresent(text -> addInput(inner.line().command().words().equals("txn") ? text + "\n\n\n" : text));
+                .ifPresent(text -> addInput(inner.parsed().command().words().equals("txn") ? text + "\n\n\n" : text));
         return command;
     }
 
@@ -44,7 +44,7 @@ final class QuorateArguments extends ExportedCommand {
                                 : portable(value)));
             }
         }
-        inner.line().get(GlobalOptions.AT).forEach(member -> command.add("--at=" + member));
+        inner.parsed().get(GlobalOptions.AT).forEach(member -> command.add("--at=" + member));
     }
 
     private void addLogin(Login login) {
@@ -77,6 +77,6 @@ final class QuorateArguments extends ExportedCommand {
         }
         return shown.substring(0, shown.length() - Secrecy.HIDDEN.length())
                 + Secrecy.FROM_ENVIRONMENT
-                + command.secret("password for " + inner.line().command().words());
+                + command.secret("password for " + inner.parsed().command().words());
     }
 }

@@ -28,33 +28,33 @@ final class TracedRun implements Questions {
 
     private TracedRun() {}
 
-    /** Runs nothing unless {@code line} {@linkplain #canTry can be tried}. */
-    static TracedRun of(ParsedCommand line, CommandExecutor executor) {
+    /** Runs nothing unless {@code parsed} {@linkplain #canTry can be tried}. */
+    static TracedRun of(ParsedCommand parsed, CommandExecutor executor) {
         TracedRun run = new TracedRun();
-        if (canTry(line)) {
-            run.execute(line, executor);
+        if (canTry(parsed)) {
+            run.execute(parsed, executor);
         }
         return run;
     }
 
     /** Only commands that work on a cluster must support a dry run. The others may write local files or run other lines. */
-    static boolean canTry(ParsedCommand line) {
-        if (line.command().explainable()) {
+    static boolean canTry(ParsedCommand parsed) {
+        if (parsed.command().explainable()) {
             return true;
         }
-        return !line.command().changesSession()
-                && (line.command().answeredByMembers() || line.command().effect() != Effect.READS);
+        return !parsed.command().changesSession()
+                && (parsed.command().answeredByMembers() || parsed.command().effect() != Effect.READS);
     }
 
-    private void execute(ParsedCommand line, CommandExecutor executor) {
+    private void execute(ParsedCommand parsed, CommandExecutor executor) {
         SettingValues settings =
-                line.settings().with(SettingName.DRY_RUN, "true").with(SettingName.YES, "true");
-        OutputStream out = line.command().effectOf().apply(line) == Effect.READS ? new NoOutput() : printed;
+                parsed.settings().with(SettingName.DRY_RUN, "true").with(SettingName.YES, "true");
+        OutputStream out = parsed.command().effectOf().apply(parsed) == Effect.READS ? new NoOutput() : printed;
         Streams streams = new Streams(
                 new NoInput(), out, note -> printed.writeBytes(RawText.bytes(note + "\n")), Surface.PIPE, this);
         try (CommandTrace begun = CommandTrace.begin()) {
             trace = begun;
-            executor.run(line.with(line.flags(), line.arguments(), settings), streams);
+            executor.run(parsed.with(parsed.flags(), parsed.arguments(), settings), streams);
         } catch (OperatorException e) {
             failure = stopped || !trace.withheld().isEmpty() ? Optional.empty() : Optional.of(e);
         }

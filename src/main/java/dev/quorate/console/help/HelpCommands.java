@@ -48,26 +48,27 @@ public final class HelpCommands implements CommandGroup {
                         .runs(this::help),
                 CommandSpec.named("options", "Lists the options that all commands accept")
                         .example("options")
-                        .runs(line -> line.print(new OptionsView(HelpText.options(width(line))))));
+                        .runs(invocation -> invocation.print(new OptionsView(HelpText.options(width(invocation))))));
     }
 
-    private void help(Invocation line) {
-        if (line.get(MAN)) {
-            line.print(new TextView(ManPage.of(binder.get().catalog())));
+    private void help(Invocation invocation) {
+        if (invocation.get(MAN)) {
+            invocation.print(new TextView(ManPage.of(binder.get().catalog())));
             return;
         }
-        if (line.get(MARKDOWN)) {
-            line.print(new TextView(MarkdownReference.of(binder.get().catalog())));
+        if (invocation.get(MARKDOWN)) {
+            invocation.print(new TextView(MarkdownReference.of(binder.get().catalog())));
             return;
         }
-        int width = width(line);
-        boolean brief = line.get(TOPIC).isEmpty()
-                && CommandInvocation.streams(line).surface().terminal();
-        line.print(new TextView(brief ? HelpText.groups(binder.get().catalog(), width) : text(line.get(TOPIC), width)));
+        int width = width(invocation);
+        boolean brief = invocation.get(TOPIC).isEmpty()
+                && CommandInvocation.streams(invocation).surface().terminal();
+        invocation.print(new TextView(
+                brief ? HelpText.groups(binder.get().catalog(), width) : text(invocation.get(TOPIC), width)));
     }
 
-    private static int width(Invocation line) {
-        Surface surface = CommandInvocation.streams(line).surface();
+    private static int width(Invocation invocation) {
+        Surface surface = CommandInvocation.streams(invocation).surface();
         return surface.terminal() ? surface.width() : Integer.MAX_VALUE;
     }
 

@@ -38,8 +38,8 @@ public record VersionCommands(Callable<View> versionsOfCluster) implements Comma
                 .runs(this::version));
     }
 
-    private void version(Invocation line) throws Exception {
-        line.print(line.get(CLUSTER) ? versionsOfCluster.call() : new VersionView());
+    private void version(Invocation invocation) throws Exception {
+        invocation.print(invocation.get(CLUSTER) ? versionsOfCluster.call() : new VersionView());
     }
 
     /** The version of this program. */

@@ -29,7 +29,7 @@ public record HistoryCommands(History history) implements CommandGroup {
                 .runs(this::list));
     }
 
-    private void list(Invocation line) {
-        line.print(HistoryView.of(history.entries(), line.get(COUNT)));
+    private void list(Invocation invocation) {
+        invocation.print(HistoryView.of(history.entries(), invocation.get(COUNT)));
     }
 }

@@ -73,25 +73,25 @@ public record JobCommands(Jobs jobs, Map<String, String> environment) implements
         });
     }
 
-    private void list(Invocation line) throws IOException {
-        if (line.get(PERSIST)) {
-            new PersistentProcesses(environment).list(line);
+    private void list(Invocation invocation) throws IOException {
+        if (invocation.get(PERSIST)) {
+            new PersistentProcesses(environment).list(invocation);
         } else {
-            line.print(new JobsView(jobs.all()));
+            invocation.print(new JobsView(jobs.all()));
         }
     }
 
-    private void foreground(Invocation line) throws IOException, InterruptedException {
-        Job job = line.get(JOB).map(jobs::numbered).orElseGet(jobs::next);
-        if (new AttachedJob(job, terminal(line, job)).follow()) {
+    private void foreground(Invocation invocation) throws IOException, InterruptedException {
+        Job job = invocation.get(JOB).map(jobs::numbered).orElseGet(jobs::next);
+        if (new AttachedJob(job, terminal(invocation, job)).follow()) {
             jobs.forget(job);
             requireDone(job.status());
         }
     }
 
     /** The end of a pipe's reader interrupts the line like Ctrl-C, and must not stop a job. */
-    private static Streams terminal(Invocation line, Job job) {
-        Streams streams = CommandInvocation.streams(line);
+    private static Streams terminal(Invocation invocation, Job job) {
+        Streams streams = CommandInvocation.streams(invocation);
         if (job.isRunning() && !streams.surface().terminal()) {
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS,
@@ -111,23 +111,23 @@ public record JobCommands(Jobs jobs, Map<String, String> environment) implements
         }
     }
 
-    private void stop(Invocation line) throws IOException, InterruptedException {
-        if (!line.get(PERSIST)) {
-            stopJob(line);
-        } else if (line.get(JOB).isPresent()) {
+    private void stop(Invocation invocation) throws IOException, InterruptedException {
+        if (!invocation.get(PERSIST)) {
+            stopJob(invocation);
+        } else if (invocation.get(JOB).isPresent()) {
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS,
                     "--persist stops all background processes, and accepts no job number",
                     "omit the number or the flag");
         } else {
-            new PersistentProcesses(environment).stop(line);
+            new PersistentProcesses(environment).stop(invocation);
         }
     }
 
-    private void stopJob(Invocation line) throws InterruptedException {
-        Job job = line.get(JOB).map(jobs::numbered).orElseGet(jobs::only);
-        if (line.dryRun()) {
-            line.note("dry run: would stop job " + job.number());
+    private void stopJob(Invocation invocation) throws InterruptedException {
+        Job job = invocation.get(JOB).map(jobs::numbered).orElseGet(jobs::only);
+        if (invocation.dryRun()) {
+            invocation.note("dry run: would stop job " + job.number());
             return;
         }
         job.stop();
@@ -135,6 +135,6 @@ public record JobCommands(Jobs jobs, Map<String, String> environment) implements
             throw OperatorException.of(
                     ExitCode.ERROR, "job " + job.number() + " has not stopped yet", "to wait for the job, run fg");
         }
-        line.note(Jobs.notice(job));
+        invocation.note(Jobs.notice(job));
     }
 }

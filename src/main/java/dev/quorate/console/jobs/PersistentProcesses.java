@@ -43,15 +43,15 @@ record PersistentProcesses(Map<String, String> environment) {
         }
     }
 
-    void list(Invocation line) throws IOException {
-        line.print(new ProcessesView(
-                running(line).stream().map(RunningProcess::process).toList()));
+    void list(Invocation invocation) throws IOException {
+        invocation.print(new ProcessesView(
+                running(invocation).stream().map(RunningProcess::process).toList()));
     }
 
-    void stop(Invocation line) throws IOException, InterruptedException {
-        List<RunningProcess> all = running(line);
-        if (line.dryRun()) {
-            all.forEach(each -> line.note("dry run: would stop the background process "
+    void stop(Invocation invocation) throws IOException, InterruptedException {
+        List<RunningProcess> all = running(invocation);
+        if (invocation.dryRun()) {
+            all.forEach(each -> invocation.note("dry run: would stop the background process "
                     + each.process().pid()));
             return;
         }
@@ -66,14 +66,14 @@ record PersistentProcesses(Map<String, String> environment) {
                         "the background process %d accepts no more commands, but has not exited yet".formatted(id),
                         "wait for the commands that it is running, or interrupt them from a shell with: kill " + id);
             }
-            line.note("stopped the background process " + id);
+            invocation.note("stopped the background process " + id);
         }
     }
 
-    private List<RunningProcess> running(Invocation line) throws IOException {
+    private List<RunningProcess> running(Invocation invocation) throws IOException {
         List<RunningProcess> all = RunningProcess.all(environment);
         if (all.isEmpty()) {
-            line.note("no background process is running");
+            invocation.note("no background process is running");
         }
         return all;
     }

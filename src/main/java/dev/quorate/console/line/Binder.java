@@ -154,29 +154,29 @@ public final class Binder {
     }
 
     /** Refuses filters if the command changes something. What depends on variables is checked when the line runs. */
-    private static void checkFilters(ParsedCommand line) throws BindException {
-        Optional<LinePart> filter = line.source().parts().stream()
+    private static void checkFilters(ParsedCommand parsed) throws BindException {
+        Optional<LinePart> filter = parsed.source().parts().stream()
                 .filter(part -> part.kind() == LinePart.Kind.FILTER)
                 .findFirst();
         try {
-            if (filter.isPresent() && line.command().effectOf().apply(line) != Effect.READS) {
-                throw BindFaults.notForFilters(filter.get(), line.command());
+            if (filter.isPresent() && parsed.command().effectOf().apply(parsed) != Effect.READS) {
+                throw BindFaults.notForFilters(filter.get(), parsed.command());
             }
         } catch (OpenValueException _) {
             return;
         } catch (OperatorException e) {
-            throw BindException.of(e, line.source().words().getFirst());
+            throw BindException.of(e, parsed.source().words().getFirst());
         }
     }
 
     /** Refuses values that could add a flag, a key or a command to a text that is parsed again. */
-    private static void checkVariables(ParsedCommand line) throws BindException {
-        if (!line.source().reshaped()) {
+    private static void checkVariables(ParsedCommand parsed) throws BindException {
+        if (!parsed.source().reshaped()) {
             return;
         }
         try {
-            if (line.command().reparses().test(line)) {
-                throw BindFaults.reshapingValue(line.source().words().getFirst(), line.command());
+            if (parsed.command().reparses().test(parsed)) {
+                throw BindFaults.reshapingValue(parsed.source().words().getFirst(), parsed.command());
             }
         } catch (OpenValueException _) {
             return;
@@ -283,15 +283,15 @@ public final class Binder {
         }
     }
 
-    /** The command's own flags on {@code line}, each with the words that it was given. */
-    public Map<Flag<?>, List<String>> flagWords(ParsedCommand line) {
+    /** The command's own flags on {@code parsed}, each with the words that it was given. */
+    public Map<Flag<?>, List<String>> flagWords(ParsedCommand parsed) {
         try {
             Map<Flag<?>, List<String>> words = new LinkedHashMap<>();
             givenByFlag(
-                            line.command().flags(),
-                            new Scan(catalog.root()).all(line.source().words()))
+                            parsed.command().flags(),
+                            new Scan(catalog.root()).all(parsed.source().words()))
                     .forEach((flag, given) -> words.put(flag, values(given)));
-            words.keySet().retainAll(line.command().flags());
+            words.keySet().retainAll(parsed.command().flags());
             return words;
         } catch (BindException e) {
             throw e.asFailure();

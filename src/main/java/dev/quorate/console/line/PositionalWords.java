@@ -13,11 +13,11 @@ public interface PositionalWords extends Values {
         return !positionals().isEmpty() && positionals().getLast().isBare();
     }
 
-    /** The words of {@code line}, which was bound by the {@link Binder}. */
-    static List<Word> of(Values line) {
-        if (line instanceof PositionalWords bound) {
+    /** The words of {@code values}, which was bound by the {@link Binder}. */
+    static List<Word> of(Values values) {
+        if (values instanceof PositionalWords bound) {
             return bound.positionals();
         }
-        throw new IllegalArgumentException(line.command().words() + " runs in the shell only");
+        throw new IllegalArgumentException(values.command().words() + " runs in the shell only");
     }
 }

@@ -40,8 +40,8 @@ public final class ScriptFlags {
 
     private ScriptFlags() {}
 
-    public static ScriptSyntax syntax(Values line) {
-        return line.get(SYNTAX).orElseGet(ScriptSyntax::inherited);
+    public static ScriptSyntax syntax(Values values) {
+        return values.get(SYNTAX).orElseGet(ScriptSyntax::inherited);
     }
 
     private static Entry<String, String> nameAndValue(String word) throws BadValueException {
@@ -60,15 +60,15 @@ public final class ScriptFlags {
     }
 
     /** The variables set with {@code --set}. */
-    public static Map<String, String> given(Values line) {
+    public static Map<String, String> given(Values given) {
         Map<String, String> values = new HashMap<>();
-        for (Entry<String, String> entry : line.get(SET)) {
+        for (Entry<String, String> entry : given.get(SET)) {
             values.put(entry.getKey(), entry.getValue());
         }
         return values;
     }
 
-    public static ScriptVariables variables(Values line, Map<String, String> environment) {
-        return new ScriptVariables(given(line), environment);
+    public static ScriptVariables variables(Values values, Map<String, String> environment) {
+        return new ScriptVariables(given(values), environment);
     }
 }

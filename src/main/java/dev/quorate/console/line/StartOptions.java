@@ -23,7 +23,7 @@ public final class StartOptions {
 
     public static final CommandSpec SPEC = CommandSpec.named("quorate", "Opens the console, or runs commands")
             .flags(LINES, ScriptFlags.SET, ScriptFlags.KEEP_GOING, ScriptFlags.ECHO, ScriptFlags.SYNTAX, VERSION)
-            .runs(line -> {
+            .runs(invocation -> {
                 throw new IllegalStateException("not a line");
             });
 

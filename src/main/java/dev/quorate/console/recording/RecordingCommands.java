@@ -21,9 +21,9 @@ public record RecordingCommands(Recording recording) implements CommandGroup {
                             To replay the commands, use run FILE. Secrets are replaced with environment variables, which are listed in the file. Member IDs are replaced with member names. Failed commands are saved as comments. A replay on another cluster warns before its first change.
                             """)
                         .arguments(FILE)
-                        .runs(line -> recording.start(Path.of(line.get(FILE)))),
+                        .runs(invocation -> recording.start(Path.of(invocation.get(FILE)))),
                 CommandSpec.named("record stop", "Stops recording commands")
                         .example("record stop")
-                        .runs(line -> line.note("recording saved to " + recording.stop())));
+                        .runs(invocation -> invocation.note("recording saved to " + recording.stop())));
     }
 }

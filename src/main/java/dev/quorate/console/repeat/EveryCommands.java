@@ -63,40 +63,40 @@ public final class EveryCommands implements CommandGroup {
         if (!command.flags().contains(ConsoleFlags.LIVE)) {
             return command;
         }
-        return command.handledBy(line -> {
-            if (line.get(ConsoleFlags.LIVE) && !line.dryRun()) {
-                repeatItself(line);
+        return command.handledBy(invocation -> {
+            if (invocation.get(ConsoleFlags.LIVE) && !invocation.dryRun()) {
+                repeatItself(invocation);
             } else {
-                command.handler().run(line);
+                command.handler().run(invocation);
             }
         });
     }
 
-    private void repeatItself(Invocation line) throws InterruptedException {
+    private void repeatItself(Invocation invocation) throws InterruptedException {
         RepeatedCommand repeated = new RepeatedCommand(
-                CommandInvocation.without(line, ConsoleFlags.LIVE),
-                line.command().words(),
+                CommandInvocation.without(invocation, ConsoleFlags.LIVE),
+                invocation.command().words(),
                 executor.get(),
-                CommandInvocation.streamsBeforeFilters(line));
-        show(line, repeated, LIVE_INTERVAL, Optional.empty());
+                CommandInvocation.streamsBeforeFilters(invocation));
+        show(invocation, repeated, LIVE_INTERVAL, Optional.empty());
     }
 
-    private void repeat(Invocation line) throws InterruptedException {
+    private void repeat(Invocation invocation) throws InterruptedException {
         RepeatedCommand repeated = new RepeatedCommand(
-                CommandInvocation.filtered(line, RepeatedCommand.bind(binder.get(), line.get(LINE))),
-                RepeatedCommand.shown(binder.get(), line.get(LINE)),
+                CommandInvocation.filtered(invocation, RepeatedCommand.bind(binder.get(), invocation.get(LINE))),
+                RepeatedCommand.shown(binder.get(), invocation.get(LINE)),
                 executor.get(),
-                CommandInvocation.streamsBeforeFilters(line));
-        show(line, repeated, line.get(INTERVAL), line.get(COUNT));
+                CommandInvocation.streamsBeforeFilters(invocation));
+        show(invocation, repeated, invocation.get(INTERVAL), invocation.get(COUNT));
     }
 
-    private void show(Invocation line, RepeatedCommand repeated, Duration interval, Optional<Integer> count)
+    private void show(Invocation invocation, RepeatedCommand repeated, Duration interval, Optional<Integer> count)
             throws InterruptedException {
-        Optional<LiveScreen> screen = count.isEmpty() ? line.openScreen() : Optional.empty();
+        Optional<LiveScreen> screen = count.isEmpty() ? invocation.openScreen() : Optional.empty();
         if (screen.isPresent()) {
             new LiveRepetition(repeated, interval, clock).run(screen.get());
         } else {
-            new PrintedRepetition(repeated, interval, clock).run(count, line::note);
+            new PrintedRepetition(repeated, interval, clock).run(count, invocation::note);
         }
     }
 

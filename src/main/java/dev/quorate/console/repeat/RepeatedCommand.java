@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** A line that is run repeatedly. A failure does not end the repetition, because a failing cluster is what it is used for. */
-record RepeatedCommand(ParsedCommand line, String text, CommandExecutor executor, Streams streams) {
+record RepeatedCommand(ParsedCommand parsed, String text, CommandExecutor executor, Streams streams) {
 
     /**
      * Binds {@code words}.
@@ -32,30 +32,30 @@ record RepeatedCommand(ParsedCommand line, String text, CommandExecutor executor
      * @throws FailureException if they are not a valid line, or one that must not be repeated
      */
     static ParsedCommand bind(Binder binder, List<String> words) {
-        ParsedCommand line;
+        ParsedCommand parsed;
         try {
-            line = binder.bind(SourceText.ofArguments(words));
+            parsed = binder.bind(SourceText.ofArguments(words));
         } catch (BindException e) {
             throw e.asFailure();
         }
-        if (line.command().effectOf().apply(line) != Effect.READS) {
+        if (parsed.command().effectOf().apply(parsed) != Effect.READS) {
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS,
                     "\"every\" repeats only read-only commands, and "
-                            + line.command().words() + " makes changes",
+                            + parsed.command().words() + " makes changes",
                     "run the command without \"every\"");
         }
-        if (line.get(ConsoleFlags.LIVE)) {
+        if (parsed.get(ConsoleFlags.LIVE)) {
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS, "--live already repeats the command", "omit either --live or \"every\"");
         }
-        if (!line.command().repeatable()) {
+        if (!parsed.command().repeatable()) {
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS,
-                    line.command().words() + " cannot be repeated",
+                    parsed.command().words() + " cannot be repeated",
                     "use a command that prints a result and exits, such as status");
         }
-        return line;
+        return parsed;
     }
 
     /** {@code words} as one would type them, without secrets. */
@@ -91,7 +91,7 @@ record RepeatedCommand(ParsedCommand line, String text, CommandExecutor executor
 
     private Optional<FailureException> run(Streams to) throws InterruptedException {
         try {
-            executor.run(line, to);
+            executor.run(parsed, to);
             return Optional.empty();
         } catch (FailureException e) {
             if (e instanceof Interruption || Thread.interrupted()) {

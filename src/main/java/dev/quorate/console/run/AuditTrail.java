@@ -49,17 +49,17 @@ public final class AuditTrail {
     }
 
     /** Runs {@code work} and records it. Hidden commands that only read, such as completion, are not recorded. */
-    void around(ParsedCommand line, Session session, Streams.Talk error, Work work) throws Exception {
-        Effect effect = line.command().effectOf().apply(line);
+    void around(ParsedCommand parsed, Session session, Streams.Talk error, Work work) throws Exception {
+        Effect effect = parsed.command().effectOf().apply(parsed);
         boolean reads = effect == Effect.READS || session.options().dryRun();
-        if (reads && line.command().hidden()) {
+        if (reads && parsed.command().hidden()) {
             work.run();
             return;
         }
         AuditEvent.Kind kind = reads ? AuditEvent.Kind.READ : AuditEvent.Kind.CHANGE;
-        String cluster = reads ? session.shownName() : changedCluster(line, session);
+        String cluster = reads ? session.shownName() : changedCluster(parsed, session);
         Instant start = auditor.clock().instant();
-        String shown = text.withoutValues(line.source());
+        String shown = text.withoutValues(parsed.source());
         if (!reads && effect == Effect.DESTROYS) {
             recordChange(
                     start, new Recorded(cluster, AuditEvent.of(AuditEvent.Kind.START, shown, List.of()), 0), error);
@@ -71,7 +71,7 @@ public final class AuditTrail {
             status = 0;
         } catch (Exception e) {
             status = statusOf(e);
-            notes = reads ? List.of() : whyAPlanFailed(line, e);
+            notes = reads ? List.of() : whyAPlanFailed(parsed, e);
             throw e;
         } finally {
             record(start, new Recorded(cluster, AuditEvent.of(kind, shown, notes), status), error);
@@ -79,14 +79,14 @@ public final class AuditTrail {
     }
 
     /** Only for commands that run a plan: the errors of others may quote values. */
-    private static List<String> whyAPlanFailed(ParsedCommand line, Exception thrown) {
+    private static List<String> whyAPlanFailed(ParsedCommand parsed, Exception thrown) {
         if (thrown instanceof FailureException declined
                 && (declined.failure().refusal() == Refusal.NOT_CONFIRMED
                         || declined.failure().refusal() == Refusal.NOT_ASKED)) {
             return List.of(AuditNote.CAUSE.of(Refusal.NOT_CONFIRMED.name()));
         }
         if (!(thrown instanceof FailureException failed)
-                || !line.command().flags().contains(PlanHash.APPROVE)) {
+                || !parsed.command().flags().contains(PlanHash.APPROVE)) {
             return List.of();
         }
         Failure failure = failed.failure();
@@ -141,9 +141,9 @@ public final class AuditTrail {
     }
 
     /** The cluster that the line changes, which need not be the one in use. */
-    private static String changedCluster(ParsedCommand line, Session session) {
+    private static String changedCluster(ParsedCommand parsed, Session session) {
         try {
-            return line.command().changes().apply(line) instanceof ChangeTarget.Named(String name)
+            return parsed.command().changes().apply(parsed) instanceof ChangeTarget.Named(String name)
                     ? name
                     : session.shownName();
         } catch (OperatorException e) {

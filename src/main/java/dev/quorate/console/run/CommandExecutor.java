@@ -107,15 +107,15 @@ public final class CommandExecutor {
     public Outcome execute(ParsedCommand bound, Streams streams) {
         Session session = sessions.current();
         try {
-            ParsedCommand line = secrets.resolved(bound);
-            session = sessions.overlaid(line);
-            session = sessions.narrowed(session, line);
-            if (line.command().effect() == Effect.DISRUPTS
-                    || (line.command().effect() == Effect.DESTROYS
-                            && line.command().longRunning())) {
+            ParsedCommand parsed = secrets.resolved(bound);
+            session = sessions.overlaid(parsed);
+            session = sessions.narrowed(session, parsed);
+            if (parsed.command().effect() == Effect.DISRUPTS
+                    || (parsed.command().effect() == Effect.DESTROYS
+                            && parsed.command().longRunning())) {
                 disruptions.incrementAndGet();
             }
-            run(line, new ProtectionGuard(safeguards.protection(), session, false), streams);
+            run(parsed, new ProtectionGuard(safeguards.protection(), session, false), streams);
             return Outcome.DONE;
         } catch (LeaveException e) {
             return new Outcome(e.status(), true);
@@ -150,9 +150,9 @@ public final class CommandExecutor {
     /** Runs a line of a script. Failures are not reported but thrown, with a message for the operator. */
     public void run(ParsedCommand bound, Streams streams) {
         try {
-            ParsedCommand line = secrets.resolved(bound);
-            Session session = sessions.narrowed(sessions.overlaid(line), line);
-            run(line, new ProtectionGuard(safeguards.protection(), session, true), streams);
+            ParsedCommand parsed = secrets.resolved(bound);
+            Session session = sessions.narrowed(sessions.overlaid(parsed), parsed);
+            run(parsed, new ProtectionGuard(safeguards.protection(), session, true), streams);
         } catch (LeaveException | BrokenPipeException e) {
             throw e;
         } catch (Throwable thrown) {
@@ -160,21 +160,21 @@ public final class CommandExecutor {
         }
     }
 
-    private void run(ParsedCommand line, ProtectionGuard guard, Streams streams) throws Exception {
+    private void run(ParsedCommand parsed, ProtectionGuard guard, Streams streams) throws Exception {
         Session session = guard.session();
-        line.command().requireSupported(session.options().format());
-        line.remark().ifPresent(streams.error()::line);
+        parsed.command().requireSupported(session.options().format());
+        parsed.remark().ifPresent(streams.error()::line);
         boolean paged = session.options().pager() && !guard.script();
         Streams shown = paged ? streams : streams.withoutPager();
         boolean dryScript = guard.script()
                 && sessions.current().options().dryRun()
                 && session.options().dryRun();
-        OutputTarget target = dryScript ? OutputTarget.ofDryRun(line, shown) : OutputTarget.of(line, shown);
+        OutputTarget target = dryScript ? OutputTarget.ofDryRun(parsed, shown) : OutputTarget.of(parsed, shown);
         target.take(output -> {
-            CommandInvocation invocation = new CommandInvocation(line, guard, output);
-            safeguards.audit().around(line, session, streams.error(), () -> {
+            CommandInvocation invocation = new CommandInvocation(parsed, guard, output);
+            safeguards.audit().around(parsed, session, streams.error(), () -> {
                 try {
-                    guard.pass(line, invocation);
+                    guard.pass(parsed, invocation);
                     execute(invocation, session);
                 } catch (OperatorException e) {
                     endDryRun(e, invocation);
@@ -186,11 +186,11 @@ public final class CommandExecutor {
     }
 
     /** The dry run of a command without a preview of its own succeeds when it reaches its first change. */
-    private static void endDryRun(OperatorException thrown, CommandInvocation line) {
-        if (!line.dryRun() || thrown.failure().refusal() != Refusal.DRY_RUN) {
+    private static void endDryRun(OperatorException thrown, CommandInvocation invocation) {
+        if (!invocation.dryRun() || thrown.failure().refusal() != Refusal.DRY_RUN) {
             throw thrown;
         }
-        line.note(thrown.failure().what());
+        invocation.note(thrown.failure().what());
     }
 
     private void execute(CommandInvocation invocation, Session session) throws Exception {

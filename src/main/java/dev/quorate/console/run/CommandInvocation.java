@@ -38,20 +38,20 @@ public final class CommandInvocation implements Invocation, PositionalWords {
 
     private static final int PREVIEW_COLUMNS = 80;
 
-    private final ParsedCommand line;
+    private final ParsedCommand parsed;
     private final ProtectionGuard guard;
     private final Session.Options options;
     private final Streams streams;
     private final OperatorInput answers;
     private final ViewWriter views;
 
-    /** @param guard checks lines that are part of {@code line} */
-    CommandInvocation(ParsedCommand line, ProtectionGuard guard, Streams streams) {
-        this.line = line;
+    /** @param guard checks lines that are part of {@code parsed} */
+    CommandInvocation(ParsedCommand parsed, ProtectionGuard guard, Streams streams) {
+        this.parsed = parsed;
         this.guard = guard;
         this.options = guard.session().options();
         this.streams = streams;
-        this.answers = new OperatorInput(line, guard, streams);
+        this.answers = new OperatorInput(parsed, guard, streams);
         this.views = new ViewWriter(
                 streams.out(),
                 options.expand() ? streams.surface().expanding() : streams.surface(),
@@ -61,95 +61,96 @@ public final class CommandInvocation implements Invocation, PositionalWords {
 
     /** Runs the line's command, which is one of {@code catalog}. */
     void runIn(CommandCatalog catalog) throws Exception {
-        catalog.execute(line.command(), this);
+        catalog.execute(parsed.command(), this);
     }
 
     /** The columns of the last table that was printed without filters; empty if there was none. */
     List<String> shownColumns() {
-        return line.pipeline().filters().isEmpty() ? views.columns() : List.of();
+        return parsed.pipeline().filters().isEmpty() ? views.columns() : List.of();
     }
 
-    /** The streams of {@code line}, for a command that runs lines itself. */
-    public static Streams streams(Invocation line) {
-        Streams streams = streamsBeforeFilters(line);
-        ((CommandInvocation) line).refuseFilters();
+    /** The streams of {@code invocation}, for a command that runs lines itself. */
+    public static Streams streams(Invocation invocation) {
+        Streams streams = streamsBeforeFilters(invocation);
+        ((CommandInvocation) invocation).refuseFilters();
         if (streams.out() instanceof ShellPipe pipe) {
             pipe.outliveReader();
         }
         return streams;
     }
 
-    /** {@code inner} with the filters of {@code line}, for a command that only repeats another line. */
-    public static ParsedCommand filtered(Invocation line, ParsedCommand inner) {
-        return line instanceof CommandInvocation bound ? inner.filteredBy(bound.line.pipeline()) : inner;
+    /** {@code inner} with the filters of {@code invocation}, for a command that only repeats another line. */
+    public static ParsedCommand filtered(Invocation invocation, ParsedCommand inner) {
+        return invocation instanceof CommandInvocation bound ? inner.filteredBy(bound.parsed.pipeline()) : inner;
     }
 
-    /** {@code line} with its filters but without {@code flag} and its redirection, for a command that repeats itself. */
-    public static ParsedCommand without(Invocation line, Flag<?> flag) {
-        ParsedCommand parsed = ((CommandInvocation) line).line;
+    /** {@code invocation} with its filters but without {@code flag} and its redirection, for a command that repeats itself. */
+    public static ParsedCommand without(Invocation invocation, Flag<?> flag) {
+        ParsedCommand parsed = ((CommandInvocation) invocation).parsed;
         Map<Flag<?>, Object> flags = new LinkedHashMap<>(parsed.flags());
         flags.remove(flag);
-        return filtered(line, parsed.with(flags, parsed.arguments(), parsed.settings()));
+        return filtered(invocation, parsed.with(flags, parsed.arguments(), parsed.settings()));
     }
 
-    /** The streams of {@code line}, for a command that has passed on its filters. */
-    public static Streams streamsBeforeFilters(Invocation line) {
-        if (line instanceof CommandInvocation bound) {
+    /** The streams of {@code invocation}, for a command that has passed on its filters. */
+    public static Streams streamsBeforeFilters(Invocation invocation) {
+        if (invocation instanceof CommandInvocation bound) {
             return bound.streams;
         }
-        throw new IllegalArgumentException(line.command().words() + " runs in the shell only");
+        throw new IllegalArgumentException(invocation.command().words() + " runs in the shell only");
     }
 
     /** Filters need a table. Without this, the output of other commands would pass them unchanged. */
     private void refuseFilters() {
-        if (!line.pipeline().filters().isEmpty()) {
+        if (!parsed.pipeline().filters().isEmpty()) {
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS,
-                    "the output of " + line.command().words() + " cannot be filtered, because it is not a single table",
+                    "the output of " + parsed.command().words()
+                            + " cannot be filtered, because it is not a single table",
                     "pipe the output to a shell command instead: | grep ...");
         }
     }
 
     @Override
     public CommandSpec command() {
-        return line.command();
+        return parsed.command();
     }
 
     @Override
     public <T> T get(Argument<T> argument) {
-        return line.get(argument);
+        return parsed.get(argument);
     }
 
     @Override
     public <T> T get(Flag<T> flag) {
-        return line.get(flag);
+        return parsed.get(flag);
     }
 
     @Override
     public boolean given(Flag<?> flag) {
-        return line.given(flag);
+        return parsed.given(flag);
     }
 
     @Override
     public List<Word> positionals() {
-        return line.positionals();
+        return parsed.positionals();
     }
 
     @Override
     public Optional<String> lastWordAsTyped() {
         return positionals().isEmpty()
                 ? Optional.empty()
-                : line.source().typed(positionals().getLast());
+                : parsed.source().typed(positionals().getLast());
     }
 
     @Override
     public List<String> wordsAfterDashes() {
-        return line.wordsAfterDashes();
+        return parsed.wordsAfterDashes();
     }
 
     @Override
     public boolean endsWithDashes() {
-        return line.endsWithDashes();
+        return parsed.endsWithDashes();
     }
 
     @Override
@@ -159,7 +160,7 @@ public final class CommandInvocation implements Invocation, PositionalWords {
 
     /** Checks the inner line, unless the outer line changes something: then it was already checked as a whole. */
     private Values guarded(Values inner) {
-        if (line.command().effectOf().apply(line) == Effect.READS) {
+        if (parsed.command().effectOf().apply(parsed) == Effect.READS) {
             guard.pass(inner, this);
         }
         return inner;
@@ -167,7 +168,7 @@ public final class CommandInvocation implements Invocation, PositionalWords {
 
     @Override
     public void print(View view) {
-        List<TableFilter> filters = line.pipeline().filters();
+        List<TableFilter> filters = parsed.pipeline().filters();
         views.write(filters.isEmpty() ? view : new FilteredView(view, filters), options.format());
     }
 
@@ -217,7 +218,7 @@ public final class CommandInvocation implements Invocation, PositionalWords {
 
     @Override
     public Optional<String> document() {
-        return line.source().input();
+        return parsed.source().input();
     }
 
     @Override
@@ -264,6 +265,6 @@ public final class CommandInvocation implements Invocation, PositionalWords {
 
     @Override
     public boolean redirectedAtPrompt() {
-        return !guard.script() && line.pipeline().target().isPresent();
+        return !guard.script() && parsed.pipeline().target().isPresent();
     }
 }

@@ -19,14 +19,14 @@ public record CommandSessions(Sessions sessions, SessionResolver resolver, Membe
         return sessions.current();
     }
 
-    /** The current session with the options of {@code line}. */
-    Session overlaid(ParsedCommand line) {
-        return resolver.overlay(sessions.current(), line.settings());
+    /** The current session with the options of {@code parsed}. */
+    Session overlaid(ParsedCommand parsed) {
+        return resolver.overlay(sessions.current(), parsed.settings());
     }
 
-    /** {@code session} limited to the members that {@code line} names. Queries the cluster for their endpoints. */
-    Session narrowed(Session session, ParsedCommand line) throws Exception {
-        List<String> names = line.get(GlobalOptions.AT);
+    /** {@code session} limited to the members that {@code parsed} names. Queries the cluster for their endpoints. */
+    Session narrowed(Session session, ParsedCommand parsed) throws Exception {
+        List<String> names = parsed.get(GlobalOptions.AT);
         if (names.isEmpty()) {
             return session;
         }

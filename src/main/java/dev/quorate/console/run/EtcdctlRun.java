@@ -19,32 +19,32 @@ public record EtcdctlRun(CommandExecutor executor, FailureReporter reporter, boo
     private static final Set<String> HOLD_UNTIL_SIGNAL = Set.of("lock", "elect");
 
     /** Whether etcdctl's command handles SIGINT and SIGTERM itself, and so chooses its exit status. */
-    public static boolean handlesSignals(ParsedCommand line) {
-        return HOLD_UNTIL_SIGNAL.contains(line.command().words());
+    public static boolean handlesSignals(ParsedCommand parsed) {
+        return HOLD_UNTIL_SIGNAL.contains(parsed.command().words());
     }
 
     /**
-     * Runs {@code line} and returns its exit status.
+     * Runs {@code parsed} and returns its exit status.
      *
      * @param session the session with the settings of the line
      */
-    public int run(ParsedCommand line, Supplier<Session> session, Streams streams) {
+    public int run(ParsedCommand parsed, Supplier<Session> session, Streams streams) {
         try {
-            executor.run(line, streams);
+            executor.run(parsed, streams);
             return ExitCode.OK.status();
         } catch (LeaveException e) {
             return e.status();
         } catch (BrokenPipeException e) {
             return BrokenPipeException.STATUS;
         } catch (FailureException e) {
-            return report(e, line, session, streams.error());
+            return report(e, parsed, session, streams.error());
         }
     }
 
-    private int report(FailureException thrown, ParsedCommand line, Supplier<Session> session, Streams.Talk error) {
+    private int report(FailureException thrown, ParsedCommand parsed, Supplier<Session> session, Streams.Talk error) {
         Failure failure = thrown.failure();
         int status = thrown.exitStatus();
-        if (Interruption.isSilent(thrown) && handlesSignals(line)) {
+        if (Interruption.isSilent(thrown) && handlesSignals(parsed)) {
             error.line("Error: context canceled");
             status = ExitCode.ERROR.status();
         } else if (failure.exitCode() == ExitCode.BAD_CONNECTION) {

@@ -6,16 +6,16 @@ import dev.quorate.console.line.ParsedCommand;
 import dev.quorate.kernel.command.EndOfInputException;
 import java.util.stream.Collectors;
 
-/** Reads the answers to the questions of {@code line}, from the terminal or from standard input. */
-record OperatorInput(ParsedCommand line, ProtectionGuard guard, Streams streams) {
+/** Reads the answers to the questions of {@code parsed}, from the terminal or from standard input. */
+record OperatorInput(ParsedCommand parsed, ProtectionGuard guard, Streams streams) {
 
     String readInput(String prompt) {
-        return guard.asking(line, () -> streams.questions().readLine(prompt));
+        return guard.asking(parsed, () -> streams.questions().readLine(prompt));
     }
 
     char[] readPassword(String prompt) {
         try {
-            return guard.asking(line, () -> streams.questions().readSecret(prompt));
+            return guard.asking(parsed, () -> streams.questions().readSecret(prompt));
         } catch (EndOfInputException e) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
@@ -26,7 +26,7 @@ record OperatorInput(ParsedCommand line, ProtectionGuard guard, Streams streams)
 
     /** The flags that can supply a secret instead, as the end of a hint. */
     private String flagsOfSecrets() {
-        return line.command().flags().stream()
+        return parsed.command().flags().stream()
                 .filter(flag ->
                         flag.takesWord() && !flag.hidden() && flag.name().contains("pass"))
                 .map(flag -> ", or use --" + flag.name())

@@ -23,13 +23,13 @@ interface OutputTarget {
      */
     void take(Source source) throws Exception;
 
-    static OutputTarget of(ParsedCommand line, Streams streams) {
-        if (line.pipeline().target().isEmpty()) {
+    static OutputTarget of(ParsedCommand parsed, Streams streams) {
+        if (parsed.pipeline().target().isEmpty()) {
             return source -> source.run(streams);
         }
-        return switch (line.pipeline().target().get()) {
+        return switch (parsed.pipeline().target().get()) {
             case Target.ToFile file -> new FileOutput(file, streams);
-            case Target.Shell shell -> new ShellOutput(shell.text(), streams, importance(line));
+            case Target.Shell shell -> new ShellOutput(shell.text(), streams, importance(parsed));
         };
     }
 
@@ -37,35 +37,37 @@ interface OutputTarget {
      * For a line of a script that is a dry run as a whole: writes no file and starts no shell. Previews of changes are shown
      * instead, but data is not. A line that only reads for the shell is left out, because it may not end without its reader.
      */
-    static OutputTarget ofDryRun(ParsedCommand line, Streams streams) {
-        return switch (line.pipeline().target().orElse(null)) {
-            case null -> of(line, streams);
+    static OutputTarget ofDryRun(ParsedCommand parsed, Streams streams) {
+        return switch (parsed.pipeline().target().orElse(null)) {
+            case null -> of(parsed, streams);
             case Target.ToFile file ->
                 source -> {
                     streams.error().line("dry run: not written: " + file.file());
                     source.run(
-                            onlyReads(line) ? streams.writing(OutputStream.nullOutputStream(), Surface.PIPE) : streams);
+                            onlyReads(parsed)
+                                    ? streams.writing(OutputStream.nullOutputStream(), Surface.PIPE)
+                                    : streams);
                 };
             case Target.Shell shell ->
                 source -> {
                     streams.error().line("dry run: not run: | " + Secrecy.SHELL.shown(shell.text()));
-                    if (!onlyReads(line)) {
+                    if (!onlyReads(parsed)) {
                         source.run(streams);
                     }
                 };
         };
     }
 
-    private static boolean onlyReads(ParsedCommand line) {
-        return importance(line) == ShellOutput.Importance.ENDS_WITH_READER
-                && !line.command().changesSession();
+    private static boolean onlyReads(ParsedCommand parsed) {
+        return importance(parsed) == ShellOutput.Importance.ENDS_WITH_READER
+                && !parsed.command().changesSession();
     }
 
-    private static ShellOutput.Importance importance(ParsedCommand line) {
-        if (line.command().effectOf().apply(line) != Effect.READS) {
+    private static ShellOutput.Importance importance(ParsedCommand parsed) {
+        if (parsed.command().effectOf().apply(parsed) != Effect.READS) {
             return ShellOutput.Importance.COMPLETED;
         }
-        return line.command().longRunning()
+        return parsed.command().longRunning()
                 ? ShellOutput.Importance.ENDS_AT_WRITE
                 : ShellOutput.Importance.ENDS_WITH_READER;
     }

@@ -27,55 +27,55 @@ import java.util.function.Supplier;
 record ProtectionGuard(Protection protection, Session session, boolean script) {
 
     /**
-     * Returns normally if {@code line} may run.
+     * Returns normally if {@code values} may run.
      *
-     * @param asker asks the operator; {@code line} itself, or the line that contains it
+     * @param asker asks the operator; {@code values} itself, or the line that contains it
      */
-    void pass(Values line, Invocation asker) {
-        Effect effect = line.command().effectOf().apply(line);
-        OnProtected rule = line.command().onProtected().apply(line);
-        if (isExempt(line)) {
+    void pass(Values values, Invocation asker) {
+        Effect effect = values.command().effectOf().apply(values);
+        OnProtected rule = values.command().onProtected().apply(values);
+        if (isExempt(values)) {
             return;
         }
-        switch (stateOf(line)) {
+        switch (stateOf(values)) {
             case State.Open open -> {}
             case State.Locked locked -> {
-                refuseUnlessAskable(line, locked.context(), rule, asker);
-                new Confirmation(asker).of(risk(effect, line, locked.context()));
+                refuseUnlessAskable(values, locked.context(), rule, asker);
+                new Confirmation(asker).of(risk(effect, values, locked.context()));
             }
-            case State.Unlocked unlocked -> refuseIfNever(line, unlocked.context(), rule);
+            case State.Unlocked unlocked -> refuseIfNever(values, unlocked.context(), rule);
         }
     }
 
-    private boolean isExempt(Values line) {
-        return line.command().effectOf().apply(line) == Effect.READS
-                || line.command().onProtected().apply(line) == OnProtected.RUNS
+    private boolean isExempt(Values values) {
+        return values.command().effectOf().apply(values) == Effect.READS
+                || values.command().onProtected().apply(values) == OnProtected.RUNS
                 || session.options().dryRun();
     }
 
-    private State stateOf(Values line) {
-        return protection.of(line.command().changes().apply(line), session);
+    private State stateOf(Values values) {
+        return protection.of(values.command().changes().apply(values), session);
     }
 
-    /** Asks a question of {@code line}. That of a job may wait for hours, so its cluster must not have been locked meanwhile. */
-    <T> T asking(Values line, Supplier<T> question) {
-        boolean watched = JobScope.isActive() && !isExempt(line) && !(stateOf(line) instanceof State.Locked);
+    /** Asks a question of {@code values}. That of a job may wait for hours, so its cluster must not have been locked meanwhile. */
+    <T> T asking(Values values, Supplier<T> question) {
+        boolean watched = JobScope.isActive() && !isExempt(values) && !(stateOf(values) instanceof State.Locked);
         T answer = question.get();
-        if (watched && stateOf(line) instanceof State.Locked(String context)) {
+        if (watched && stateOf(values) instanceof State.Locked(String context)) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
-                    context + " became protected while " + line.command().words() + " was waiting for your answer",
+                    context + " became protected while " + values.command().words() + " was waiting for your answer",
                     "run the command again");
         }
         return answer;
     }
 
-    private void refuseUnlessAskable(Values line, String context, OnProtected rule, Invocation asker) {
-        refuseIfNever(line, context, rule);
+    private void refuseUnlessAskable(Values values, String context, OnProtected rule, Invocation asker) {
+        refuseIfNever(values, context, rule);
         if (rule == OnProtected.NEEDS_UNLOCK || script || !asker.interactive()) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
-                    context + " is protected, so " + line.command().words() + " was not run",
+                    context + " is protected, so " + values.command().words() + " was not run",
                     unlocking(context));
         }
     }
@@ -86,18 +86,18 @@ record ProtectionGuard(Protection protection, Session session, boolean script) {
         return session.cluster().filter(context::equals).isPresent() ? unlock : "use " + context + ", and " + unlock;
     }
 
-    private static void refuseIfNever(Values line, String context, OnProtected rule) {
+    private static void refuseIfNever(Values values, String context, OnProtected rule) {
         if (rule == OnProtected.NEVER) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
-                    context + " is protected, and " + line.command().words()
+                    context + " is protected, and " + values.command().words()
                             + " is never allowed on a protected cluster",
                     "if this is a test cluster, first run unprotect " + context);
         }
     }
 
-    private static Risk risk(Effect effect, Values line, String context) {
-        String what = context + " is protected, and " + line.command().words();
+    private static Risk risk(Effect effect, Values values, String context) {
+        String what = context + " is protected, and " + values.command().words();
         return switch (effect) {
             case READS, WRITES -> new Risk.Disruption(what + " makes changes");
             case DISRUPTS -> new Risk.Disruption(what + " can interrupt service");

@@ -16,6 +16,7 @@ public final class ScreenCommands implements CommandGroup {
       clear
     """)
                 .foregroundOnly()
-                .runs(line -> CommandInvocation.streams(line).terminal().clear()));
+                .runs(invocation ->
+                        CommandInvocation.streams(invocation).terminal().clear()));
     }
 }

@@ -49,35 +49,35 @@ public record SecretReferences(
     }
 
     /**
-     * Checks the variables that {@code line} refers to. Files are read and questions asked only when it runs.
+     * Checks the variables that {@code parsed} refers to. Files are read and questions asked only when it runs.
      *
      * @throws OperatorException if one is not set, or a question cannot be asked
      */
-    public void check(ParsedCommand line) {
-        new SecretReferences(environment, word -> "", person, question -> "").resolved(line);
+    public void check(ParsedCommand parsed) {
+        new SecretReferences(environment, word -> "", person, question -> "").resolved(parsed);
     }
 
     /** The same line, with secrets in place of the references. */
-    public ParsedCommand resolved(ParsedCommand line) {
+    public ParsedCommand resolved(ParsedCommand parsed) {
         // A global option is both a flag and a setting, but its question is asked once.
         Map<String, String> given = new HashMap<>();
         return new SecretReferences(environment, stored, person, question -> given.computeIfAbsent(question, answers))
-                .replaced(line);
+                .replaced(parsed);
     }
 
-    private ParsedCommand replaced(ParsedCommand line) {
-        Map<Flag<?>, Object> flags = new LinkedHashMap<>(line.flags());
+    private ParsedCommand replaced(ParsedCommand parsed) {
+        Map<Flag<?>, Object> flags = new LinkedHashMap<>(parsed.flags());
         flags.replaceAll((flag, value) -> value(flag.type(), value));
-        Map<Argument<?>, Object> arguments = new LinkedHashMap<>(line.arguments());
+        Map<Argument<?>, Object> arguments = new LinkedHashMap<>(parsed.arguments());
         arguments.replaceAll((argument, value) -> value(argument.type(), value));
-        SettingValues settings = line.settings();
+        SettingValues settings = parsed.settings();
         for (SettingName name : SettingName.values()) {
             if (name.type().secrecy().holdsPassword() && settings.has(name)) {
                 String word = settings.find(name).orElseThrow();
                 settings = settings.with(name, secret(name.type().secrecy(), word));
             }
         }
-        return line.with(flags, arguments, settings);
+        return parsed.with(flags, arguments, settings);
     }
 
     private Object value(ValueType<?> type, Object value) {

@@ -29,15 +29,15 @@ public final class ShellEscape implements CommandGroup {
                 .runs(ShellEscape::run));
     }
 
-    private static void run(Invocation line) throws Exception {
-        if (line.dryRun()) {
-            line.note("dry run: not run: " + line.get(TEXT));
+    private static void run(Invocation invocation) throws Exception {
+        if (invocation.dryRun()) {
+            invocation.note("dry run: not run: " + invocation.get(TEXT));
             return;
         }
-        Streams streams = CommandInvocation.streams(line);
-        try (var _ = line.lendTerminal();
+        Streams streams = CommandInvocation.streams(invocation);
+        try (var _ = invocation.lendTerminal();
                 SystemShell shell = SystemShell.start(
-                        line.get(TEXT),
+                        invocation.get(TEXT),
                         Redirect.INHERIT,
                         streams.out(),
                         streams.surface().terminal())) {

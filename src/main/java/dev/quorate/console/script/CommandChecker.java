@@ -98,41 +98,41 @@ public final class CommandChecker {
      *
      * @param yesToAll whether {@code --yes} was given for the whole script
      */
-    private record ScriptLine(ParsedCommand line, boolean yesToAll) implements CheckedCommand, PositionalWords {
+    private record ScriptLine(ParsedCommand parsed, boolean yesToAll) implements CheckedCommand, PositionalWords {
 
         @Override
         public CommandSpec command() {
-            return line.command();
+            return parsed.command();
         }
 
         @Override
         public <T> T get(Argument<T> argument) {
-            return line.get(argument);
+            return parsed.get(argument);
         }
 
         @Override
         public <T> T get(Flag<T> flag) {
-            return line.get(flag);
+            return parsed.get(flag);
         }
 
         @Override
         public boolean given(Flag<?> flag) {
-            return line.given(flag);
+            return parsed.given(flag);
         }
 
         @Override
         public List<Word> positionals() {
-            return line.positionals();
+            return parsed.positionals();
         }
 
         @Override
         public List<String> wordsAfterDashes() {
-            return line.wordsAfterDashes();
+            return parsed.wordsAfterDashes();
         }
 
         @Override
         public boolean endsWithDashes() {
-            return line.endsWithDashes();
+            return parsed.endsWithDashes();
         }
 
         @Override
@@ -142,12 +142,15 @@ public final class CommandChecker {
 
         @Override
         public Optional<String> document() {
-            return line.input();
+            return parsed.input();
         }
 
         @Override
         public boolean assumeYes() {
-            return line.settings().find(SettingName.YES).map(ValueTypes::isTrue).orElse(yesToAll);
+            return parsed.settings()
+                    .find(SettingName.YES)
+                    .map(ValueTypes::isTrue)
+                    .orElse(yesToAll);
         }
     }
 }

@@ -18,11 +18,11 @@ final class PlainOperators {
      * Refuses {@code del KEY >/dev/null} where {@code >} is an ordinary character, even with {@code --yes}: it would delete
      * the range up to {@code >/dev/null}.
      */
-    static void refuseAsRangeEnd(ParsedCommand line) throws BindException {
-        if (!line.command().words().equals("del") || line.positionals().size() != 2) {
+    static void refuseAsRangeEnd(ParsedCommand parsed) throws BindException {
+        if (!parsed.command().words().equals("del") || parsed.positionals().size() != 2) {
             return;
         }
-        Word end = line.positionals().getLast();
+        Word end = parsed.positionals().getLast();
         if (!end.quoted() && end.text().matches(OPERATOR)) {
             throw new BindException(
                     end,
@@ -33,15 +33,15 @@ final class PlainOperators {
     }
 
     /** A warning for {@code put KEY a>b}, which stores {@code a}, and for {@code put KEY >b}, which has no value. */
-    static Optional<Finding> inValue(ParsedCommand line) {
-        if (!line.command().words().equals("put") || line.source().parts().isEmpty()) {
+    static Optional<Finding> inValue(ParsedCommand parsed) {
+        if (!parsed.command().words().equals("put") || parsed.source().parts().isEmpty()) {
             return Optional.empty();
         }
-        LinePart part = line.source().parts().getFirst();
+        LinePart part = parsed.source().parts().getFirst();
         Word operator = part.operator();
-        boolean afterWord = line.positionals().getLast().end() == operator.start();
-        boolean asValue = line.source().words().size() == 2
-                && line.source().input().isEmpty()
+        boolean afterWord = parsed.positionals().getLast().end() == operator.start();
+        boolean asValue = parsed.source().words().size() == 2
+                && parsed.source().input().isEmpty()
                 && !part.words().isEmpty()
                 && part.words().getFirst().start() == operator.end();
         if (!afterWord && !asValue) {

@@ -95,8 +95,10 @@ public final class ScriptCommands implements CommandGroup {
                                 ScriptFlags.FROM,
                                 ScriptFlags.SYNTAX)
                         .inScripts(line -> running.refuseAgain(line.get(SCRIPT)))
-                        .explainedBy(line ->
-                                reader.get().outline(read(line)).commands().forEach(line::note))
+                        .explainedBy(invocation -> reader.get()
+                                .outline(read(invocation))
+                                .commands()
+                                .forEach(invocation::note))
                         .runs(this::run),
                 CommandSpec.named("exit", "Exits the console or the script")
                         .example("exit")
@@ -105,30 +107,31 @@ public final class ScriptCommands implements CommandGroup {
                         .runs(ScriptCommands::exit));
     }
 
-    private void run(Invocation line) throws Exception {
-        running.with(line.get(SCRIPT), () -> runScript(line));
+    private void run(Invocation invocation) throws Exception {
+        running.with(invocation.get(SCRIPT), () -> runScript(invocation));
     }
 
-    private void runScript(Invocation line) throws Exception {
-        Streams streams = CommandInvocation.streams(line);
-        Script script = read(line);
-        int status =
-                ScriptFlags.syntax(line).during(() -> runner.get().run(script, ScriptRunner.Options.of(line), streams));
+    private void runScript(Invocation invocation) throws Exception {
+        Streams streams = CommandInvocation.streams(invocation);
+        Script script = read(invocation);
+        int status = ScriptFlags.syntax(invocation)
+                .during(() -> runner.get().run(script, ScriptRunner.Options.of(invocation), streams));
         if (status != 0) {
             throw OperatorException.passingOn(status, script.name() + " exited with status " + status);
         }
     }
 
-    private Script read(Invocation line) {
+    private Script read(Invocation invocation) {
         Script whole = reader.get()
-                .in(ScriptFlags.syntax(line))
-                .readFile(line.get(SCRIPT), ScriptFlags.variables(line, environment), line::note);
-        return line.get(ScriptFlags.FROM)
-                .map(number -> reader.get().startingFrom(number, whole, line::note))
+                .in(ScriptFlags.syntax(invocation))
+                .readFile(invocation.get(SCRIPT), ScriptFlags.variables(invocation, environment), invocation::note);
+        return invocation
+                .get(ScriptFlags.FROM)
+                .map(number -> reader.get().startingFrom(number, whole, invocation::note))
                 .orElse(whole);
     }
 
-    private static void exit(Invocation line) {
-        throw new LeaveException(line.get(STATUS).orElse(0));
+    private static void exit(Invocation invocation) {
+        throw new LeaveException(invocation.get(STATUS).orElse(0));
     }
 }

@@ -266,16 +266,16 @@ public final class ScriptReader {
             }
         }
 
-        private static String effect(ParsedCommand line) {
-            if (line.command().changesSession()) {
+        private static String effect(ParsedCommand parsed) {
+            if (parsed.command().changesSession()) {
                 return "changes the session";
             }
-            if (line.command().flags().contains(ScriptFlags.FROM)) {
+            if (parsed.command().flags().contains(ScriptFlags.FROM)) {
                 return "runs another script";
             }
-            Effect effect = line.source().open().isEmpty()
-                    ? line.command().effectOf().apply(line)
-                    : line.command().effect();
+            Effect effect = parsed.source().open().isEmpty()
+                    ? parsed.command().effectOf().apply(parsed)
+                    : parsed.command().effect();
             return effect.name().toLowerCase(Locale.ROOT);
         }
     }

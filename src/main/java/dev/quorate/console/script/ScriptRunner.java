@@ -28,12 +28,12 @@ public record ScriptRunner(
      */
     public record Options(boolean keepGoing, boolean echo, boolean step, Map<String, String> given) {
 
-        public static Options of(Values line) {
+        public static Options of(Values values) {
             return new Options(
-                    line.get(ScriptFlags.KEEP_GOING),
-                    line.get(ScriptFlags.ECHO),
-                    line.get(ScriptFlags.STEP),
-                    ScriptFlags.given(line));
+                    values.get(ScriptFlags.KEEP_GOING),
+                    values.get(ScriptFlags.ECHO),
+                    values.get(ScriptFlags.STEP),
+                    ScriptFlags.given(values));
         }
     }
 

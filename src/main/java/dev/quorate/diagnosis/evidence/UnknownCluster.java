@@ -51,20 +51,20 @@ public record UnknownCluster(String name, List<String> hosts, String flags, Stri
                 name, hosts, ConnectionFlags.of(settings.tls()), standing ? "" : ConnectionFlags.of(settings));
     }
 
-    /** With what {@code line} says about its hosts. */
-    public UnknownCluster with(Values line) {
+    /** With what {@code values} says about its hosts. */
+    public UnknownCluster with(Values values) {
         String access =
-                ConnectionFlags.flag("ssh-user", line.get(SSH_USER)) + ConnectionFlags.flag("unit", line.get(UNIT));
+                ConnectionFlags.flag("ssh-user", values.get(SSH_USER)) + ConnectionFlags.flag("unit", values.get(UNIT));
         return new UnknownCluster(
-                name, line.get(HOSTS).isEmpty() ? hosts : line.get(HOSTS), access + flags, connection);
+                name, values.get(HOSTS).isEmpty() ? hosts : values.get(HOSTS), access + flags, connection);
     }
 
     /** Reads what its cluster file would say from its hosts. Nothing is written. */
-    public KnownCluster find(Values line, ClusterHosts connections, StateDirectory home) throws InterruptedException {
-        SshSpec ssh = line.get(SSH_USER).map(SshSpec.UNSET::withUser).orElse(SshSpec.UNSET);
+    public KnownCluster find(Values values, ClusterHosts connections, StateDirectory home) throws InterruptedException {
+        SshSpec ssh = values.get(SSH_USER).map(SshSpec.UNSET::withUser).orElse(SshSpec.UNSET);
         try (ClusterHosts.Hosts open = connections.open(
                 ClusterSpec.of(name, HostAdopter.unnamed(hosts)).withSsh(ssh))) {
-            ClusterSpec spec = new HostAdopter(member -> new ReadOnlyHost(open.of(member)), line.get(UNIT), ssh)
+            ClusterSpec spec = new HostAdopter(member -> new ReadOnlyHost(open.of(member)), values.get(UNIT), ssh)
                     .adopt(name, hosts)
                     .spec();
             ClusterDirectory unused = new ClusterDirectory(home.cluster(name));

@@ -71,7 +71,7 @@ public record CommandSpec(
          * @throws dev.quorate.base.failure.OperatorException for errors that are shown to the operator
          * @throws Exception for a bug in the program, or an interruption
          */
-        void run(Invocation line) throws Exception;
+        void run(Invocation invocation) throws Exception;
     }
 
     public CommandSpec {
@@ -136,15 +136,15 @@ public record CommandSpec(
         private String group = CONSOLE;
         private String details = "";
         private Effect effect = Effect.READS;
-        private Function<Values, Effect> effectOf = line -> effect;
-        private Function<Values, OnProtected> onProtected = line -> OnProtected.ASKS;
-        private Function<Values, ChangeTarget> changes = line -> new ChangeTarget.InUse();
+        private Function<Values, Effect> effectOf = values -> effect;
+        private Function<Values, OnProtected> onProtected = values -> OnProtected.ASKS;
+        private Function<Values, ChangeTarget> changes = values -> new ChangeTarget.InUse();
         private boolean answeredByMembers;
         private boolean writesMetrics;
         private boolean longRunning;
         private boolean changesSession;
         private boolean readsInput;
-        private Predicate<Values> reparses = line -> false;
+        private Predicate<Values> reparses = values -> false;
         private boolean repeatable = true;
         private ScriptCheck scriptCheck = line -> {};
         private boolean foregroundOnly;
@@ -192,7 +192,7 @@ public record CommandSpec(
 
         /** How the command is handled on a protected context. By default, it {@linkplain OnProtected#ASKS asks}. */
         public Builder onProtected(OnProtected always) {
-            return onProtected(line -> always);
+            return onProtected(values -> always);
         }
 
         public Builder onProtected(Function<Values, OnProtected> ofLine) {
@@ -293,11 +293,11 @@ public record CommandSpec(
 
         /** Like {@link #runs}, for a handler that has no dry run of its own: {@code --dry-run} skips it. */
         public CommandSpec runsUnlessDryRun(Handler handler) {
-            return runs(line -> {
-                if (line.dryRun()) {
-                    line.note("dry run: " + words + " was not run");
+            return runs(invocation -> {
+                if (invocation.dryRun()) {
+                    invocation.note("dry run: " + words + " was not run");
                 } else {
-                    handler.run(line);
+                    handler.run(invocation);
                 }
             });
         }
@@ -334,6 +334,6 @@ public record CommandSpec(
     }
 
     private static Handler unlessExplained(Handler usual, Handler description) {
-        return line -> (CommandTrace.current().isPresent() ? description : usual).run(line);
+        return invocation -> (CommandTrace.current().isPresent() ? description : usual).run(invocation);
     }
 }

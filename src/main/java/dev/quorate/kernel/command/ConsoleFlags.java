@@ -15,9 +15,9 @@ public final class ConsoleFlags {
 
     private ConsoleFlags() {}
 
-    /** @throws OperatorException if {@code line} asks for a job. Call it wherever none can be started. */
-    public static void refuseBackground(Values line) {
-        if (line.get(BACKGROUND)) {
+    /** @throws OperatorException if {@code values} asks for a job. Call it wherever none can be started. */
+    public static void refuseBackground(Values values) {
+        if (values.get(BACKGROUND)) {
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS,
                     "--background works only in the interactive console",

@@ -25,9 +25,9 @@ public final class ValueFile {
         return PATH.matcher(word).lookingAt();
     }
 
-    /** The file that {@code word}, the last argument of {@code line}, names. */
-    public static Optional<Path> named(String word, Values line) {
-        if (!isPath(word) || !line.endsWithBareWord()) {
+    /** The file that {@code word}, the last argument of {@code values}, names. */
+    public static Optional<Path> named(String word, Values values) {
+        if (!isPath(word) || !values.endsWithBareWord()) {
             return Optional.empty();
         }
         return Optional.of(

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Asks the operator to confirm a change. {@code --yes} confirms without a question. Without a terminal to ask on, the
  * change is refused. A dry run only shows the question.
  */
-public record Confirmation(Invocation line) {
+public record Confirmation(Invocation invocation) {
 
     private static final Duration TO_RELEASE_TERMINAL = Duration.ofMillis(500);
 
@@ -45,14 +45,14 @@ public record Confirmation(Invocation line) {
     }
 
     private void of(Risk risk, String refusal, Optional<Runnable> details) {
-        if (line.assumeYes()) {
+        if (invocation.assumeYes()) {
             return;
         }
-        if (line.dryRun()) {
-            line.note("dry run: would ask for confirmation: " + risk.consequence());
+        if (invocation.dryRun()) {
+            invocation.note("dry run: would ask for confirmation: " + risk.consequence());
             return;
         }
-        if (!line.interactive()) {
+        if (!invocation.interactive()) {
             throw new OperatorException(new Failure(
                     "confirmation is required, but there is no terminal (add --yes to confirm): " + risk.consequence(),
                     "add --yes to confirm",
@@ -75,7 +75,7 @@ public record Confirmation(Invocation line) {
      * count as no.
      */
     public boolean within(Duration limit, String question) throws InterruptedException {
-        FutureTask<String> answer = new FutureTask<>(() -> line.readLine(question));
+        FutureTask<String> answer = new FutureTask<>(() -> invocation.readLine(question));
         Thread reader = Daemons.start("question", answer);
         try {
             return isYes(answer.get(limit.toMillis(), TimeUnit.MILLISECONDS));
@@ -88,12 +88,12 @@ public record Confirmation(Invocation line) {
     }
 
     private String answer(Risk risk) {
-        line.note(risk.consequence());
+        invocation.note(risk.consequence());
         String question = switch (risk) {
             case Risk.Disruption _ -> "Continue? (yes/no) ";
             case Risk.Loss loss -> "Type the name '" + loss.name() + "' to continue: ";
         };
-        return line.readLine(question).strip();
+        return invocation.readLine(question).strip();
     }
 
     private static boolean agrees(String answer, Risk risk) {

@@ -32,21 +32,24 @@ public final class Passphrases {
      * The store's authority. Its key is opened with the passphrase of the unlocked key, if there is one, otherwise as in
      * {@link #of}.
      */
-    public CertificateAuthority authority(Invocation line, PkiStore store) {
+    public CertificateAuthority authority(Invocation invocation, PkiStore store) {
         Path key = store.authorityKeyFile();
-        return store.authority(what -> keyring.passphrase(key).orElseGet(() -> of(line).passphraseFor(what)));
+        return store.authority(
+                what -> keyring.passphrase(key).orElseGet(() -> of(invocation).passphraseFor(what)));
     }
 
     /** Reads the passphrase from the file or the variable that the command gives, otherwise asks for it. */
-    public PassphraseSource of(Invocation line) {
-        return what -> given(line).orElseGet(() -> Passphrase.of(line.readSecret("Passphrase for " + what + ": ")));
+    public PassphraseSource of(Invocation invocation) {
+        return what -> given(invocation)
+                .orElseGet(() -> Passphrase.of(invocation.readSecret("Passphrase for " + what + ": ")));
     }
 
     /**
      * Like {@link #of}, but uses the passphrase of an unlocked key first, and asks only once for everything that a plan signs.
      */
-    public PassphraseSource once(Invocation line) {
-        return new Remembering(key -> keyring.passphrase(Path.of(key)).orElseGet(() -> of(line).passphraseFor(key)));
+    public PassphraseSource once(Invocation invocation) {
+        return new Remembering(key ->
+                keyring.passphrase(Path.of(key)).orElseGet(() -> of(invocation).passphraseFor(key)));
     }
 
     /** Gets a passphrase once and returns the same one from then on. */
@@ -68,8 +71,9 @@ public final class Passphrases {
     }
 
     /** A new passphrase, which must be typed twice unless the command gives it. */
-    public Passphrase chosen(Invocation line, String what) {
-        Passphrase chosen = given(line).orElseGet(() -> Passphrase.of(typedTwice(line, "passphrase", what)));
+    public Passphrase chosen(Invocation invocation, String what) {
+        Passphrase chosen =
+                given(invocation).orElseGet(() -> Passphrase.of(typedTwice(invocation, "passphrase", what)));
         if (chosen.isEmpty()) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT, "the passphrase is empty", "enter a passphrase, or do not encrypt the key");
@@ -78,11 +82,11 @@ public final class Passphrases {
     }
 
     /** A new password of {@code user}, which must be typed twice unless {@link NewPasswordFlags} give it. */
-    public String newPassword(Invocation line, String user) {
+    public String newPassword(Invocation invocation, String user) {
         char[] password = SecretFlags.NEW_PASSWORD
-                .of(line, environment)
+                .of(invocation, environment)
                 .map(SecretFlags.Given::secret)
-                .orElseGet(() -> typedTwice(line, "password", user));
+                .orElseGet(() -> typedTwice(invocation, "password", user));
         if (password.length == 0) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT, "the password is empty", "enter a password; nothing was changed");
@@ -90,9 +94,9 @@ public final class Passphrases {
         return new String(password);
     }
 
-    private static char[] typedTwice(Invocation line, String kind, String what) {
-        char[] first = line.readSecret("New " + kind + " for " + what + ": ");
-        char[] second = line.readSecret("Enter it again: ");
+    private static char[] typedTwice(Invocation invocation, String kind, String what) {
+        char[] first = invocation.readSecret("New " + kind + " for " + what + ": ");
+        char[] second = invocation.readSecret("Enter it again: ");
         if (!Arrays.equals(first, second)) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
@@ -102,7 +106,7 @@ public final class Passphrases {
         return first;
     }
 
-    private Optional<Passphrase> given(Invocation line) {
-        return SecretFlags.PASSPHRASE.of(line, environment).map(given -> Passphrase.of(given.secret()));
+    private Optional<Passphrase> given(Invocation invocation) {
+        return SecretFlags.PASSPHRASE.of(invocation, environment).map(given -> Passphrase.of(given.secret()));
     }
 }

@@ -25,17 +25,17 @@ record SecretFlags(String what, Flag<Optional<Path>> file, Flag<Optional<String>
     record Given(char[] secret, String origin) {}
 
     /** Empty if neither flag is given. */
-    Optional<Given> of(Values line, Map<String, String> environment) {
-        if (line.get(file).isPresent() && line.get(variable).isPresent()) {
+    Optional<Given> of(Values values, Map<String, String> environment) {
+        if (values.get(file).isPresent() && values.get(variable).isPresent()) {
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS,
                     "--%s and --%s cannot be used together".formatted(file.name(), variable.name()),
                     "specify only the flag that provides the " + what);
         }
-        return line.get(file)
+        return values.get(file)
                 .map(path -> new Given(SecretFile.firstLine(what, path), path.toString()))
-                .or(() ->
-                        line.get(variable).map(name -> new Given(valueOf(name, environment), "the variable " + name)));
+                .or(() -> values.get(variable)
+                        .map(name -> new Given(valueOf(name, environment), "the variable " + name)));
     }
 
     private char[] valueOf(String name, Map<String, String> environment) {

@@ -21,15 +21,15 @@ public final class SudoSecrets {
     /** Makes {@code command} run with the sudo password from its flags, if it has such flags. */
     public CommandSpec given(CommandSpec command) {
         return command.flags().contains(SudoFlags.FILE)
-                ? command.handledBy(line -> passwords
+                ? command.handledBy(invocation -> passwords
                         .get()
-                        .during(password(line), () -> command.handler().run(line)))
+                        .during(password(invocation), () -> command.handler().run(invocation)))
                 : command;
     }
 
-    private Optional<SudoPasswords.Given> password(Invocation line) {
+    private Optional<SudoPasswords.Given> password(Invocation invocation) {
         return SecretFlags.SUDO
-                .of(line, environment)
+                .of(invocation, environment)
                 .map(given -> new SudoPasswords.Given(given.secret(), given.origin()));
     }
 }

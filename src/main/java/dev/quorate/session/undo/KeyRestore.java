@@ -42,46 +42,51 @@ public record KeyRestore(Connections connections, UndoJournal journal) {
      * @throws OperatorException if the operator does not confirm, or some keys were changed in the meantime; the others are
      *     written then
      */
-    public void run(Invocation line, List<KeyChanges.Source> changes) {
+    public void run(Invocation invocation, List<KeyChanges.Source> changes) {
         run(
-                line,
+                invocation,
                 changes,
                 "nothing to change: the keys already have those values",
-                preview -> preview.show(line.hex(), line::note));
+                preview -> preview.show(invocation.hex(), invocation::note));
     }
 
     /** Like {@link #run}, for values from a file. A dry run prints all changes, so that they can be reviewed. */
-    public void load(Invocation line, KeyChanges.Source changes) {
-        run(line, List.of(changes), "nothing to change: the cluster already has these keys and values", preview -> {
-            if (!line.dryRun()) {
-                preview.show(line.hex(), line::note);
-                return;
-            }
-            try (KeyChanges all = changes.open()) {
-                line.print(new KeyChangesView(all, line.hex()));
-            }
-        });
+    public void load(Invocation invocation, KeyChanges.Source changes) {
+        run(
+                invocation,
+                List.of(changes),
+                "nothing to change: the cluster already has these keys and values",
+                preview -> {
+                    if (!invocation.dryRun()) {
+                        preview.show(invocation.hex(), invocation::note);
+                        return;
+                    }
+                    try (KeyChanges all = changes.open()) {
+                        invocation.print(new KeyChangesView(all, invocation.hex()));
+                    }
+                });
     }
 
-    private void run(Invocation line, List<KeyChanges.Source> changes, String unchanged, Consumer<ChangePreview> show) {
+    private void run(
+            Invocation invocation, List<KeyChanges.Source> changes, String unchanged, Consumer<ChangePreview> show) {
         ChangePreview preview = new ChangePreview();
         each(changes, preview::add);
         if (preview.isEmpty()) {
-            line.note(unchanged);
+            invocation.note(unchanged);
             return;
         }
         show.accept(preview);
-        Set<Long> leases = leases(line, preview);
-        if (line.dryRun()) {
-            line.note(preview.summary("would be"));
+        Set<Long> leases = leases(invocation, preview);
+        if (invocation.dryRun()) {
+            invocation.note(preview.summary("would be"));
             return;
         }
-        new Confirmation(line).of(new Risk.Disruption(preview.summary("will be")));
-        GuardedWrites writes = write(line, leases, target -> {
+        new Confirmation(invocation).of(new Risk.Disruption(preview.summary("will be")));
+        GuardedWrites writes = write(invocation, leases, target -> {
             preview.largest().ifPresent(target::requireAccepted);
             each(changes, target::add);
         });
-        line.print(new RestoredKeysView(writes.written(), writes.refused()));
+        invocation.print(new RestoredKeysView(writes.written(), writes.refused()));
         requireNoneRefused(writes.refused());
     }
 
@@ -90,8 +95,9 @@ public record KeyRestore(Connections connections, UndoJournal journal) {
      *
      * @return the keys that were left alone, because somebody changed them in the meantime
      */
-    public List<Bytes> write(Invocation line, List<KeyChange> changes) {
-        return write(line, Set.of(), target -> changes.forEach(target::add)).refused();
+    public List<Bytes> write(Invocation invocation, List<KeyChange> changes) {
+        return write(invocation, Set.of(), target -> changes.forEach(target::add))
+                .refused();
     }
 
     private static void each(List<KeyChanges.Source> changes, Consumer<KeyChange> consumer) {
@@ -103,7 +109,7 @@ public record KeyRestore(Connections connections, UndoJournal journal) {
     }
 
     /** All leases that exist. A note names the leases that keys should have but that have ended. */
-    private Set<Long> leases(Invocation line, ChangePreview preview) {
+    private Set<Long> leases(Invocation invocation, ChangePreview preview) {
         if (preview.leases().isEmpty()) {
             return Set.of();
         }
@@ -115,19 +121,19 @@ public record KeyRestore(Connections connections, UndoJournal journal) {
                 .map(Long::toHexString)
                 .collect(Collectors.joining(", "));
         if (!gone.isEmpty()) {
-            line.note("keys whose leases have expired are written without a lease: " + gone);
+            invocation.note("keys whose leases have expired are written without a lease: " + gone);
         }
         return living;
     }
 
-    private GuardedWrites write(Invocation line, Set<Long> leases, Consumer<GuardedWrites> changes) {
+    private GuardedWrites write(Invocation invocation, Set<Long> leases, Consumer<GuardedWrites> changes) {
         GuardedWrites writes = new GuardedWrites(connections.client().keys(), leases, journal.begin());
         try {
             changes.accept(writes);
             writes.flush();
         } catch (FailureException e) {
             if (writes.written() > 0) {
-                line.note(writes.written()
+                invocation.note(writes.written()
                         + " keys were changed before the failure; run the command again to continue, or run kv"
                         + " revert --last to undo the changes");
             }

@@ -113,7 +113,7 @@ class OperationRunnerTest {
         }
 
         @Override
-        public void done(Invocation line, KnownCluster cluster, PlanReport report) {
+        public void done(Invocation invocation, KnownCluster cluster, PlanReport report) {
             events.add("done, %d changes".formatted(report.changes()));
         }
     }
@@ -138,20 +138,20 @@ class OperationRunnerTest {
 
     @Test
     void doesWhatWasShownAndAgreedTo() throws Exception {
-        FakeInvocation line = line().atTerminal().typing("yes");
+        FakeInvocation invocation = line().atTerminal().typing("yes");
 
-        runner().run(line, cluster, new RaiseFlag(true));
+        runner().run(invocation, cluster, new RaiseFlag(true));
 
-        assertThat(line.written()).contains("Raise flag on etcd1, etcd2 and etcd3 (not recorded yet).");
+        assertThat(invocation.written()).contains("Raise flag on etcd1, etcd2 and etcd3 (not recorded yet).");
         assertThat(events).containsExactly("ask", "begin", "done, 3 changes");
         assertThat(flags()).containsExactly("etcd1", "etcd2", "etcd3");
     }
 
     @Test
     void changesNothingWithoutAYes() {
-        FakeInvocation line = line().atTerminal().typing("no");
+        FakeInvocation invocation = line().atTerminal().typing("no");
 
-        assertThatThrownBy(() -> runner().run(line, cluster, new RaiseFlag(true)))
+        assertThatThrownBy(() -> runner().run(invocation, cluster, new RaiseFlag(true)))
                 .isInstanceOf(OperatorException.class)
                 .hasMessage("the plan was not run");
 
@@ -161,11 +161,11 @@ class OperationRunnerTest {
 
     @Test
     void aDryRunShowsThePlanAndChangesNothing() throws Exception {
-        FakeInvocation line = line().asDryRun();
+        FakeInvocation invocation = line().asDryRun();
 
-        runner().run(line, cluster, new RaiseFlag(true));
+        runner().run(invocation, cluster, new RaiseFlag(true));
 
-        assertThat(line.written()).contains("Raise flag on etcd1, etcd2 and etcd3", "The plan has 1 step.");
+        assertThat(invocation.written()).contains("Raise flag on etcd1, etcd2 and etcd3", "The plan has 1 step.");
         assertThat(events).doesNotContain("begin");
         assertThat(flags()).isEmpty();
     }
@@ -173,26 +173,26 @@ class OperationRunnerTest {
     @Test
     void asksAgainIfThereIsMoreToDoThanWasShown() throws Exception {
         raiseFlagOn("etcd2");
-        FakeInvocation line = line().atTerminal().typing("yes", "yes");
+        FakeInvocation invocation = line().atTerminal().typing("yes", "yes");
 
         runner().run(
-                        line,
+                        invocation,
                         cluster,
                         new RaiseFlag(true)
                                 .meanwhile(() -> hosts.get("etcd2").files().delete(FLAG)));
 
         assertThat(events).containsExactly("ask", "ask", "begin", "done, 3 changes");
-        assertThat(line.notes()).contains("The plan has changed since it was shown. This is the new plan:");
-        assertThat(line.written())
+        assertThat(invocation.notes()).contains("The plan has changed since it was shown. This is the new plan:");
+        assertThat(invocation.written())
                 .contains("Raise flag on etcd1 and etcd3 (not recorded yet).")
                 .contains("Raise flag on etcd1, etcd2 and etcd3 (not recorded yet).");
     }
 
     @Test
     void asksOnceIfThereIsLessToDoThanWasShown() throws Exception {
-        FakeInvocation line = line().atTerminal().typing("yes");
+        FakeInvocation invocation = line().atTerminal().typing("yes");
 
-        runner().run(line, cluster, new RaiseFlag(true).meanwhile(() -> raiseFlagOn("etcd2")));
+        runner().run(invocation, cluster, new RaiseFlag(true).meanwhile(() -> raiseFlagOn("etcd2")));
 
         assertThat(events).containsExactly("ask", "begin", "done, 2 changes");
     }
@@ -200,25 +200,25 @@ class OperationRunnerTest {
     @Test
     void asksNothingWhereThereIsNothingToDo() throws Exception {
         hosts.keySet().forEach(this::raiseFlagOn);
-        FakeInvocation line = line().atTerminal();
+        FakeInvocation invocation = line().atTerminal();
 
-        runner().run(line, cluster, new RaiseFlag(true));
+        runner().run(invocation, cluster, new RaiseFlag(true));
 
         assertThat(events).containsExactly("begin", "done, 0 changes");
-        assertThat(line.notes()).containsExactly("cluster flag: already up to date");
+        assertThat(invocation.notes()).containsExactly("cluster flag: already up to date");
     }
 
     @Test
     void theAnswerNoOnTheWayEndsThePlanThere() {
-        FakeInvocation line = line().atTerminal().typing("yes", "no");
+        FakeInvocation invocation = line().atTerminal().typing("yes", "no");
 
-        assertThatThrownBy(() -> runner().run(line, cluster, new RaiseFlag(true).askingBeforeTheLast()))
+        assertThatThrownBy(() -> runner().run(invocation, cluster, new RaiseFlag(true).askingBeforeTheLast()))
                 .isInstanceOfSatisfying(OperatorException.class, stopped -> {
                     assertThat(stopped.failure().what()).isEqualTo("cannot raise flag on etcd3: not confirmed");
                     assertThat(stopped.failure().hint()).isEqualTo("run 'cluster flag' again to continue");
                 });
 
-        assertThat(line.written())
+        assertThat(invocation.written())
                 .contains("You will be asked again before the step 'raise flag on the last member': the last flag"
                         + " cannot be lowered");
         assertThat(flags()).containsExactly("etcd1", "etcd2");
@@ -226,11 +226,11 @@ class OperationRunnerTest {
 
     @Test
     void whatIsAskedOnTheWayIsNotedWithYesOnTheLine() throws Exception {
-        FakeInvocation line = line().assumingYes();
+        FakeInvocation invocation = line().assumingYes();
 
-        runner().run(line, cluster, new RaiseFlag(true).askingBeforeTheLast());
+        runner().run(invocation, cluster, new RaiseFlag(true).askingBeforeTheLast());
 
-        assertThat(line.notes()).contains("the last flag cannot be lowered: continuing because of --yes");
+        assertThat(invocation.notes()).contains("the last flag cannot be lowered: continuing because of --yes");
         assertThat(flags()).hasSize(3);
     }
 
@@ -240,8 +240,8 @@ class OperationRunnerTest {
         FakeInvocation asked = line().atTerminal().typing("yes");
         FakeInvocation unasked = line().assumingYes();
 
-        for (FakeInvocation line : List.of(asked, unasked)) {
-            assertThatThrownBy(() -> runner().run(line, cluster, new RaiseFlag(true)))
+        for (FakeInvocation invocation : List.of(asked, unasked)) {
+            assertThatThrownBy(() -> runner().run(invocation, cluster, new RaiseFlag(true)))
                     .isInstanceOf(OperatorException.class)
                     .hasMessageContaining("cannot inspect etcd2");
         }
@@ -253,9 +253,9 @@ class OperationRunnerTest {
     @Test
     void leavesOutAHostThatItDoesNotNeedAndSaysSoAtTheEnd() {
         hosts.get("etcd2").answering("true", 1, "", "");
-        FakeInvocation line = line().atTerminal().typing("yes");
+        FakeInvocation invocation = line().atTerminal().typing("yes");
 
-        assertThatThrownBy(() -> runner().run(line, cluster, new RaiseFlag(false)))
+        assertThatThrownBy(() -> runner().run(invocation, cluster, new RaiseFlag(false)))
                 .isInstanceOf(OperatorException.class)
                 .hasMessageContaining("cannot inspect etcd2");
 
@@ -277,13 +277,14 @@ class OperationRunnerTest {
     @Test
     void refusesAPlanThatDiffersFromTheApprovedOneEvenWithYes() throws Exception {
         raiseFlagOn("etcd2");
-        FakeInvocation line = line("--approve", hashOf(new RaiseFlag(true))).assumingYes();
+        FakeInvocation invocation =
+                line("--approve", hashOf(new RaiseFlag(true))).assumingYes();
         hosts.get("etcd2").files().delete(FLAG);
 
-        assertThatThrownBy(() -> runner().run(line, cluster, new RaiseFlag(true)))
+        assertThatThrownBy(() -> runner().run(invocation, cluster, new RaiseFlag(true)))
                 .hasMessageContaining("differs from the approved plan");
 
-        assertThat(line.written()).contains("Raise flag on etcd1, etcd2 and etcd3", hashOf(new RaiseFlag(true)));
+        assertThat(invocation.written()).contains("Raise flag on etcd1, etcd2 and etcd3", hashOf(new RaiseFlag(true)));
         assertThat(flags()).isEmpty();
     }
 
@@ -300,20 +301,21 @@ class OperationRunnerTest {
     @Test
     void aCommandThatAsksAboutAPlanMustTakeApprove() {
         CommandSpec command = CommandSpec.named("flag", "Raises flags").runs(_ -> {});
-        FakeInvocation line = new FakeInvocation(Lines.bind(List.of(command), List.of("flag")), OutputFormat.SIMPLE);
+        FakeInvocation invocation =
+                new FakeInvocation(Lines.bind(List.of(command), List.of("flag")), OutputFormat.SIMPLE);
 
-        assertThatThrownBy(() -> runner().run(line.asDryRun(), cluster, new RaiseFlag(true)))
+        assertThatThrownBy(() -> runner().run(invocation.asDryRun(), cluster, new RaiseFlag(true)))
                 .hasMessage("flag must declare PlanHash.APPROVE");
     }
 
     @Test
     void aPlanThatIsOnlyShownHasTheHashOfTheDryRun() throws Exception {
-        FakeInvocation line = line();
+        FakeInvocation invocation = line();
 
-        runner().show(line, cluster, new RaiseFlag(true), true);
+        runner().show(invocation, cluster, new RaiseFlag(true), true);
 
-        assertThat(PlanHashes.in(line.written())).isEqualTo(hashOf(new RaiseFlag(true)));
-        assertThat(line.notes()).containsExactly("Pass --approve to the command 'cluster flag'.");
+        assertThat(PlanHashes.in(invocation.written())).isEqualTo(hashOf(new RaiseFlag(true)));
+        assertThat(invocation.notes()).containsExactly("Pass --approve to the command 'cluster flag'.");
     }
 
     @ParameterizedTest
@@ -321,11 +323,11 @@ class OperationRunnerTest {
             value = OutputFormat.class,
             names = {"TABLE", "JSON", "YAML", "FIELDS"})
     void aDryRunHasTheHashInOtherFormatsToo(OutputFormat format) throws Exception {
-        FakeInvocation line = new FakeInvocation(line(), format).asDryRun();
+        FakeInvocation invocation = new FakeInvocation(line(), format).asDryRun();
 
-        runner().run(line, cluster, new RaiseFlag(true));
+        runner().run(invocation, cluster, new RaiseFlag(true));
 
-        assertThat(line.written()).contains(hashOf(new RaiseFlag(true)));
+        assertThat(invocation.written()).contains(hashOf(new RaiseFlag(true)));
     }
 
     private String hashOf(ClusterOperation operation) throws Exception {

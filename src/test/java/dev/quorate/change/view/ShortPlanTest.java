@@ -169,8 +169,8 @@ class ShortPlanTest {
         return new FakeInvocation(Lines.bind(List.of(command), List.of("replace")), format);
     }
 
-    private static List<String> shown(PlanView plan, FakeInvocation line) {
-        return written(ShortPlan.toConfirm(plan, line), OutputFormat.AUTO)
+    private static List<String> shown(PlanView plan, FakeInvocation invocation) {
+        return written(ShortPlan.toConfirm(plan, invocation), OutputFormat.AUTO)
                 .lines()
                 .toList();
     }

@@ -29,11 +29,11 @@ class LineHelpTest {
             CommandSpec.named("get", "Gets")
                     .arguments(KEY, END)
                     .flags(PREFIX, FORM, FORMS)
-                    .runs(line -> {}),
-            CommandSpec.named("put", "Puts").arguments(KEY).runs(line -> {}),
-            CommandSpec.named("member list", "Lists").runs(line -> {}),
-            CommandSpec.named("member add", "Adds").runs(line -> {}),
-            CommandSpec.named("secret", "Hides").hide().runs(line -> {}))));
+                    .runs(invocation -> {}),
+            CommandSpec.named("put", "Puts").arguments(KEY).runs(invocation -> {}),
+            CommandSpec.named("member list", "Lists").runs(invocation -> {}),
+            CommandSpec.named("member add", "Adds").runs(invocation -> {}),
+            CommandSpec.named("secret", "Hides").hide().runs(invocation -> {}))));
     private final LineCompletion completion = new LineCompletion(binder, List.of(new TwoKeys()));
     private final LineHints hints = new LineHints(binder);
 

@@ -55,7 +55,7 @@ class HelpTextTest {
         CommandCatalog dotted = new CommandCatalog(List.of(CommandSpec.named("get", "Gets")
                 .details(".hidden files and \\n\n\n  get 'a' --prefix")
                 .flags(Flag.bool("all-keys", "every key"))
-                .runs(line -> {})));
+                .runs(invocation -> {})));
 
         assertThat(ManPage.of(dotted))
                 .containsSequence(
@@ -79,7 +79,7 @@ class HelpTextTest {
         CommandCatalog one = new CommandCatalog(List.of(CommandSpec.named("get", "Gets <key>")
                 .example("get 'a*' | count")
                 .flags(Flag.bool("all", "every *key*"))
-                .runs(line -> {})));
+                .runs(invocation -> {})));
 
         assertThat(MarkdownReference.of(one))
                 .containsSequence(
@@ -95,7 +95,7 @@ class HelpTextTest {
     }
 
     private static CommandSpec command(String group, String words, String summary) {
-        return CommandSpec.named(words, summary).group(group).runs(line -> {});
+        return CommandSpec.named(words, summary).group(group).runs(invocation -> {});
     }
 
     @Test

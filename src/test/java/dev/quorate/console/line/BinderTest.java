@@ -72,10 +72,10 @@ class BinderTest {
 
     @Test
     void locksAKeyNamedLikeTheBeginningOfASubcommand() throws BindException {
-        Values line = bind("lock li");
+        Values values = bind("lock li");
 
-        assertThat(line.command().words()).isEqualTo("lock");
-        assertThat(line.get(Commands.NAME)).isEqualTo("li");
+        assertThat(values.command().words()).isEqualTo("lock");
+        assertThat(values.get(Commands.NAME)).isEqualTo("li");
     }
 
     @Test
@@ -103,10 +103,10 @@ class BinderTest {
 
     @Test
     void neverLetsABooleanFlagTakeTheNextWord() throws BindException {
-        Values line = bind("get --prefix foo");
+        Values values = bind("get --prefix foo");
 
-        assertThat(line.get(Commands.PREFIX)).isTrue();
-        assertThat(line.get(Commands.KEY)).isEqualTo("foo");
+        assertThat(values.get(Commands.PREFIX)).isTrue();
+        assertThat(values.get(Commands.KEY)).isEqualTo("foo");
     }
 
     @Test
@@ -127,19 +127,19 @@ class BinderTest {
 
     @Test
     void takesAnyWordAfterDashesAsItIs() throws BindException {
-        Values line = bind("get foo -- -w");
+        Values values = bind("get foo -- -w");
 
-        assertThat(line.get(Commands.END)).contains("-w");
-        assertThat(line.wordsAfterDashes()).containsExactly("-w");
+        assertThat(values.get(Commands.END)).contains("-w");
+        assertThat(values.wordsAfterDashes()).containsExactly("-w");
         assertThat(bind("put k -- --prefix").get(Commands.VALUE)).contains("--prefix");
     }
 
     @Test
     void keepsCommandAndKeysApartAtDashes() throws BindException {
-        Values line = bind("watch foo --prefix -- echo -n hi");
+        Values values = bind("watch foo --prefix -- echo -n hi");
 
-        assertThat(line.get(Commands.REST)).containsExactly("foo", "echo", "-n", "hi");
-        assertThat(line.wordsAfterDashes()).containsExactly("echo", "-n", "hi");
+        assertThat(values.get(Commands.REST)).containsExactly("foo", "echo", "-n", "hi");
+        assertThat(values.wordsAfterDashes()).containsExactly("echo", "-n", "hi");
     }
 
     @Test
@@ -155,18 +155,18 @@ class BinderTest {
     @ParameterizedTest
     @CsvSource({"-w json", "-wjson", "-w=json", "--write-out json", "--write-out=json", "-w JSON"})
     void understandsEachSpellingOfAFlagWithAValue(String flag) throws BindException {
-        ParsedCommand line = bind("get k " + flag);
+        ParsedCommand parsed = bind("get k " + flag);
 
-        assertThat(line.settings().find(SettingName.WRITE_OUT).orElseThrow()).isEqualToIgnoringCase("json");
+        assertThat(parsed.settings().find(SettingName.WRITE_OUT).orElseThrow()).isEqualToIgnoringCase("json");
     }
 
     @Test
     void understandsShortFlagsInOneWord() throws BindException {
-        Values line = bind("get k -abl5");
+        Values values = bind("get k -abl5");
 
-        assertThat(line.get(Commands.ALL)).isTrue();
-        assertThat(line.get(Commands.BRIEF)).isTrue();
-        assertThat(line.get(Commands.LIMIT)).isEqualTo(5);
+        assertThat(values.get(Commands.ALL)).isTrue();
+        assertThat(values.get(Commands.BRIEF)).isTrue();
+        assertThat(values.get(Commands.LIMIT)).isEqualTo(5);
     }
 
     @Test
@@ -177,11 +177,11 @@ class BinderTest {
 
     @Test
     void takesFlagsBeforeTheCommand() throws BindException {
-        ParsedCommand line = bind("--endpoints a,b --hex get --prefix k --endpoints c");
+        ParsedCommand parsed = bind("--endpoints a,b --hex get --prefix k --endpoints c");
 
-        assertThat(line.get(Commands.KEY)).isEqualTo("k");
-        assertThat(line.settings().find(SettingName.ENDPOINTS)).contains("a,b,c");
-        assertThat(line.settings().find(SettingName.HEX)).contains("true");
+        assertThat(parsed.get(Commands.KEY)).isEqualTo("k");
+        assertThat(parsed.settings().find(SettingName.ENDPOINTS)).contains("a,b,c");
+        assertThat(parsed.settings().find(SettingName.HEX)).contains("true");
     }
 
     @Test
@@ -276,10 +276,10 @@ class BinderTest {
 
     @Test
     void listsAllKeysForLsAlone() throws BindException {
-        Values line = bind("ls");
+        Values values = bind("ls");
 
-        assertThat(line.get(Commands.KEY)).isEmpty();
-        assertThat(line.get(Commands.PREFIX)).isTrue();
+        assertThat(values.get(Commands.KEY)).isEmpty();
+        assertThat(values.get(Commands.PREFIX)).isTrue();
     }
 
     @Test

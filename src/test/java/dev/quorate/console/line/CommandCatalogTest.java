@@ -21,14 +21,14 @@ class CommandCatalogTest {
     private final List<Invocation> received = new ArrayList<>();
     private final IOException failure = new IOException("disk full");
     private final CommandCatalog catalog = new CommandCatalog(List.of(
-            CommandSpec.named("version", "Shows the version").runs(line -> ran.add("version")),
+            CommandSpec.named("version", "Shows the version").runs(invocation -> ran.add("version")),
             CommandSpec.named("member add", "Adds a member")
                     .alias("member join")
                     .arguments(Argument.required("NAME", ValueTypes.TEXT, "its name"))
                     .flags(Flag.bool("learner", "no vote"), Flag.repeated("url", ValueTypes.TEXT, "a URL"))
                     .runs(received::add),
-            CommandSpec.named("old", "Is hidden").hide().runs(line -> ran.add("old")),
-            CommandSpec.named("fail", "Fails").runs(line -> {
+            CommandSpec.named("old", "Is hidden").hide().runs(invocation -> ran.add("old")),
+            CommandSpec.named("fail", "Fails").runs(invocation -> {
                 throw failure;
             })));
 
@@ -47,12 +47,12 @@ class CommandCatalogTest {
 
     @Test
     void eachRunOfAHandlerGetsItsOwnInvocation() throws Exception {
-        ParsedCommand line = bind("member join etcd4");
-        Invocation first = new FakeInvocation(line, OutputFormat.SIMPLE);
-        Invocation second = new FakeInvocation(line, OutputFormat.JSON);
+        ParsedCommand parsed = bind("member join etcd4");
+        Invocation first = new FakeInvocation(parsed, OutputFormat.SIMPLE);
+        Invocation second = new FakeInvocation(parsed, OutputFormat.JSON);
 
-        catalog.execute(line.command(), first);
-        catalog.execute(line.command(), second);
+        catalog.execute(parsed.command(), first);
+        catalog.execute(parsed.command(), second);
 
         assertThat(received).containsExactly(first, second);
     }
@@ -81,7 +81,7 @@ class CommandCatalogTest {
     }
 
     private void run(String text) throws Exception {
-        ParsedCommand line = bind(text);
-        catalog.execute(line.command(), new FakeInvocation(line, OutputFormat.SIMPLE));
+        ParsedCommand parsed = bind(text);
+        catalog.execute(parsed.command(), new FakeInvocation(parsed, OutputFormat.SIMPLE));
     }
 }

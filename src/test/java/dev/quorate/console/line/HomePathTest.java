@@ -16,18 +16,18 @@ class HomePathTest {
     private static final Argument<List<String>> FILES = Argument.rest("file", ValueTypes.FILE, "files");
 
     private final Binder binder = new Binder(new CommandCatalog(
-            List.of(CommandSpec.named("load", "Loads").arguments(KEY, FILES).runs(line -> {}))));
+            List.of(CommandSpec.named("load", "Loads").arguments(KEY, FILES).runs(invocation -> {}))));
 
     @Test
     void aTildeIsTheHomeDirectoryOnlyInAPathWithoutQuotes() throws BindException {
         Path home = UserHome.ofThisProcess();
 
-        ParsedCommand line = binder.bind(
+        ParsedCommand parsed = binder.bind(
                 Lexer.lex("load ~/key ~/a '~/b' --cacert ~/ca.pem").lines().getFirst());
 
-        assertThat(line.get(KEY)).isEqualTo("~/key");
-        assertThat(line.get(FILES)).containsExactly(home + "/a", "~/b");
-        assertThat(line.settings().find(SettingName.CACERT)).contains(home + "/ca.pem");
+        assertThat(parsed.get(KEY)).isEqualTo("~/key");
+        assertThat(parsed.get(FILES)).containsExactly(home + "/a", "~/b");
+        assertThat(parsed.settings().find(SettingName.CACERT)).contains(home + "/ca.pem");
     }
 
     @Test

@@ -77,9 +77,9 @@ class PipelineTest {
         SourceText change = Lexer.lex("put a b | where k = $x", none).lines().getFirst();
         SourceText unsure = Lexer.lex("empty $x | count", none).lines().getFirst();
         CommandSpec empty = CommandSpec.named("empty", "Changes only what has a name")
-                .effect(Effect.WRITES, line -> line.get(Commands.NAME).isEmpty() ? Effect.READS : Effect.WRITES)
+                .effect(Effect.WRITES, values -> values.get(Commands.NAME).isEmpty() ? Effect.READS : Effect.WRITES)
                 .arguments(Commands.NAME)
-                .runs(line -> {});
+                .runs(invocation -> {});
 
         assertThatThrownBy(() -> binder.bind(change)).hasMessageContaining("put makes changes");
         assertThat(new Binder(new CommandCatalog(List.of(empty))).bind(unsure).command())

@@ -44,7 +44,7 @@ class CommandExecutorTest {
         ShellFixture[] shell = new ShellFixture[1];
         CommandSpec status = CommandSpec.named("status", "Shows the cluster")
                 .answeredByMembers()
-                .runs(line -> seen.add(shell[0].sessions.current()));
+                .runs(invocation -> seen.add(shell[0].sessions.current()));
         shell[0] = new ShellFixture(home, status);
         Session standing = shell[0].sessions.current();
 
@@ -62,7 +62,7 @@ class CommandExecutorTest {
     @Test
     void refusesMembersBeforeWhatDoesNotAskThem() {
         ShellFixture shell =
-                new ShellFixture(home, CommandSpec.named("host exec", "Runs").runs(line -> {
+                new ShellFixture(home, CommandSpec.named("host exec", "Runs").runs(invocation -> {
                     throw new IllegalStateException("ran");
                 }));
 
@@ -128,7 +128,7 @@ class CommandExecutorTest {
         ShellFixture shell = new ShellFixture(
                 home,
                 CommandSpec.named("look", "Looks")
-                        .runs(line -> seen.add(self.getFirst().sessions.current())));
+                        .runs(invocation -> seen.add(self.getFirst().sessions.current())));
         self.add(shell);
 
         shell.run("look --endpoints 10.0.0.1:2379 -w json --yes", streams);
@@ -144,8 +144,8 @@ class CommandExecutorTest {
     @Test
     void flushesWhatAFailedCommandWrote() {
         ShellFixture shell =
-                new ShellFixture(home, CommandSpec.named("half", "Half").runs(line -> {
-                    line.output().write('x');
+                new ShellFixture(home, CommandSpec.named("half", "Half").runs(invocation -> {
+                    invocation.output().write('x');
                     throw new UncheckedIOException(new IOException("broken"));
                 }));
 
@@ -165,7 +165,7 @@ class CommandExecutorTest {
     @Test
     void endsQuietlyWhenTheReaderOfItsOutputIsGone() {
         ShellFixture shell =
-                new ShellFixture(home, CommandSpec.named("spill", "Spills").runs(line -> {
+                new ShellFixture(home, CommandSpec.named("spill", "Spills").runs(invocation -> {
                     throw new BrokenPipeException(new IOException("Broken pipe"));
                 }));
 
@@ -220,7 +220,7 @@ class CommandExecutorTest {
     @Test
     void auditsFailuresWithTheirStatus() throws IOException {
         ShellFixture shell = new ShellFixture(
-                home, CommandSpec.named("ruin", "Ruins").effect(Effect.DESTROYS).runs(line -> {
+                home, CommandSpec.named("ruin", "Ruins").effect(Effect.DESTROYS).runs(invocation -> {
                     throw new IllegalStateException("half-way");
                 }));
 
@@ -234,7 +234,7 @@ class CommandExecutorTest {
     void auditsWhatWasInterrupted() throws IOException {
         ShellFixture shell = new ShellFixture(
                 home,
-                CommandSpec.named("linger", "Lingers").effect(Effect.WRITES).runs(line -> {
+                CommandSpec.named("linger", "Lingers").effect(Effect.WRITES).runs(invocation -> {
                     Thread.currentThread().interrupt();
                     throw new Interruption();
                 }));

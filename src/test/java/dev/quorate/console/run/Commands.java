@@ -68,17 +68,17 @@ public final class Commands {
         add(CommandSpec.named("snapshot save", "Saves").arguments(NAME));
         add(CommandSpec.named("snapshot status", "Tells").arguments(NAME));
         specs.add(CommandSpec.named("fail", "Fails").arguments(NAME).runs(Commands::fail));
-        specs.add(CommandSpec.named("crash", "Crashes").runs(line -> {
+        specs.add(CommandSpec.named("crash", "Crashes").runs(invocation -> {
             throw new IllegalStateException("boom\nsecond line");
         }));
     }
 
     private void add(CommandSpec.Builder command) {
-        specs.add(command.runs(line -> ran.add(line.command().words())));
+        specs.add(command.runs(invocation -> ran.add(invocation.command().words())));
     }
 
-    private static void fail(Invocation line) {
-        throw OperatorException.of(ExitCode.BAD_CONNECTION, "no " + line.get(NAME), "try again");
+    private static void fail(Invocation invocation) {
+        throw OperatorException.of(ExitCode.BAD_CONNECTION, "no " + invocation.get(NAME), "try again");
     }
 
     Commands with(List<CommandSpec> more) {

@@ -38,25 +38,26 @@ class OutputTargetTest {
     void start() {
         shell = new ShellFixture(
                 directory,
-                CommandSpec.named("print", "Prints").runs(line -> line.output().write(bytes("b\u001b[31m\na\n"))),
+                CommandSpec.named("print", "Prints")
+                        .runs(invocation -> invocation.output().write(bytes("b\u001b[31m\na\n"))),
                 CommandSpec.named("many", "Prints many lines").runs(this::many),
                 CommandSpec.named("change", "Changes and prints many lines")
                         .effect(Effect.WRITES)
                         .runs(this::many),
-                CommandSpec.named("await", "Prints and waits").runs(line -> {
-                    line.output().write(bytes("one\n"));
+                CommandSpec.named("await", "Prints and waits").runs(invocation -> {
+                    invocation.output().write(bytes("one\n"));
                     new CountDownLatch(1).await();
                 }),
-                CommandSpec.named("half", "Prints and fails").runs(line -> {
-                    line.output().write('x');
+                CommandSpec.named("half", "Prints and fails").runs(invocation -> {
+                    invocation.output().write('x');
                     throw OperatorException.of(ExitCode.BAD_CONNECTION, "gone");
                 }),
                 new ShellEscape().commands().getFirst());
     }
 
-    private void many(Invocation line) throws IOException {
+    private void many(Invocation invocation) throws IOException {
         for (int i = 0; i < MANY; i++) {
-            line.output().write(bytes("0123456789012345678901234567890123456789\n"));
+            invocation.output().write(bytes("0123456789012345678901234567890123456789\n"));
             written.incrementAndGet();
         }
     }
@@ -274,7 +275,8 @@ class OutputTargetTest {
     void tellsACommandOfARedirectionAtThePromptOnly() throws IOException {
         shell = new ShellFixture(
                 directory,
-                CommandSpec.named("ask", "Asks").runs(line -> line.note(String.valueOf(line.redirectedAtPrompt()))));
+                CommandSpec.named("ask", "Asks")
+                        .runs(invocation -> invocation.note(String.valueOf(invocation.redirectedAtPrompt()))));
 
         run("ask > /dev/null");
         run("ask");

@@ -49,26 +49,26 @@ class ProtectionGuardTest {
                 CommandSpec.named("load", "Loads")
                         .effect(Effect.WRITES)
                         .onProtected(OnProtected.NEVER)
-                        .runs(line -> ran.add("load")),
+                        .runs(invocation -> ran.add("load")),
                 CommandSpec.named("wipe", "Wipes")
                         .effect(Effect.DESTROYS)
                         .onProtected(OnProtected.NEEDS_UNLOCK)
-                        .runs(line -> ran.add("wipe")),
+                        .runs(invocation -> ran.add("wipe")),
                 CommandSpec.named("practise", "Practises")
                         .effect(Effect.DESTROYS)
                         .onProtected(OnProtected.RUNS)
-                        .runs(line -> ran.add("practise")),
+                        .runs(invocation -> ran.add("practise")),
                 CommandSpec.named("harm", "Crashes the practice cluster")
                         .effect(Effect.DISRUPTS)
-                        .changes(line -> new ChangeTarget.Named("practice"))
-                        .runs(line -> ran.add("harm")),
+                        .changes(values -> new ChangeTarget.Named("practice"))
+                        .runs(invocation -> ran.add("harm")),
                 CommandSpec.named("copy", "Copies to another cluster")
                         .effect(Effect.DESTROYS)
-                        .changes(line -> new ChangeTarget.Reached(List.of("https://10.0.0.1:2379")))
-                        .runs(line -> ran.add("copy")),
+                        .changes(values -> new ChangeTarget.Reached(List.of("https://10.0.0.1:2379")))
+                        .runs(invocation -> ran.add("copy")),
                 CommandSpec.named("defrag", "Defragments")
                         .effect(Effect.DISRUPTS)
-                        .runs(line -> ran.add("defrag")));
+                        .runs(invocation -> ran.add("defrag")));
         Context prod = new Context("prod", new SettingValues(Map.of(SettingName.ENDPOINTS, "10.0.0.1:2379")));
         shell.contexts.save(prod);
         shell.sessions.change(shell.resolver.using(shell.sessions.standing(), prod));
@@ -275,9 +275,9 @@ class ProtectionGuardTest {
     void theAnswerToAJobIsRefusedIfItsClusterWasLockedMeanwhile() throws Exception {
         shell.protection.unlock("prod", Duration.ofHours(1));
         var guard = new ProtectionGuard(shell.protection, shell.sessions.standing(), false);
-        var line = shell.binder.bind(SourceText.ofArguments(List.of("defrag")));
+        var parsed = shell.binder.bind(SourceText.ofArguments(List.of("defrag")));
 
-        assertThatThrownBy(() -> inJob(() -> guard.asking(line, () -> {
+        assertThatThrownBy(() -> inJob(() -> guard.asking(parsed, () -> {
                     shell.protection.protect("prod");
                     return "yes";
                 })))

@@ -43,10 +43,10 @@ class SecretReferencesTest {
                 CommandSpec.named("enrol", "Enrols a user")
                         .arguments(LOGIN)
                         .flags(SECRET, OPEN)
-                        .runs(line -> seen.addAll(List.of(
-                                line.get(LOGIN),
-                                line.get(SECRET).orElse(""),
-                                line.get(OPEN).orElse("")))));
+                        .runs(invocation -> seen.addAll(List.of(
+                                invocation.get(LOGIN),
+                                invocation.get(SECRET).orElse(""),
+                                invocation.get(OPEN).orElse("")))));
     }
 
     @Test
@@ -83,11 +83,11 @@ class SecretReferencesTest {
     void asksOnceForEachSecretAndNotWhileALineIsChecked() throws BindException {
         SecretReferences secrets = SecretReferences.in(Map.of())
                 .asking(streams.answering("first", "second").streams().questions());
-        ParsedCommand line =
+        ParsedCommand parsed =
                 shell.binder.bind(SourceText.ofArguments(List.of("enrol", "ann:@ask:New", "--user", "root:@ask:Root")));
 
-        secrets.check(line);
-        ParsedCommand resolved = secrets.resolved(line);
+        secrets.check(parsed);
+        ParsedCommand resolved = secrets.resolved(parsed);
 
         assertThat(streams.asked()).containsExactly("Root: ", "New: ");
         assertThat(resolved.settings().find(SettingName.USER)).contains("root:first");

@@ -29,7 +29,8 @@ class LaterStartTest {
         Path file = Files.writeString(home.resolve("a.q"), skipped + "\n" + rest);
         var shell = new ShellFixture(
                 home,
-                CommandSpec.named("read", "Reads").runs(line -> line.output().write('r')),
+                CommandSpec.named("read", "Reads")
+                        .runs(invocation -> invocation.output().write('r')),
                 CommandSpec.named("switch", "Switches")
                         .arguments(Commands.REST)
                         .changesSession()
@@ -37,7 +38,7 @@ class LaterStartTest {
                 CommandSpec.named("write", "Writes")
                         .arguments(Commands.REST)
                         .effect(Effect.WRITES)
-                        .runs(line -> written.addAll(line.get(Commands.REST))));
+                        .runs(invocation -> written.addAll(invocation.get(Commands.REST))));
         return shell.run("run " + file + " --from 2 " + flags, streams).status();
     }
 

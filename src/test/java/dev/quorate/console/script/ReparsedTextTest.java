@@ -35,8 +35,8 @@ class ReparsedTextTest {
                 CommandSpec.named("txn", "Runs requests")
                         .arguments(Commands.REST)
                         .readsInput()
-                        .reparses(line -> true)
-                        .runs(line -> ran.add("txn")));
+                        .reparses(values -> true)
+                        .runs(invocation -> ran.add("txn")));
 
         for (String script :
                 List.of("txn <<END\ndel $v\nEND", "txn \"del $v\"", "let v = '/ --prefix'\ntxn <<END\ndel $v\nEND")) {

@@ -39,11 +39,11 @@ class ScriptSyntaxTest {
         return shell.run("run " + Files.writeString(home.resolve("a.q"), text) + " " + flags, streams);
     }
 
-    private void say(Invocation line) {
-        List<String> words = line.get(Commands.REST);
-        boolean file = ValueFile.named(words.getLast(), line).isPresent();
+    private void say(Invocation invocation) {
+        List<String> words = invocation.get(Commands.REST);
+        boolean file = ValueFile.named(words.getLast(), invocation).isPresent();
         said.add(String.join(" / ", words)
-                + (line.get(Commands.PREFIX) ? " with prefix" : "")
+                + (invocation.get(Commands.PREFIX) ? " with prefix" : "")
                 + (file ? " as file" : ""));
     }
 

@@ -96,7 +96,7 @@ class ScriptTest {
                 home,
                 CommandSpec.named("look", "Looks")
                         .arguments(Commands.NAME)
-                        .runs(line -> looked.add(line.get(Commands.NAME))));
+                        .runs(invocation -> looked.add(invocation.get(Commands.NAME))));
 
         shell.run("run " + script("look ${a}\nlook ${env:HOME}") + " --set 'a=x y, z'", streams);
 
@@ -130,14 +130,14 @@ class ScriptTest {
         List<ShellFixture> self = new ArrayList<>();
         ShellFixture shell = new ShellFixture(
                 home,
-                CommandSpec.named("turn", "Turns").runs(line -> {
+                CommandSpec.named("turn", "Turns").runs(invocation -> {
                     var sessions = self.getFirst().sessions;
                     var session = sessions.standing();
                     sessions.change(new dev.quorate.session.Session(
                             java.util.Optional.of("other"), session.etcd(), session.options()));
                 }),
                 CommandSpec.named("look", "Looks")
-                        .runs(line -> hex.add(
+                        .runs(invocation -> hex.add(
                                 self.getFirst().sessions.current().cluster().isPresent())));
         self.add(shell);
 

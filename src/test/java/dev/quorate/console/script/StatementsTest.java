@@ -43,10 +43,10 @@ class StatementsTest {
                         .runs(this::say));
     }
 
-    private void say(Invocation line) throws IOException {
-        String words = String.join("|", line.get(Commands.REST));
+    private void say(Invocation invocation) throws IOException {
+        String words = String.join("|", invocation.get(Commands.REST));
         said.add(words);
-        line.output().write((words.replace('|', '\n') + "\n").getBytes(StandardCharsets.UTF_8));
+        invocation.output().write((words.replace('|', '\n') + "\n").getBytes(StandardCharsets.UTF_8));
     }
 
     private Path file(String name, String text) throws IOException {
@@ -219,8 +219,10 @@ class StatementsTest {
                 home,
                 CommandSpec.named("touch", "Touches")
                         .arguments(Commands.NAME)
-                        .effect(Effect.WRITES, line -> line.get(Commands.NAME).isEmpty() ? Effect.READS : Effect.WRITES)
-                        .runs(line -> said.add("touched")));
+                        .effect(
+                                Effect.WRITES,
+                                values -> values.get(Commands.NAME).isEmpty() ? Effect.READS : Effect.WRITES)
+                        .runs(invocation -> said.add("touched")));
 
         run("for m in members; touch $m | count; end");
 

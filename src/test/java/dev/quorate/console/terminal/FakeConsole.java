@@ -204,7 +204,8 @@ final class FakeConsole {
                 Argument.optional("name", ValueTypes.KEY.named("name").completing(kind), "a name");
         return CommandSpec.named("name " + kind.name().toLowerCase(Locale.ROOT), "Takes a name")
                 .arguments(VALUE, name)
-                .runs(line -> write(line, "took " + Quoting.of(line.get(name).orElseThrow()) + "\n"));
+                .runs(invocation -> write(
+                        invocation, "took " + Quoting.of(invocation.get(name).orElseThrow()) + "\n"));
     }
 
     private static List<CommandSpec> commands() {
@@ -224,99 +225,102 @@ final class FakeConsole {
                         .runs(FakeConsole::raw),
                 CommandSpec.named("echo", "Writes its words in brackets")
                         .arguments(WORDS)
-                        .runs(line -> write(line, "[" + String.join("][", line.get(WORDS)) + "]\n")),
-                CommandSpec.named("numbers", "Lists a hundred numbers").runs(line -> line.print(NUMBERS)),
+                        .runs(invocation -> write(invocation, "[" + String.join("][", invocation.get(WORDS)) + "]\n")),
+                CommandSpec.named("numbers", "Lists a hundred numbers").runs(invocation -> invocation.print(NUMBERS)),
                 CommandSpec.named("count", "Counts how often it was run")
-                        .runs(line -> write(line, "runs so far: " + RUNS.incrementAndGet() + "\n")),
+                        .runs(invocation -> write(invocation, "runs so far: " + RUNS.incrementAndGet() + "\n")),
                 CommandSpec.named("length", "Counts characters")
                         .arguments(VALUE)
-                        .runs(line -> line.note(line.get(VALUE).length() + " characters")),
+                        .runs(invocation ->
+                                invocation.note(invocation.get(VALUE).length() + " characters")),
                 CommandSpec.named("progress", "Shows progress, asks, and waits").runs(FakeConsole::progress),
-                CommandSpec.named("unended", "Writes no line end").runs(line -> write(line, "no line end")),
+                CommandSpec.named("unended", "Writes no line end").runs(invocation -> write(invocation, "no line end")),
                 CommandSpec.named("get", "Gets a key")
                         .arguments(KEY)
                         .flags(PREFIX, LIMIT, FORM)
-                        .runs(line -> write(line, "value of " + line.get(KEY) + "\n")),
-                CommandSpec.named("put", "Puts a key").arguments(KEY, VALUE).runs(line -> line.note("OK")),
+                        .runs(invocation -> write(invocation, "value of " + invocation.get(KEY) + "\n")),
+                CommandSpec.named("put", "Puts a key").arguments(KEY, VALUE).runs(invocation -> invocation.note("OK")),
                 CommandSpec.named("store", "Reads standard input").runs(FakeConsole::store),
-                CommandSpec.named("member list", "Lists members").runs(line -> line.note("members")),
-                CommandSpec.named("member add", "Adds a member").arguments(KEY).runs(line -> line.note("added")),
+                CommandSpec.named("member list", "Lists members").runs(invocation -> invocation.note("members")),
+                CommandSpec.named("member add", "Adds a member")
+                        .arguments(KEY)
+                        .runs(invocation -> invocation.note("added")),
                 CommandSpec.named("wait", "Waits until it is interrupted").runs(FakeConsole::await),
-                CommandSpec.named("hang", "Waits without output").runs(line -> new CountDownLatch(1).await()),
+                CommandSpec.named("hang", "Waits without output").runs(invocation -> new CountDownLatch(1).await()),
                 CommandSpec.named("stubborn", "Waits and does not mind interruptions")
                         .runs(FakeConsole::awaitStubbornly),
                 CommandSpec.named("ask", "Asks for a name")
-                        .runs(line -> line.note("hello " + line.readLine("name? (100%) "))),
+                        .runs(invocation -> invocation.note("hello " + invocation.readLine("name? (100%) "))),
                 CommandSpec.named("secret", "Asks for a secret")
-                        .runs(line -> line.note("secret of " + line.readSecret("secret: ").length)),
-                CommandSpec.named("verify", "Asks for a secret, then waits").runs(line -> {
-                    line.readSecret("secret: ");
-                    await(line);
+                        .runs(invocation -> invocation.note("secret of " + invocation.readSecret("secret: ").length)),
+                CommandSpec.named("verify", "Asks for a secret, then waits").runs(invocation -> {
+                    invocation.readSecret("secret: ");
+                    await(invocation);
                 }),
-                CommandSpec.named("confirm", "Shows a table and asks").runs(line -> {
-                    line.preview(NUMBERS);
-                    line.readLine("sure? ");
+                CommandSpec.named("confirm", "Shows a table and asks").runs(invocation -> {
+                    invocation.preview(NUMBERS);
+                    invocation.readLine("sure? ");
                 }),
-                CommandSpec.named("login", "Is refused for a wrong password").runs(line -> {
+                CommandSpec.named("login", "Is refused for a wrong password").runs(invocation -> {
                     throw new OperatorException(
                             new Failure("wrong password", null, ExitCode.ERROR, Refusal.WRONG_PASSWORD));
                 }),
-                CommandSpec.named("fail", "Fails").runs(line -> {
+                CommandSpec.named("fail", "Fails").runs(invocation -> {
                     throw new IllegalStateException("as told");
                 }));
     }
 
-    private static void flood(Invocation line) throws IOException {
+    private static void flood(Invocation invocation) throws IOException {
         byte[] much = "a line of a flood that does not end\n".repeat(5_000).getBytes(StandardCharsets.UTF_8);
         while (true) {
-            line.output().write(much);
+            invocation.output().write(much);
         }
     }
 
-    private static void raw(Invocation line) {
+    private static void raw(Invocation invocation) {
         for (String name : HostileNames.NAMES) {
-            write(line, "data " + name + "\n");
-            line.note("note " + name);
-            line.readLine("question " + name + "? ");
+            write(invocation, "data " + name + "\n");
+            invocation.note("note " + name);
+            invocation.readLine("question " + name + "? ");
         }
         throw OperatorException.of(
                 ExitCode.ERROR, "user " + HostileNames.NAMES.getFirst() + " not found", HostileNames.NAMES.getLast());
     }
 
-    private static void await(Invocation line) throws InterruptedException {
-        line.note("waiting");
+    private static void await(Invocation invocation) throws InterruptedException {
+        invocation.note("waiting");
         new CountDownLatch(1).await();
     }
 
-    private static void progress(Invocation line) throws InterruptedException {
-        Consumer<String> row = line.statusRow().orElseThrow();
+    private static void progress(Invocation invocation) throws InterruptedException {
+        Consumer<String> row = invocation.statusRow().orElseThrow();
         row.accept("[1/3] first " + "long ".repeat(30));
-        line.note("a note");
+        invocation.note("a note");
         row.accept("[2/3] second step");
-        line.readLine("on? ");
+        invocation.readLine("on? ");
         row.accept("[3/3] third step");
         row.accept("[3/3] last");
         new CountDownLatch(1).await();
     }
 
-    private static void awaitStubbornly(Invocation line) {
-        line.note("waiting");
+    private static void awaitStubbornly(Invocation invocation) {
+        invocation.note("waiting");
         while (true) {
             try {
                 new CountDownLatch(1).await();
             } catch (InterruptedException e) {
-                line.note("did you say something?");
+                invocation.note("did you say something?");
             }
         }
     }
 
-    private static void store(Invocation line) throws IOException {
-        write(line, "stored " + line.input().readAllBytes().length + " bytes\n");
+    private static void store(Invocation invocation) throws IOException {
+        write(invocation, "stored " + invocation.input().readAllBytes().length + " bytes\n");
     }
 
-    private static void write(Invocation line, String text) {
+    private static void write(Invocation invocation, String text) {
         try {
-            line.output().write(text.getBytes(StandardCharsets.UTF_8));
+            invocation.output().write(text.getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

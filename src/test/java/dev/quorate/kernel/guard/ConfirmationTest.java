@@ -23,9 +23,9 @@ class ConfirmationTest {
 
     @Test
     void refusesWhereNobodyCanBeAsked() {
-        FakeInvocation line = line().typing("etcd1");
+        FakeInvocation invocation = line().typing("etcd1");
 
-        assertThatThrownBy(() -> new Confirmation(line).of(LOSS))
+        assertThatThrownBy(() -> new Confirmation(invocation).of(LOSS))
                 .hasMessage("confirmation is required, but there is no terminal (add --yes to confirm): all data of"
                         + " etcd1 will be deleted")
                 .extracting("failure.hint")
@@ -34,27 +34,27 @@ class ConfirmationTest {
 
     @Test
     void yesAnswersEverything() {
-        FakeInvocation line = line().assumingYes();
+        FakeInvocation invocation = line().assumingYes();
 
-        assertThatCode(() -> new Confirmation(line).of(LOSS)).doesNotThrowAnyException();
-        assertThatCode(() -> new Confirmation(line).of(DISRUPTION)).doesNotThrowAnyException();
+        assertThatCode(() -> new Confirmation(invocation).of(LOSS)).doesNotThrowAnyException();
+        assertThatCode(() -> new Confirmation(invocation).of(DISRUPTION)).doesNotThrowAnyException();
     }
 
     @Test
     void theNameOfWhatMayBeLostIsTyped() {
-        FakeInvocation line = line().atTerminal().typing(" etcd1 ");
+        FakeInvocation invocation = line().atTerminal().typing(" etcd1 ");
 
-        new Confirmation(line).of(LOSS);
+        new Confirmation(invocation).of(LOSS);
 
-        assertThat(line.notes()).containsExactly("all data of etcd1 will be deleted");
+        assertThat(invocation.notes()).containsExactly("all data of etcd1 will be deleted");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"yes", "etcd2", "ETCD1", ""})
     void anythingButTheNameIsANo(String answer) {
-        FakeInvocation line = line().atTerminal().typing(answer);
+        FakeInvocation invocation = line().atTerminal().typing(answer);
 
-        assertThatThrownBy(() -> new Confirmation(line).of(LOSS))
+        assertThatThrownBy(() -> new Confirmation(invocation).of(LOSS))
                 .isInstanceOfSatisfying(OperatorException.class, thrown -> {
                     assertThat(thrown).hasMessage("nothing was changed");
                     assertThat(thrown.failure().exitCode()).isEqualTo(ExitCode.INTERRUPTED);
@@ -64,17 +64,17 @@ class ConfirmationTest {
     @ParameterizedTest
     @ValueSource(strings = {"y", "yes", " YES"})
     void aDisruptionNeedsAYes(String answer) {
-        FakeInvocation line = line().atTerminal().typing(answer);
+        FakeInvocation invocation = line().atTerminal().typing(answer);
 
-        assertThatCode(() -> new Confirmation(line).of(DISRUPTION)).doesNotThrowAnyException();
+        assertThatCode(() -> new Confirmation(invocation).of(DISRUPTION)).doesNotThrowAnyException();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"n", "", "yesterday"})
     void anythingElseIsANo(String answer) {
-        FakeInvocation line = line().atTerminal().typing(answer);
+        FakeInvocation invocation = line().atTerminal().typing(answer);
 
-        assertThatThrownBy(() -> new Confirmation(line).of(DISRUPTION)).hasMessage("nothing was changed");
+        assertThatThrownBy(() -> new Confirmation(invocation).of(DISRUPTION)).hasMessage("nothing was changed");
     }
 
     @ParameterizedTest
@@ -89,24 +89,24 @@ class ConfirmationTest {
                 "no     |"
             })
     void saysWhatWasExpectedUnlessTheAnswerIsNo(String answer, String hint) {
-        FakeInvocation line = line().atTerminal().typing(answer);
+        FakeInvocation invocation = line().atTerminal().typing(answer);
 
-        assertThatThrownBy(() -> new Confirmation(line).of(LOSS))
+        assertThatThrownBy(() -> new Confirmation(invocation).of(LOSS))
                 .extracting("failure.hint")
                 .isEqualTo(hint);
     }
 
     @Test
     void aQuestionMarkShowsTheDetailsAndAsksAgain() {
-        FakeInvocation line = line().atTerminal().typing("?", "etcd1");
+        FakeInvocation invocation = line().atTerminal().typing("?", "etcd1");
 
-        new Confirmation(line).offering(() -> line.note("details"), LOSS);
+        new Confirmation(invocation).offering(() -> invocation.note("details"), LOSS);
 
-        assertThat(line.notes()).containsExactly(LOSS.consequence(), "details", LOSS.consequence());
+        assertThat(invocation.notes()).containsExactly(LOSS.consequence(), "details", LOSS.consequence());
     }
 
     private static FakeInvocation line() {
-        CommandSpec command = CommandSpec.named("break", "Breaks").runs(line -> {});
+        CommandSpec command = CommandSpec.named("break", "Breaks").runs(invocation -> {});
         return new FakeInvocation(Lines.bind(List.of(command), List.of("break")), OutputFormat.SIMPLE);
     }
 }

@@ -67,8 +67,8 @@ class SudoSecretsTest {
     }
 
     private void refuses(String what, String... flags) {
-        FakeInvocation line = line(flags);
-        assertThatThrownBy(() -> line.command().handler().run(line)).hasMessage(what);
+        FakeInvocation invocation = line(flags);
+        assertThatThrownBy(() -> invocation.command().handler().run(invocation)).hasMessage(what);
     }
 
     private static String given(String... flags) {

@@ -73,13 +73,14 @@ public final class CompletionCommands implements CommandGroup {
                         .runs(this::propose));
     }
 
-    private void script(Invocation line) throws IOException {
-        String script = line.get(SHELL).script(binder.get().catalog());
-        line.output().write(script.getBytes(StandardCharsets.UTF_8));
+    private void script(Invocation invocation) throws IOException {
+        String script = invocation.get(SHELL).script(binder.get().catalog());
+        invocation.output().write(script.getBytes(StandardCharsets.UTF_8));
     }
 
-    private void propose(Invocation line) throws IOException {
-        CompletionAnswer answer = CompletionAnswer.to(line.get(ASKING), line.get(BREAKS), line.wordsAfterDashes());
+    private void propose(Invocation invocation) throws IOException {
+        CompletionAnswer answer =
+                CompletionAnswer.to(invocation.get(ASKING), invocation.get(BREAKS), invocation.wordsAfterDashes());
         List<Word> words = SourceText.ofArguments(answer.words()).words();
         if (words.isEmpty()) {
             return;
@@ -88,7 +89,7 @@ public final class CompletionCommands implements CommandGroup {
         sessions.change(resolver.overlay(sessions.standing(), binder.get().settings(before)));
         TypedLine typed = new TypedLine(before, words.getLast().text(), 0, (char) 0, Optional.empty());
         for (Proposal proposal : completion.get().propose(typed).list()) {
-            line.output().write(RawText.bytes(answer.row(proposal)));
+            invocation.output().write(RawText.bytes(answer.row(proposal)));
         }
     }
 }

@@ -33,15 +33,15 @@ public record AccessCommands(Connections connections) implements CommandGroup {
                 .runs(this::can));
     }
 
-    private void can(Invocation line) {
+    private void can(Invocation invocation) {
         Access access = connections.client().access();
-        var query = new AccessQuery(line.get(AccessWords.USER), line.get(RIGHT), KEYS.of(line));
+        var query = new AccessQuery(invocation.get(AccessWords.USER), invocation.get(RIGHT), KEYS.of(invocation));
         AccessDecision decision = AccessDecision.on(query, access);
         if (decision.idle()) {
-            line.note(
+            invocation.note(
                     "authentication is disabled, so every client has full access; this answer applies once it is enabled");
         }
-        line.print(new AccessDecisionView(decision));
+        invocation.print(new AccessDecisionView(decision));
         decision.requireAllowed();
     }
 }

@@ -67,27 +67,27 @@ public final class AuthCommands implements CommandGroup {
                         .runs(this::status));
     }
 
-    private void enable(Invocation line) throws InterruptedException {
+    private void enable(Invocation invocation) throws InterruptedException {
         Access access = access();
         if (!RootUser.exists(access)) {
             access.enable(); // etcd refuses, and says why
-        } else if ((line.interactive() || line.get(VERIFY_LOGIN)) && !line.dryRun()) {
-            guard.enableOnTrial(line, line.get(CONFIRM_WITHIN));
+        } else if ((invocation.interactive() || invocation.get(VERIFY_LOGIN)) && !invocation.dryRun()) {
+            guard.enableOnTrial(invocation, invocation.get(CONFIRM_WITHIN));
         } else {
             RootUser.giveRole(access);
             access.enable();
         }
-        line.print(new AuthSwitchView(true));
+        invocation.print(new AuthSwitchView(true));
     }
 
-    private void disable(Invocation line) {
-        guard.beforeDisabling(line);
+    private void disable(Invocation invocation) {
+        guard.beforeDisabling(invocation);
         access().disable();
-        line.print(new AuthSwitchView(false));
+        invocation.print(new AuthSwitchView(false));
     }
 
-    private void status(Invocation line) {
-        line.print(new AuthStatusView(access().status()));
+    private void status(Invocation invocation) {
+        invocation.print(new AuthStatusView(access().status()));
     }
 
     private Access access() {

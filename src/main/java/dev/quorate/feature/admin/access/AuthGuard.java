@@ -26,21 +26,21 @@ record AuthGuard(Sessions sessions, Connections connections, EtcdClientFactory c
      *
      * @param limit how long to wait for that confirmation
      */
-    void enableOnTrial(Invocation line, Duration limit) throws InterruptedException {
+    void enableOnTrial(Invocation invocation, Duration limit) throws InterruptedException {
         AuthTrial trial =
                 new AuthTrial(clients, connections.settings(), UUID.randomUUID().toString());
         if (trial.isEnabled()) {
             return;
         }
-        ask(line, "clients that do not log in will be refused");
-        EtcdSettings login = login(line, trial.settings());
+        ask(invocation, "clients that do not log in will be refused");
+        EtcdSettings login = login(invocation, trial.settings());
         RootUser.giveRole(connections.client().access());
-        AuthWatchdog watchdog = AuthWatchdog.start(watchdogCommand, trial, login, line::note);
+        AuthWatchdog watchdog = AuthWatchdog.start(watchdogCommand, trial, login, invocation::note);
         try {
             trial.enable(login);
-            if (line.interactive()) {
+            if (invocation.interactive()) {
                 watchdog.countDown(limit);
-                keepIfConfirmed(line, limit, trial, login);
+                keepIfConfirmed(invocation, limit, trial, login);
             }
         } finally {
             watchdog.end(trial.undoFailed().get());
@@ -48,22 +48,22 @@ record AuthGuard(Sessions sessions, Connections connections, EtcdClientFactory c
     }
 
     /** The login of the session if it has one, else root with the password that the operator types. */
-    private static EtcdSettings login(Invocation line, EtcdSettings session) {
-        if (session.credentials().isPresent() || !line.interactive()) {
+    private static EtcdSettings login(Invocation invocation, EtcdSettings session) {
+        if (session.credentials().isPresent() || !invocation.interactive()) {
             return session;
         }
         String alternative =
                 session.tls().certificate().isPresent() ? " (leave empty to log in with the client certificate)" : "";
-        String password = new String(line.readSecret("Password for root" + alternative + ": "));
+        String password = new String(invocation.readSecret("Password for root" + alternative + ": "));
         return password.isEmpty() ? session : session.withCredentials(new Credentials(RootUser.NAME, password));
     }
 
-    private void keepIfConfirmed(Invocation line, Duration limit, AuthTrial trial, EtcdSettings login)
+    private void keepIfConfirmed(Invocation invocation, Duration limit, AuthTrial trial, EtcdSettings login)
             throws InterruptedException {
         boolean confirmed;
         try (Rollback rollback = trial.rollback(login)) {
-            line.note("authentication is enabled and the login works; check your clients now");
-            confirmed = new Confirmation(line)
+            invocation.note("authentication is enabled and the login works; check your clients now");
+            confirmed = new Confirmation(invocation)
                     .within(
                             limit,
                             "Keep authentication enabled? It will be disabled in " + DurationText.text(limit)
@@ -80,17 +80,17 @@ record AuthGuard(Sessions sessions, Connections connections, EtcdClientFactory c
                     "to allow more time, run: auth enable --confirm-within 10m");
         }
         if (sessions.current().login().isEmpty()) {
-            line.note("to continue, log in: set user root");
+            invocation.note("to continue, log in: set user root");
         }
     }
 
-    void beforeDisabling(Invocation line) {
-        ask(line, "every client that can reach the cluster will be able to read and change everything");
+    void beforeDisabling(Invocation invocation) {
+        ask(invocation, "every client that can reach the cluster will be able to read and change everything");
     }
 
-    private static void ask(Invocation line, String consequence) {
-        if (line.interactive()) {
-            new Confirmation(line).of(new Risk.Disruption(consequence));
+    private static void ask(Invocation invocation, String consequence) {
+        if (invocation.interactive()) {
+            new Confirmation(invocation).of(new Risk.Disruption(consequence));
         }
     }
 }

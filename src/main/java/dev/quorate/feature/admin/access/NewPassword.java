@@ -26,20 +26,20 @@ final class NewPassword {
     private NewPassword() {}
 
     /** Reads the password of {@code user} from standard input, or asks for it. */
-    static String of(Invocation line, String user) {
-        if (line.get(INTERACTIVE)) {
-            return askTwice(line, user);
+    static String of(Invocation invocation, String user) {
+        if (invocation.get(INTERACTIVE)) {
+            return askTwice(invocation, user);
         }
-        return new String(line.readSecret(""));
+        return new String(invocation.readSecret(""));
     }
 
-    private static String askTwice(Invocation line, String user) {
-        char[] password = ask(line, "Password of " + user + ": ");
+    private static String askTwice(Invocation invocation, String user) {
+        char[] password = ask(invocation, "Password of " + user + ": ");
         if (password.length == 0) {
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS, "empty password", "use --no-password to add a user without a password");
         }
-        char[] again = ask(line, "Type password of " + user + " again for confirmation: ");
+        char[] again = ask(invocation, "Type password of " + user + " again for confirmation: ");
         if (!Arrays.equals(password, again)) {
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS, "given passwords are different", "type the same password twice");
@@ -48,21 +48,21 @@ final class NewPassword {
     }
 
     /** Asks for a password. If there is no terminal, the prompt goes to standard output, as in etcdctl. */
-    private static char[] ask(Invocation line, String prompt) {
-        if (line.interactive()) {
-            return line.readSecret(prompt);
+    private static char[] ask(Invocation invocation, String prompt) {
+        if (invocation.interactive()) {
+            return invocation.readSecret(prompt);
         }
-        write(line, prompt);
+        write(invocation, prompt);
         try {
-            return line.readSecret("");
+            return invocation.readSecret("");
         } finally {
-            write(line, "\n");
+            write(invocation, "\n");
         }
     }
 
-    private static void write(Invocation line, String text) {
+    private static void write(Invocation invocation, String text) {
         try {
-            line.output().write(Bytes.of(text).unsafeArray());
+            invocation.output().write(Bytes.of(text).unsafeArray());
         } catch (IOException e) {
             Failure failure = Failure.of(ExitCode.IO, "cannot write to standard output: " + e.getMessage());
             throw new OperatorException(failure, e);

@@ -14,29 +14,30 @@ record NewUser(String name, Optional<String> password) {
      * Creates a user from {@code word}, which is {@code name} or {@code name:password}, and the flags. If a flag gives the
      * password or says that there is none, the whole word is the name, even with a colon.
      */
-    static NewUser of(Invocation line, String word) {
-        if (line.get(NewPassword.NONE)) {
+    static NewUser of(Invocation invocation, String word) {
+        if (invocation.get(NewPassword.NONE)) {
             return new NewUser(word, Optional.empty());
         }
-        Optional<String> given = line.get(NewPassword.GIVEN).filter(password -> !password.isEmpty());
+        Optional<String> given = invocation.get(NewPassword.GIVEN).filter(password -> !password.isEmpty());
         if (given.isPresent()) {
             return new NewUser(word, given);
         }
         int colon = word.indexOf(':');
         if (colon < 0) {
-            return warned(line, new NewUser(word, Optional.of(NewPassword.of(line, word))));
+            return warned(invocation, new NewUser(word, Optional.of(NewPassword.of(invocation, word))));
         }
         if (colon == 0) {
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS, "empty user name is not allowed", "use the form name:password");
         }
-        return warned(line, new NewUser(word.substring(0, colon), Optional.of(word.substring(colon + 1))));
+        return warned(invocation, new NewUser(word.substring(0, colon), Optional.of(word.substring(colon + 1))));
     }
 
     /** Warns about an empty password: etcd accepts it, and then anyone can log in with an empty password. */
-    private static NewUser warned(Invocation line, NewUser user) {
+    private static NewUser warned(Invocation invocation, NewUser user) {
         if (user.password().filter(String::isEmpty).isPresent()) {
-            line.note("Warning: the password of " + user.name() + " is empty, so anyone can log in as " + user.name());
+            invocation.note(
+                    "Warning: the password of " + user.name() + " is empty, so anyone can log in as " + user.name());
         }
         return user;
     }

@@ -26,11 +26,11 @@ record PermittedKeys(
                 Flag.bool("from-key", verb + " all keys that are greater than or equal to the key, in byte order"));
     }
 
-    KeyRange of(Values line) {
-        Bytes first = Bytes.of(line.get(key));
-        Optional<String> last = line.get(end);
-        boolean byPrefix = line.get(prefix);
-        boolean open = line.get(fromKey);
+    KeyRange of(Values values) {
+        Bytes first = Bytes.of(values.get(key));
+        Optional<String> last = values.get(end);
+        boolean byPrefix = values.get(prefix);
+        boolean open = values.get(fromKey);
         if (byPrefix && open) {
             throw refused("--from-key and --prefix flags are mutually exclusive", "use only one of the two flags");
         }
@@ -50,16 +50,16 @@ record PermittedKeys(
     }
 
     /** A hint if the key looks like a pattern or a directory, neither of which etcd supports. */
-    Optional<String> takenLiterally(Values line) {
-        String word = line.get(key);
+    Optional<String> takenLiterally(Values values) {
+        String word = values.get(key);
         boolean pattern = word.endsWith("*") || word.contains("/*/");
         boolean directory =
-                word.endsWith("/") && KeyRange.single(Bytes.of(word)).equals(of(line));
-        if (!pattern && !directory || line.get(end).isPresent()) {
+                word.endsWith("/") && KeyRange.single(Bytes.of(word)).equals(of(values));
+        if (!pattern && !directory || values.get(end).isPresent()) {
             return Optional.empty();
         }
         String meant = pattern ? word.substring(0, word.indexOf('*')) : word;
-        String taken = line.get(prefix) || line.get(fromKey)
+        String taken = values.get(prefix) || values.get(fromKey)
                 ? "the * in " + Quoting.of(word) + " is an ordinary character, not a wildcard"
                 : Quoting.of(word) + " is a single key" + (pattern ? ", not a pattern" : "");
         String prefixed = Quoting.of(meant);

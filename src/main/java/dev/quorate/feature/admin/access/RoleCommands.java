@@ -64,37 +64,37 @@ public record RoleCommands(Connections connections) implements CommandGroup {
         return CommandSpec.named(words, summary).group(AccessWords.GROUP).answeredByMembers();
     }
 
-    private void add(Invocation line) {
-        String role = line.get(NEW_ROLE);
-        line.print(ChangeView.ofRole(role, "created", access().addRole(role)));
+    private void add(Invocation invocation) {
+        String role = invocation.get(NEW_ROLE);
+        invocation.print(ChangeView.ofRole(role, "created", access().addRole(role)));
     }
 
-    private void delete(Invocation line) {
-        String role = line.get(AccessWords.ROLE);
-        line.print(ChangeView.ofRole(role, "deleted", access().deleteRole(role)));
+    private void delete(Invocation invocation) {
+        String role = invocation.get(AccessWords.ROLE);
+        invocation.print(ChangeView.ofRole(role, "deleted", access().deleteRole(role)));
     }
 
-    private void get(Invocation line) {
-        String role = line.get(AccessWords.ROLE);
-        line.print(new RoleView(role, access().permissionsOf(role)));
+    private void get(Invocation invocation) {
+        String role = invocation.get(AccessWords.ROLE);
+        invocation.print(new RoleView(role, access().permissionsOf(role)));
     }
 
-    private void list(Invocation line) {
-        line.print(new NamesView("role", access().roles()));
+    private void list(Invocation invocation) {
+        invocation.print(new NamesView("role", access().roles()));
     }
 
-    private void grant(Invocation line) {
-        String role = line.get(AccessWords.ROLE);
-        Permission permission = new Permission(line.get(TYPE), GRANTED.of(line));
-        GRANTED.takenLiterally(line).ifPresent(line::note);
-        line.print(ChangeView.ofRole(role, "updated", access().grantPermission(role, permission)));
+    private void grant(Invocation invocation) {
+        String role = invocation.get(AccessWords.ROLE);
+        Permission permission = new Permission(invocation.get(TYPE), GRANTED.of(invocation));
+        GRANTED.takenLiterally(invocation).ifPresent(invocation::note);
+        invocation.print(ChangeView.ofRole(role, "updated", access().grantPermission(role, permission)));
     }
 
-    private void revoke(Invocation line) {
-        String role = line.get(AccessWords.ROLE);
-        KeyRange range = REVOKED.of(line);
-        String key = line.get(REVOKED.key());
-        line.print(ChangeView.ofRevoked(role, key, range, access().revokePermission(role, range)));
+    private void revoke(Invocation invocation) {
+        String role = invocation.get(AccessWords.ROLE);
+        KeyRange range = REVOKED.of(invocation);
+        String key = invocation.get(REVOKED.key());
+        invocation.print(ChangeView.ofRevoked(role, key, range, access().revokePermission(role, range)));
     }
 
     private Access access() {

@@ -73,49 +73,49 @@ public record UserCommands(Connections connections, boolean asEtcdctl) implement
         return CommandSpec.named(words, summary).group(AccessWords.GROUP).answeredByMembers();
     }
 
-    private void add(Invocation line) {
-        NewUser user = NewUser.of(line, line.get(NEW_USER));
-        line.print(ChangeView.ofUser(user.name(), "created", user.add(access())));
+    private void add(Invocation invocation) {
+        NewUser user = NewUser.of(invocation, invocation.get(NEW_USER));
+        invocation.print(ChangeView.ofUser(user.name(), "created", user.add(access())));
     }
 
-    private void delete(Invocation line) {
-        String user = line.get(AccessWords.USER);
-        line.print(ChangeView.ofUser(user, "deleted", access().deleteUser(user)));
+    private void delete(Invocation invocation) {
+        String user = invocation.get(AccessWords.USER);
+        invocation.print(ChangeView.ofUser(user, "deleted", access().deleteUser(user)));
     }
 
-    private void get(Invocation line) {
-        String user = line.get(AccessWords.USER);
+    private void get(Invocation invocation) {
+        String user = invocation.get(AccessWords.USER);
         Access access = access();
         Access.Names roles = access.rolesOf(user);
-        if (line.get(DETAIL)) {
-            UserDetail.print(user, roles.names(), access, line);
+        if (invocation.get(DETAIL)) {
+            UserDetail.print(user, roles.names(), access, invocation);
             return;
         }
-        line.print(new UserView(user, roles));
+        invocation.print(new UserView(user, roles));
     }
 
-    private void list(Invocation line) {
+    private void list(Invocation invocation) {
         Access.Names users = access().users();
-        boolean withRoles = line.format() == OutputFormat.AUTO && !asEtcdctl;
-        line.print(withRoles ? new UserRolesView(access(), users) : new NamesView("user", users));
+        boolean withRoles = invocation.format() == OutputFormat.AUTO && !asEtcdctl;
+        invocation.print(withRoles ? new UserRolesView(access(), users) : new NamesView("user", users));
     }
 
-    private void changePassword(Invocation line) {
-        String user = line.get(AccessWords.USER_WITH_PASSWORD);
-        ResponseHeader header = access().changePassword(user, NewPassword.of(line, user));
-        line.print(ChangeView.ofPassword(user, header));
+    private void changePassword(Invocation invocation) {
+        String user = invocation.get(AccessWords.USER_WITH_PASSWORD);
+        ResponseHeader header = access().changePassword(user, NewPassword.of(invocation, user));
+        invocation.print(ChangeView.ofPassword(user, header));
     }
 
-    private void grantRole(Invocation line) {
-        String user = line.get(AccessWords.USER);
-        String role = line.get(AccessWords.ROLE);
-        line.print(ChangeView.ofGrant(user, role, "is granted to", access().grantRole(user, role)));
+    private void grantRole(Invocation invocation) {
+        String user = invocation.get(AccessWords.USER);
+        String role = invocation.get(AccessWords.ROLE);
+        invocation.print(ChangeView.ofGrant(user, role, "is granted to", access().grantRole(user, role)));
     }
 
-    private void revokeRole(Invocation line) {
-        String user = line.get(AccessWords.USER);
-        String role = line.get(AccessWords.ROLE);
-        line.print(ChangeView.ofGrant(user, role, "is revoked from", access().revokeRole(user, role)));
+    private void revokeRole(Invocation invocation) {
+        String user = invocation.get(AccessWords.USER);
+        String role = invocation.get(AccessWords.ROLE);
+        invocation.print(ChangeView.ofGrant(user, role, "is revoked from", access().revokeRole(user, role)));
     }
 
     private Access access() {

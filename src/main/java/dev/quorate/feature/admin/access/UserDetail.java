@@ -18,18 +18,18 @@ final class UserDetail {
      * In etcdctl's formats, prints a heading and one result for each role, as etcdctl does. In other formats, prints a single
      * result.
      */
-    static void print(String user, List<String> roles, Access access, Invocation line) {
-        if (together(line.format())) {
+    static void print(String user, List<String> roles, Access access, Invocation invocation) {
+        if (together(invocation.format())) {
             List<RoleView> views = roles.stream()
                     .map(role -> new RoleView(role, access.permissionsOf(role)))
                     .toList();
-            line.print(new UserDetailView(user, views));
+            invocation.print(new UserDetailView(user, views));
             return;
         }
-        line.print(new HeadingView("User: " + user));
+        invocation.print(new HeadingView("User: " + user));
         for (String role : roles) {
-            line.print(new HeadingView(""));
-            line.print(new RoleView(role, access.permissionsOf(role)));
+            invocation.print(new HeadingView(""));
+            invocation.print(new RoleView(role, access.permissionsOf(role)));
         }
     }
 

@@ -91,19 +91,19 @@ public record AdoptCommands(
                 .runs(this::adopt));
     }
 
-    private void adopt(Invocation line) throws IOException, InterruptedException {
-        String name = line.get(ClusterExchangeCommands.NEW_NAME);
-        requireHostsToCopyFrom(line);
+    private void adopt(Invocation invocation) throws IOException, InterruptedException {
+        String name = invocation.get(ClusterExchangeCommands.NEW_NAME);
+        requireHostsToCopyFrom(invocation);
         NewCluster newCluster = new NewCluster(new ClusterFiles(home.clusters()), RandomToken::next);
-        newCluster.requireFree(line, name);
-        Adoption adoption = new ClusterAdopter(connections, hosts).adopt(line);
-        adoption.remarks().forEach(line::note);
-        newCluster.write(line, adoption.spec(), "The cluster " + name + ", as found on its hosts.");
-        if (!line.get(ClusterFlags.PRINT) && !line.dryRun()) {
+        newCluster.requireFree(invocation, name);
+        Adoption adoption = new ClusterAdopter(connections, hosts).adopt(invocation);
+        adoption.remarks().forEach(invocation::note);
+        newCluster.write(invocation, adoption.spec(), "The cluster " + name + ", as found on its hosts.");
+        if (!invocation.get(ClusterFlags.PRINT) && !invocation.dryRun()) {
             remember(adoption);
-            saveConnection(line, adoption.spec());
-            rehearse(adoption).forEach(line::note);
-            line.note(next(line, name));
+            saveConnection(invocation, adoption.spec());
+            rehearse(adoption).forEach(invocation::note);
+            invocation.note(next(invocation, name));
         }
     }
 
@@ -115,14 +115,14 @@ public record AdoptCommands(
                 : List.of();
     }
 
-    private static String next(Invocation line, String name) {
-        return line.get(ADDRESSES).isEmpty()
+    private static String next(Invocation invocation, String name) {
+        return invocation.get(ADDRESSES).isEmpty()
                 ? "next: run 'cluster lint " + name + "', then 'cluster drift " + name + "'"
                 : "next: run 'recover " + name + "' to check the cluster's health, then 'cluster drift " + name + "'";
     }
 
-    private static void requireHostsToCopyFrom(Invocation line) {
-        if (line.get(COPY) && line.get(ADDRESSES).isEmpty()) {
+    private static void requireHostsToCopyFrom(Invocation invocation) {
+        if (invocation.get(COPY) && invocation.get(ADDRESSES).isEmpty()) {
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS,
                     "--copy-certificate requires --hosts",
@@ -147,30 +147,32 @@ public record AdoptCommands(
         }
     }
 
-    private void saveConnection(Invocation line, ClusterSpec spec) throws IOException, InterruptedException {
-        if (line.get(ADDRESSES).isEmpty()) {
+    private void saveConnection(Invocation invocation, ClusterSpec spec) throws IOException, InterruptedException {
+        if (invocation.get(ADDRESSES).isEmpty()) {
             saving.accept(spec.name(), UnaryOperator.identity());
             return;
         }
-        EtcdSettings.Tls tls = tls(line, spec).orElse(offered.apply(spec.name()).tls());
+        EtcdSettings.Tls tls =
+                tls(invocation, spec).orElse(offered.apply(spec.name()).tls());
         saving.accept(spec.name(), given -> given.withEndpoints(endpoints(spec)).withTls(tls));
         if (spec.tls().clients() == TlsMode.MUTUAL && tls.certificate().isEmpty()) {
-            line.note("the members require a client certificate; run the command again with --force, and with"
+            invocation.note("the members require a client certificate; run the command again with --force, and with"
                     + " either --copy-certificate or --cacert, --cert and --key");
         }
     }
 
     /** How to connect to a cluster that was found by SSH; empty to use the files of the session. */
-    private Optional<EtcdSettings.Tls> tls(Invocation line, ClusterSpec spec) throws IOException, InterruptedException {
+    private Optional<EtcdSettings.Tls> tls(Invocation invocation, ClusterSpec spec)
+            throws IOException, InterruptedException {
 
-        if (spec.tls().clients() != TlsMode.MUTUAL || !(line.get(COPY) || needsCopy(spec))) {
+        if (spec.tls().clients() != TlsMode.MUTUAL || !(invocation.get(COPY) || needsCopy(spec))) {
             return ClientSettings.withoutFiles(spec);
         }
         Path directory = home.cluster(spec.name());
-        EtcdSettings.Tls copied = new MemberLogin(spec, directory).copy(hosts, line.get(ADDRESSES));
+        EtcdSettings.Tls copied = new MemberLogin(spec, directory).copy(hosts, invocation.get(ADDRESSES));
         String whose =
                 MemberOwner.of(spec).issuer() == MemberOwner.Issuer.KUBEADM ? "kubeadm's health checks" : "a member";
-        line.note("copied the certificate and key of " + whose + " to " + directory);
+        invocation.note("copied the certificate and key of " + whose + " to " + directory);
         return Optional.of(copied);
     }
 

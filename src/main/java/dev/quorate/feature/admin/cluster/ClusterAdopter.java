@@ -31,24 +31,24 @@ record ClusterAdopter(Connections connections, ClusterHosts hosts) {
 
     private static final Duration LONGEST_LOOK = Duration.ofSeconds(10);
 
-    Adoption adopt(Values line) throws InterruptedException {
+    Adoption adopt(Values values) throws InterruptedException {
         SshSpec ssh =
-                line.get(ClusterFlags.SSH_USER).map(SshSpec.UNSET::withUser).orElse(SshSpec.UNSET);
-        SshSpec once = line.get(AdoptCommands.ACCEPT_NEW) ? ssh.acceptingNew() : ssh;
-        String name = line.get(ClusterExchangeCommands.NEW_NAME);
-        List<String> addresses = line.get(AdoptCommands.ADDRESSES);
+                values.get(ClusterFlags.SSH_USER).map(SshSpec.UNSET::withUser).orElse(SshSpec.UNSET);
+        SshSpec once = values.get(AdoptCommands.ACCEPT_NEW) ? ssh.acceptingNew() : ssh;
+        String name = values.get(ClusterExchangeCommands.NEW_NAME);
+        List<String> addresses = values.get(AdoptCommands.ADDRESSES);
         if (!addresses.isEmpty()) {
             try (ClusterHosts.Hosts open = hosts.open(
                     ClusterSpec.of(name, HostAdopter.unnamed(addresses)).withSsh(once))) {
-                return new HostAdopter(open::of, line.get(AdoptCommands.UNIT), ssh).adopt(name, addresses);
+                return new HostAdopter(open::of, values.get(AdoptCommands.UNIT), ssh).adopt(name, addresses);
             }
         }
         ClusterState state = state();
         List<Member> members = state.members().stream().map(MemberState::member).toList();
-        List<NodeSpec> nodes = Adopter.nodes(members, ways(state, line));
+        List<NodeSpec> nodes = Adopter.nodes(members, ways(state, values));
         try (ClusterHosts.Hosts open = hosts.open(ClusterSpec.of(name, nodes).withSsh(once))) {
             Adoption adoption = new Adopter(open::of)
-                    .adopt(nodes, new Adopter.Request(name, version(state), line.get(AdoptCommands.UNIT), ssh));
+                    .adopt(nodes, new Adopter.Request(name, version(state), values.get(AdoptCommands.UNIT), ssh));
             return connections
                     .settings()
                     .tls()
@@ -109,9 +109,9 @@ record ClusterAdopter(Connections connections, ClusterHosts hosts) {
         }
     }
 
-    private static Map<String, String> ways(ClusterState state, Values line) {
+    private static Map<String, String> ways(ClusterState state, Values values) {
         Map<String, String> ways = reached(state);
-        for (String word : line.get(AdoptCommands.HOSTS)) {
+        for (String word : values.get(AdoptCommands.HOSTS)) {
             int equals = word.indexOf('=');
             if (equals <= 0 || equals == word.length() - 1) {
                 throw OperatorException.of(

@@ -117,8 +117,9 @@ public final class ClusterCommands implements CommandGroup {
                 .example("cluster guard prod")
                 .flags(RollingFlags.OUTAGE, RollingFlags.SOAK, PlanHash.APPROVE)
                 .details(ClusterHelp.GUARD)
-                .runs(line ->
-                        operations.get().run(line, choice.cluster(line), new GuardCluster(RollingFlags.rules(line))));
+                .runs(invocation -> operations
+                        .get()
+                        .run(invocation, choice.cluster(invocation), new GuardCluster(RollingFlags.rules(invocation))));
     }
 
     /** A command {@code cluster WORD} that works on the hosts of a cluster. */
@@ -132,25 +133,25 @@ public final class ClusterCommands implements CommandGroup {
                 .flags(ClusterChoice.FILE, SudoFlags.FILE, SudoFlags.ENVIRONMENT);
     }
 
-    private void plan(Invocation line) {
-        KnownCluster cluster = choice.cluster(line);
-        cluster.remarks().forEach(line::note);
-        operations.get().show(line, cluster, new ClusterUp(options(line)), line.get(FULL));
+    private void plan(Invocation invocation) {
+        KnownCluster cluster = choice.cluster(invocation);
+        cluster.remarks().forEach(invocation::note);
+        operations.get().show(invocation, cluster, new ClusterUp(options(invocation)), invocation.get(FULL));
     }
 
-    private PlanOptions options(Invocation line) {
+    private PlanOptions options(Invocation invocation) {
         return new PlanOptions(
-                line.get(MemberChanges.PARK),
-                line.get(RollingFlags.OUTAGE),
-                passphrases.get().once(line));
+                invocation.get(MemberChanges.PARK),
+                invocation.get(RollingFlags.OUTAGE),
+                passphrases.get().once(invocation));
     }
 
-    private void drift(Invocation line) {
-        KnownCluster cluster = choice.cluster(line);
+    private void drift(Invocation invocation) {
+        KnownCluster cluster = choice.cluster(invocation);
         PlanReport report = operations.get().preview(cluster, new ClusterUp(PlanOptions.NONE));
-        DriftView drift = DriftView.of(report, cluster.spec(), line.get(FULL));
-        line.print(drift);
-        drift.remark().ifPresent(line::note);
+        DriftView drift = DriftView.of(report, cluster.spec(), invocation.get(FULL));
+        invocation.print(drift);
+        drift.remark().ifPresent(invocation::note);
         requireAgreement(drift, report, cluster.document().file());
     }
 
@@ -170,10 +171,10 @@ public final class ClusterCommands implements CommandGroup {
         }
     }
 
-    private void up(Invocation line) throws Exception {
-        KnownCluster cluster = choice.cluster(line);
-        cluster.remarks().forEach(line::note);
-        apply(line, cluster, orderOf(cluster));
+    private void up(Invocation invocation) throws Exception {
+        KnownCluster cluster = choice.cluster(invocation);
+        cluster.remarks().forEach(invocation::note);
+        apply(invocation, cluster, orderOf(cluster));
     }
 
     private static ChangeOrder orderOf(KnownCluster cluster) {
@@ -182,7 +183,7 @@ public final class ClusterCommands implements CommandGroup {
     }
 
     /** @throws OperatorException if {@code order} was given for another cluster file, whose changes this one would undo */
-    void apply(Invocation line, KnownCluster cluster, ChangeOrder order) throws Exception {
+    void apply(Invocation invocation, KnownCluster cluster, ChangeOrder order) throws Exception {
         if (!order.isSameAs(orderOf(cluster))) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
@@ -191,42 +192,44 @@ public final class ClusterCommands implements CommandGroup {
                     "specify the original file with --file; or, to apply this file instead, run 'cluster"
                             + " abort' and then 'cluster up'");
         }
-        new RollingChange(operations.get(), order).run(line, cluster, new ClusterUp(options(line), this::arrive), true);
+        new RollingChange(operations.get(), order)
+                .run(invocation, cluster, new ClusterUp(options(invocation), this::arrive), true);
     }
 
-    private void arrive(Invocation line, KnownCluster cluster) throws Exception {
+    private void arrive(Invocation invocation, KnownCluster cluster) throws Exception {
         String name = cluster.spec().name();
         contexts.get()
                 .use(name, operations.get().connection(cluster))
-                .ifPresent(before ->
-                        line.note("switched from " + before + " to " + name + "; to switch back, run: use " + before));
-        status.run(line);
+                .ifPresent(before -> invocation.note(
+                        "switched from " + before + " to " + name + "; to switch back, run: use " + before));
+        status.run(invocation);
     }
 
-    private void restart(Invocation line) throws Exception {
-        KnownCluster cluster = choice.cluster(line);
-        RestartMembers restart = new RestartMembers(cluster.members(line.get(MEMBERS)), RollingFlags.rules(line));
+    private void restart(Invocation invocation) throws Exception {
+        KnownCluster cluster = choice.cluster(invocation);
+        RestartMembers restart =
+                new RestartMembers(cluster.members(invocation.get(MEMBERS)), RollingFlags.rules(invocation));
         ChangeOrder order = new ChangeOrder(
                 ChangeOrder.Kind.RESTART,
                 List.copyOf(restart.members()),
                 restart.rules().soak());
-        new RollingChange(operations.get(), order).run(line, cluster, restart, true);
+        new RollingChange(operations.get(), order).run(invocation, cluster, restart, true);
     }
 
-    void resumeRestart(Invocation line, KnownCluster cluster, ChangeOrder order) throws Exception {
-        RestartMembers restart = new RestartMembers(cluster.members(order.arguments()), order.rules(line), true);
-        new RollingChange(operations.get(), order).run(line, cluster, restart, true);
+    void resumeRestart(Invocation invocation, KnownCluster cluster, ChangeOrder order) throws Exception {
+        RestartMembers restart = new RestartMembers(cluster.members(order.arguments()), order.rules(invocation), true);
+        new RollingChange(operations.get(), order).run(invocation, cluster, restart, true);
     }
 
-    private void down(Invocation line) throws Exception {
-        KnownCluster cluster = choice.cluster(line);
+    private void down(Invocation invocation) throws Exception {
+        KnownCluster cluster = choice.cluster(invocation);
         ClusterDown down = new ClusterDown(
                 cluster.spec(),
-                line.get(MEMBER).map(cluster::member),
-                line.get(PURGE),
+                invocation.get(MEMBER).map(cluster::member),
+                invocation.get(PURGE),
                 snapshots,
                 name -> contexts.get().forget(name));
-        down.requireOthers(line.get(LAST));
-        operations.get().run(line, cluster, down);
+        down.requireOthers(invocation.get(LAST));
+        operations.get().run(invocation, cluster, down);
     }
 }

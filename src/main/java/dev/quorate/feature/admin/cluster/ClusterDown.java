@@ -161,7 +161,7 @@ record ClusterDown(
     }
 
     @Override
-    public void done(Invocation line, KnownCluster cluster, PlanReport report) {
+    public void done(Invocation invocation, KnownCluster cluster, PlanReport report) {
         if (member.isEmpty() && report.obstacles().none()) {
             gone.accept(spec.name());
         }

@@ -91,27 +91,28 @@ public final class ClusterExchangeCommands implements CommandGroup {
                         .runs(this::export));
     }
 
-    private void importHosts(Invocation line) throws IOException, InterruptedException {
-        String name = line.get(NEW_NAME);
-        newCluster.requireFree(line, name);
-        ClusterImport.Result imported = importing.read(line, newCluster);
-        imported.remarks().forEach(line::note);
+    private void importHosts(Invocation invocation) throws IOException, InterruptedException {
+        String name = invocation.get(NEW_NAME);
+        newCluster.requireFree(invocation, name);
+        ClusterImport.Result imported = importing.read(invocation, newCluster);
+        imported.remarks().forEach(invocation::note);
         newCluster.write(
-                line,
+                invocation,
                 imported.spec(),
-                "The cluster " + name + ".\nIts members were imported from " + ClusterImport.origin(line) + ".");
-        if (!line.get(ClusterFlags.PRINT)) {
-            line.note("next: run 'cluster lint " + name + "', then 'cluster plan " + name + "'");
+                "The cluster " + name + ".\nIts members were imported from " + ClusterImport.origin(invocation) + ".");
+        if (!invocation.get(ClusterFlags.PRINT)) {
+            invocation.note("next: run 'cluster lint " + name + "', then 'cluster plan " + name + "'");
         }
     }
 
-    private void export(Invocation line) throws IOException {
-        ClusterSpec spec = choice.read(line).spec();
+    private void export(Invocation invocation) throws IOException {
+        ClusterSpec spec = choice.read(invocation).spec();
         ClusterDirectory kept = new ClusterDirectory(home.cluster(spec.name()));
         PkiStore store = PkiStore.at(kept.pki(), Clock.systemUTC());
-        String text = line.get(WHAT)
+        String text = invocation
+                .get(WHAT)
                 .write(spec, ClientSettings.of(spec, kept, store, wayIn).tls());
-        line.output().write(text.getBytes(StandardCharsets.UTF_8));
-        line.output().flush();
+        invocation.output().write(text.getBytes(StandardCharsets.UTF_8));
+        invocation.output().flush();
     }
 }

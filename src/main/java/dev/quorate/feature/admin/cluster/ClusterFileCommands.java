@@ -70,41 +70,41 @@ public final class ClusterFileCommands implements CommandGroup {
                         .example("quorum table")
                         .alias("cluster quorum-table")
                         .flags(UP_TO)
-                        .runs(line -> line.print(QuorumTable.upTo(line.get(UP_TO)))));
+                        .runs(invocation -> invocation.print(QuorumTable.upTo(invocation.get(UP_TO)))));
     }
 
     private static CommandSpec.Builder declare(String words, String summary) {
         return CommandSpec.named(words, summary).group(GROUP);
     }
 
-    private void init(Invocation line) throws IOException, InterruptedException {
-        InitRequest request = InitRequest.of(line, newCluster);
-        ClusterSpec spec = newCluster.design(line, request.name(), request.members());
-        ClusterDocument document = newCluster.write(line, spec, request.heading());
+    private void init(Invocation invocation) throws IOException, InterruptedException {
+        InitRequest request = InitRequest.of(invocation, newCluster);
+        ClusterSpec spec = newCluster.design(invocation, request.name(), request.members());
+        ClusterDocument document = newCluster.write(invocation, spec, request.heading());
         FindingsView report = new FindingsView(findings(document, NameResolver.OFF), "no problems found");
-        line.note("lint: " + report.summary());
-        if (!line.get(ClusterFlags.PRINT)) {
-            line.note("next: run 'cluster lint " + spec.name() + "', then 'cluster plan " + spec.name() + "'");
+        invocation.note("lint: " + report.summary());
+        if (!invocation.get(ClusterFlags.PRINT)) {
+            invocation.note("next: run 'cluster lint " + spec.name() + "', then 'cluster plan " + spec.name() + "'");
         }
     }
 
-    private void list(Invocation line) {
-        line.print(ClusterList.of(choice.files()));
+    private void list(Invocation invocation) {
+        invocation.print(ClusterList.of(choice.files()));
     }
 
-    private void show(Invocation line) {
-        ClusterSpec spec = choice.read(line).spec();
-        if (line.get(MEMBER).isPresent()) {
-            line.print(new MemberFileView(
-                    spec, MemberFileView.member(spec, line.get(MEMBER).get())));
+    private void show(Invocation invocation) {
+        ClusterSpec spec = choice.read(invocation).spec();
+        if (invocation.get(MEMBER).isPresent()) {
+            invocation.print(new MemberFileView(
+                    spec, MemberFileView.member(spec, invocation.get(MEMBER).get())));
         } else {
-            line.print(ClusterOverview.of(spec));
+            invocation.print(ClusterOverview.of(spec));
         }
     }
 
-    private void lint(Invocation line) throws InterruptedException {
-        FindingsView report = report(choice.read(line), line.get(OFFLINE) ? NameResolver.OFF : resolver);
-        line.print(report);
+    private void lint(Invocation invocation) throws InterruptedException {
+        FindingsView report = report(choice.read(invocation), invocation.get(OFFLINE) ? NameResolver.OFF : resolver);
+        invocation.print(report);
         report.requireNoBlocker();
     }
 

@@ -45,27 +45,31 @@ record ClusterImport(Host local) {
     record Result(ClusterSpec spec, List<String> remarks) {}
 
     /** @param newCluster adds the settings if the source contains only hosts */
-    Result read(Invocation line, NewCluster newCluster) throws IOException, InterruptedException {
-        if (asksHcloud(line)) {
-            return hosts(HcloudServers.parse(servers(line.get(ClusterExchangeCommands.SELECTOR))), line, newCluster);
+    Result read(Invocation invocation, NewCluster newCluster) throws IOException, InterruptedException {
+        if (asksHcloud(invocation)) {
+            return hosts(
+                    HcloudServers.parse(servers(invocation.get(ClusterExchangeCommands.SELECTOR))),
+                    invocation,
+                    newCluster);
         }
-        String source = line.get(ClusterExchangeCommands.SOURCE)
-                .orElseThrow(() -> noSource(line.get(ClusterExchangeCommands.NEW_NAME)));
+        String source = invocation
+                .get(ClusterExchangeCommands.SOURCE)
+                .orElseThrow(() -> noSource(invocation.get(ClusterExchangeCommands.NEW_NAME)));
         if (!source.equals(STANDARD_INPUT) && Files.isDirectory(Path.of(source))) {
-            return files(new MemberFiles(Path.of(source)), line, newCluster);
+            return files(new MemberFiles(Path.of(source)), invocation, newCluster);
         }
         boolean piped = source.equals(STANDARD_INPUT);
-        String text = text(origin(line), piped ? standardInput(line) : bytes(Path.of(source)));
-        Optional<ImportFormats.Kind> kind = line.get(ClusterExchangeCommands.KIND);
+        String text = text(origin(invocation), piped ? standardInput(invocation) : bytes(Path.of(source)));
+        Optional<ImportFormats.Kind> kind = invocation.get(ClusterExchangeCommands.KIND);
         if (kind.isEmpty() && MemberFiles.isOne(FileText.beginning(text))) {
             MemberFiles files = piped
                     ? new MemberFiles(Path.of("standard input"), Optional.of(text))
                     : new MemberFiles(Path.of(source));
-            return files(files, line, newCluster);
+            return files(files, invocation, newCluster);
         }
         return hosts(
-                ImportFormats.read(source, text, kind, line.get(ClusterExchangeCommands.ANSIBLE_GROUP)),
-                line,
+                ImportFormats.read(source, text, kind, invocation.get(ClusterExchangeCommands.ANSIBLE_GROUP)),
+                invocation,
                 newCluster);
     }
 
@@ -78,44 +82,46 @@ record ClusterImport(Host local) {
                         : "specify a file, a directory, - for standard input, or --hcloud");
     }
 
-    private static Result hosts(Imported imported, Invocation line, NewCluster newCluster) {
-        String name = line.get(ClusterExchangeCommands.NEW_NAME);
+    private static Result hosts(Imported imported, Invocation invocation, NewCluster newCluster) {
+        String name = invocation.get(ClusterExchangeCommands.NEW_NAME);
         return new Result(
-                CommonSsh.lifted(newCluster.design(line, name, required(origin(line), imported))),
+                CommonSsh.lifted(newCluster.design(invocation, name, required(origin(invocation), imported))),
                 Stream.concat(imported.notes().stream(), first(imported.mistakes()).stream())
                         .toList());
     }
 
     /** Members' own files contain all settings, except where etcd comes from and which user logs in by SSH. */
-    private static Result files(MemberFiles source, Invocation line, NewCluster newCluster) {
-        if (line.get(ClusterFlags.LIKE).isPresent()) {
+    private static Result files(MemberFiles source, Invocation invocation, NewCluster newCluster) {
+        if (invocation.get(ClusterFlags.LIKE).isPresent()) {
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS,
                     "--like cannot be used with " + source.source()
                             + ", because the members' files already contain their settings",
                     "run the command without --like");
         }
-        SshSpec ssh =
-                line.get(ClusterFlags.SSH_USER).map(SshSpec.UNSET::withUser).orElse(SshSpec.UNSET);
-        String name = line.get(ClusterExchangeCommands.NEW_NAME);
-        Adoption adoption = source.adopt(name, line.get(ClusterFlags.ETCD_VERSION), ssh);
+        SshSpec ssh = invocation
+                .get(ClusterFlags.SSH_USER)
+                .map(SshSpec.UNSET::withUser)
+                .orElse(SshSpec.UNSET);
+        String name = invocation.get(ClusterExchangeCommands.NEW_NAME);
+        Adoption adoption = source.adopt(name, invocation.get(ClusterFlags.ETCD_VERSION), ssh);
         return new Result(newCluster.distinct(adoption.spec()), adoption.remarks());
     }
 
-    private static boolean asksHcloud(Values line) {
-        return line.get(ClusterExchangeCommands.HCLOUD)
-                || line.get(ClusterExchangeCommands.SELECTOR).isPresent();
+    private static boolean asksHcloud(Values values) {
+        return values.get(ClusterExchangeCommands.HCLOUD)
+                || values.get(ClusterExchangeCommands.SELECTOR).isPresent();
     }
 
     /** The source of the members, for the heading of the file. */
-    static String origin(Values line) {
-        if (asksHcloud(line)) {
+    static String origin(Values values) {
+        if (asksHcloud(values)) {
             return "hcloud"
-                    + line.get(ClusterExchangeCommands.SELECTOR)
+                    + values.get(ClusterExchangeCommands.SELECTOR)
                             .map(labels -> ", labels " + labels)
                             .orElse("");
         }
-        String source = line.get(ClusterExchangeCommands.SOURCE).orElse(STANDARD_INPUT);
+        String source = values.get(ClusterExchangeCommands.SOURCE).orElse(STANDARD_INPUT);
         return source.equals(STANDARD_INPUT) ? "standard input" : source;
     }
 
@@ -147,9 +153,9 @@ record ClusterImport(Host local) {
         return text;
     }
 
-    private static byte[] standardInput(Invocation line) {
+    private static byte[] standardInput(Invocation invocation) {
         try {
-            return SmallFile.read(line.input());
+            return SmallFile.read(invocation.input());
         } catch (IOException e) {
             throw OperatorException.of(ExitCode.IO, "cannot read standard input: " + e.getMessage());
         }

@@ -18,35 +18,37 @@ import java.util.Optional;
  */
 record InitRequest(String name, List<NodeSpec> members, Optional<Example> like) {
 
-    static InitRequest of(Invocation line, NewCluster newCluster) {
-        InitQuestions questions = new InitQuestions(line);
-        Optional<Example> like = line.get(ClusterFlags.LIKE);
-        String name = name(line, questions, like);
-        newCluster.requireFree(line, name);
-        List<NodeSpec> members =
-                line.get(ClusterFlags.MEMBERS).stream().map(InitRequest::member).toList();
+    static InitRequest of(Invocation invocation, NewCluster newCluster) {
+        InitQuestions questions = new InitQuestions(invocation);
+        Optional<Example> like = invocation.get(ClusterFlags.LIKE);
+        String name = name(invocation, questions, like);
+        newCluster.requireFree(invocation, name);
+        List<NodeSpec> members = invocation.get(ClusterFlags.MEMBERS).stream()
+                .map(InitRequest::member)
+                .toList();
         if (members.isEmpty() && like.isEmpty()) {
-            members = asked(line, questions);
+            members = asked(invocation, questions);
         }
         return new InitRequest(name, members, like);
     }
 
-    private static String name(Invocation line, InitQuestions questions, Optional<Example> like) {
-        return line.get(ClusterFlags.NEW_NAME)
+    private static String name(Invocation invocation, InitQuestions questions, Optional<Example> like) {
+        return invocation
+                .get(ClusterFlags.NEW_NAME)
                 .or(() -> like.map(example -> example.spec().name()))
                 .orElseGet(() -> {
                     requirePerson(
-                            line,
+                            invocation,
                             "the new cluster has no name",
                             "specify a name: cluster init NAME --member etcd1=10.0.0.1 ...");
                     return questions.name();
                 });
     }
 
-    private static List<NodeSpec> asked(Invocation line, InitQuestions questions) {
+    private static List<NodeSpec> asked(Invocation invocation, InitQuestions questions) {
         String hint = "specify the members with --member etcd1=10.0.0.1 --member etcd2=10.0.0.2 ..., or use"
                 + " --like 000 to copy the members of an example";
-        requirePerson(line, "the new cluster has no members", hint);
+        requirePerson(invocation, "the new cluster has no members", hint);
         List<NodeSpec> members = questions.members();
         if (members.isEmpty()) {
             throw OperatorException.of(ExitCode.INVALID_INPUT, "the new cluster has no members", hint);
@@ -54,8 +56,8 @@ record InitRequest(String name, List<NodeSpec> members, Optional<Example> like) 
         return members;
     }
 
-    private static void requirePerson(Invocation line, String what, String hint) {
-        if (!line.interactive()) {
+    private static void requirePerson(Invocation invocation, String what, String hint) {
+        if (!invocation.interactive()) {
             throw OperatorException.of(ExitCode.BAD_ARGUMENTS, what, hint);
         }
     }
@@ -77,21 +79,21 @@ record InitRequest(String name, List<NodeSpec> members, Optional<Example> like) 
     /** Asks at the terminal for what a new cluster needs. */
     private static final class InitQuestions {
 
-        private final Invocation line;
+        private final Invocation invocation;
 
-        InitQuestions(Invocation line) {
-            this.line = line;
+        InitQuestions(Invocation invocation) {
+            this.invocation = invocation;
         }
 
         String name() {
-            String name = line.readLine("name of the cluster [prod]: ").strip();
+            String name = invocation.readLine("name of the cluster [prod]: ").strip();
             return name.isEmpty() ? "prod" : name;
         }
 
         private void take(NodeSpec member, List<NodeSpec> members) {
             for (NodeSpec before : members) {
                 if (before.name().equals(member.name()) || before.address().equals(member.address())) {
-                    line.note("member " + before.name() + " with address " + before.address()
+                    invocation.note("member " + before.name() + " with address " + before.address()
                             + " was already entered; each member needs a unique name and a unique address");
                     return;
                 }
@@ -101,17 +103,17 @@ record InitRequest(String name, List<NodeSpec> members, Optional<Example> like) 
 
         /** Reads members until an empty line. A table can be pasted. */
         List<NodeSpec> members() {
-            line.note("enter one member per line as NAME ADDRESS [HOST], where HOST is the SSH host; enter an"
+            invocation.note("enter one member per line as NAME ADDRESS [HOST], where HOST is the SSH host; enter an"
                     + " empty line to finish");
             List<NodeSpec> members = new ArrayList<>();
             while (true) {
-                String text = line.readLine("member " + (members.size() + 1) + ": ");
+                String text = invocation.readLine("member " + (members.size() + 1) + ": ");
                 if (text.isBlank()) {
                     return members;
                 }
                 Imported result = HostTable.parse(text);
                 if (result.members().isEmpty()) {
-                    line.note("\"" + text.strip() + "\" does not have the form \"NAME ADDRESS [HOST]\"");
+                    invocation.note("\"" + text.strip() + "\" does not have the form \"NAME ADDRESS [HOST]\"");
                 }
                 result.members().forEach(member -> take(member, members));
             }

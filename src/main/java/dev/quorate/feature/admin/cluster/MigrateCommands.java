@@ -40,7 +40,7 @@ record MigrateCommands(MemberChanges changes) implements CommandGroup {
                 .group("Cluster")
                 .longRunning()
                 .effect(Effect.DESTROYS)
-                .changes(line -> changes.choice().target(line.get(ClusterChoice.FILE), name(line)))
+                .changes(values -> changes.choice().target(values.get(ClusterChoice.FILE), name(values)))
                 .details("""
                     Moves one member at a time, in the same way as 'member replace NAME --host ADDRESS'. The member is removed from its old host, joins the cluster on the new host, and copies the data from the other members. The next member is moved when all members are healthy. The cluster file is updated. If the command is interrupted, run it again. Members that have already moved are skipped.
 
@@ -53,14 +53,14 @@ record MigrateCommands(MemberChanges changes) implements CommandGroup {
     }
 
     /** The last word, if it is not a member with an address. */
-    private static Optional<String> name(Values line) {
-        List<String> words = line.get(MEMBERS);
+    private static Optional<String> name(Values values) {
+        List<String> words = values.get(MEMBERS);
         return words.isEmpty() || words.getLast().indexOf('=') >= 0 ? Optional.empty() : Optional.of(words.getLast());
     }
 
-    private static MemberMigration migration(Values line) {
-        List<String> words = line.get(MEMBERS);
-        List<String> members = words.subList(0, words.size() - (name(line).isPresent() ? 1 : 0));
+    private static MemberMigration migration(Values values) {
+        List<String> words = values.get(MEMBERS);
+        List<String> members = words.subList(0, words.size() - (name(values).isPresent() ? 1 : 0));
         if (members.isEmpty()) {
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS,
@@ -70,33 +70,34 @@ record MigrateCommands(MemberChanges changes) implements CommandGroup {
         return MemberMigration.of(members.stream().map(NodeSpec::parse).toList());
     }
 
-    private void migrate(Invocation line) throws Exception {
-        MemberMigration migration = migration(line);
-        PlanOptions options = changes.options(line);
-        List<String> open = migration.open(changes.choice().cluster(line, name(line)));
+    private void migrate(Invocation invocation) throws Exception {
+        MemberMigration migration = migration(invocation);
+        PlanOptions options = changes.options(invocation);
+        List<String> open = migration.open(changes.choice().cluster(invocation, name(invocation)));
         if (open.isEmpty()) {
-            line.note("these members are already on their new hosts");
+            invocation.note("these members are already on their new hosts");
         }
         for (String member : open) {
-            move(line, migration, member, options);
+            move(invocation, migration, member, options);
         }
-        if (line.dryRun() && open.size() > 1) {
-            line.note(
+        if (invocation.dryRun() && open.size() > 1) {
+            invocation.note(
                     "approve only the first hash; the hash of each later plan changes after the previous plan has run");
         }
     }
 
-    private void move(Invocation line, MemberMigration migration, String member, PlanOptions options) throws Exception {
-        KnownCluster before = changes.choice().cluster(line, name(line));
+    private void move(Invocation invocation, MemberMigration migration, String member, PlanOptions options)
+            throws Exception {
+        KnownCluster before = changes.choice().cluster(invocation, name(invocation));
         MemberOwner.require(OwnerTask.MOVE, before.spec());
         RollingChange.requireNone(changes.operations().get(), before);
         KnownCluster moved = migration.to(before, member);
         NodeSpec wanted = moved.member(member);
-        line.note("%s will move to %s".formatted(member, wanted.address()));
+        invocation.note("%s will move to %s".formatted(member, wanted.address()));
         ReplaceMember replacement =
                 new ReplaceMember("cluster migrate", before.member(member), wanted, options, changes.snapshots());
-        changes.operations().get().run(line, moved, replacement);
-        changes.updateConnection(line, moved);
-        changes.backups().get().run(line, moved, member);
+        changes.operations().get().run(invocation, moved, replacement);
+        changes.updateConnection(invocation, moved);
+        changes.backups().get().run(invocation, moved, member);
     }
 }

@@ -30,14 +30,15 @@ record NewCluster(ClusterFiles files, Supplier<String> tokens) {
      * A cluster of {@code members} with the settings that the line starts from. If {@code members} is empty, the
      * example's members are used.
      */
-    ClusterSpec design(Invocation line, String name, List<NodeSpec> members) {
-        Optional<Example> like = line.get(ClusterFlags.LIKE);
+    ClusterSpec design(Invocation invocation, String name, List<NodeSpec> members) {
+        Optional<Example> like = invocation.get(ClusterFlags.LIKE);
         ClusterSpec base = like.map(Example::spec).orElseGet(() -> ClusterSpec.of(name, members));
         ClusterSpec named = base.named(name).withToken(tokens.get());
         ClusterSpec spec = members.isEmpty() ? named : named.withMembers(members);
-        ClusterSpec versioned = spec.withEtcd(
-                spec.etcd().withVersion(line.get(ClusterFlags.ETCD_VERSION).orElseGet(() -> best(spec))));
-        return line.get(ClusterFlags.SSH_USER)
+        ClusterSpec versioned = spec.withEtcd(spec.etcd()
+                .withVersion(invocation.get(ClusterFlags.ETCD_VERSION).orElseGet(() -> best(spec))));
+        return invocation
+                .get(ClusterFlags.SSH_USER)
                 .map(user -> versioned.withSsh(versioned.ssh().withUser(user)))
                 .orElse(versioned);
     }
@@ -55,14 +56,17 @@ record NewCluster(ClusterFiles files, Supplier<String> tokens) {
     }
 
     /** The file that the line writes for the cluster {@code name}. */
-    Path target(Invocation line, String name) {
-        return line.get(ClusterChoice.FILE).orElseGet(() -> files.of(name)).toAbsolutePath();
+    Path target(Invocation invocation, String name) {
+        return invocation
+                .get(ClusterChoice.FILE)
+                .orElseGet(() -> files.of(name))
+                .toAbsolutePath();
     }
 
     /** Fails if the file already exists and may not be replaced. Called before the operator is asked anything. */
-    void requireFree(Invocation line, String name) {
-        Path file = target(line, name);
-        if (Files.exists(file) && !line.get(ClusterFlags.FORCE) && !line.get(ClusterFlags.PRINT)) {
+    void requireFree(Invocation invocation, String name) {
+        Path file = target(invocation, name);
+        if (Files.exists(file) && !invocation.get(ClusterFlags.FORCE) && !invocation.get(ClusterFlags.PRINT)) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
                     file + " already exists",
@@ -71,21 +75,21 @@ record NewCluster(ClusterFiles files, Supplier<String> tokens) {
     }
 
     /** Writes {@code spec} to the target of the line, with {@code heading} at the top. */
-    ClusterDocument write(Invocation line, ClusterSpec spec, String heading) throws IOException {
-        Path file = target(line, spec.name());
+    ClusterDocument write(Invocation invocation, ClusterSpec spec, String heading) throws IOException {
+        Path file = target(invocation, spec.name());
         String text = SpecWriter.write(spec, heading);
         ClusterDocument document = ClusterDocument.parse(file, text);
-        if (line.get(ClusterFlags.PRINT)) {
-            line.output().write(text.getBytes(StandardCharsets.UTF_8));
-            line.output().flush();
+        if (invocation.get(ClusterFlags.PRINT)) {
+            invocation.output().write(text.getBytes(StandardCharsets.UTF_8));
+            invocation.output().flush();
             return document;
         }
-        if (line.dryRun()) {
-            line.note("would write " + file);
+        if (invocation.dryRun()) {
+            invocation.note("would write " + file);
             return document;
         }
-        ClusterFile.write(file, text, line.get(ClusterFlags.FORCE));
-        line.note("wrote " + file);
+        ClusterFile.write(file, text, invocation.get(ClusterFlags.FORCE));
+        invocation.note("wrote " + file);
         return document;
     }
 }

@@ -49,23 +49,23 @@ record ResizeCommands(MemberChanges changes) implements CommandGroup {
                         .runs(this::shrink));
     }
 
-    private void grow(Invocation line) throws Exception {
-        NodeSpec member = NodeSpec.parse(line.get(NEW_MEMBER));
-        KnownCluster cluster = changes.choice().cluster(line);
+    private void grow(Invocation invocation) throws Exception {
+        NodeSpec member = NodeSpec.parse(invocation.get(NEW_MEMBER));
+        KnownCluster cluster = changes.choice().cluster(invocation);
         MemberOwner.require(OwnerTask.ADD, cluster.spec());
         KnownCluster larger = cluster.spec().member(member.name()).equals(Optional.of(member))
                 ? cluster
                 : cluster.with(text -> text.withMember(member));
         RollingChange.requireNone(changes.operations().get(), cluster);
-        changes.operations().get().run(line, larger, new ClusterUp(changes.options(line)));
-        changes.updateConnection(line, larger);
+        changes.operations().get().run(invocation, larger, new ClusterUp(changes.options(invocation)));
+        changes.updateConnection(invocation, larger);
     }
 
-    private void shrink(Invocation line) throws Exception {
-        KnownCluster cluster = changes.choice().cluster(line);
-        NodeSpec member = cluster.member(line.get(MemberChanges.MEMBER));
-        PlanOptions options = PlanOptions.of(changes.passphrases().get().once(line));
-        changes.operations().get().run(line, cluster, new ShrinkCluster(member, options, changes.snapshots()));
-        changes.updateConnection(line, changes.choice().cluster(line));
+    private void shrink(Invocation invocation) throws Exception {
+        KnownCluster cluster = changes.choice().cluster(invocation);
+        NodeSpec member = cluster.member(invocation.get(MemberChanges.MEMBER));
+        PlanOptions options = PlanOptions.of(changes.passphrases().get().once(invocation));
+        changes.operations().get().run(invocation, cluster, new ShrinkCluster(member, options, changes.snapshots()));
+        changes.updateConnection(invocation, changes.choice().cluster(invocation));
     }
 }

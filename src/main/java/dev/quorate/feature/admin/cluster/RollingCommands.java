@@ -70,18 +70,18 @@ record RollingCommands(
                         .runs(this::abort));
     }
 
-    private void pause(Invocation line) throws InterruptedException {
-        KnownCluster cluster = choice.cluster(line);
-        ChangeOrder order = set(line, cluster, ChangeRecord.State.PAUSED);
-        line.note(
-                "%s %s before the next member".formatted(order.title(), line.dryRun() ? "would pause" : "will pause"));
-        line.note("to continue, run: cluster resume " + cluster.spec().name());
+    private void pause(Invocation invocation) throws InterruptedException {
+        KnownCluster cluster = choice.cluster(invocation);
+        ChangeOrder order = set(invocation, cluster, ChangeRecord.State.PAUSED);
+        invocation.note("%s %s before the next member"
+                .formatted(order.title(), invocation.dryRun() ? "would pause" : "will pause"));
+        invocation.note("to continue, run: cluster resume " + cluster.spec().name());
     }
 
-    private void abort(Invocation line) throws InterruptedException {
-        ChangeOrder order = set(line, choice.cluster(line), ChangeRecord.State.ABORTED);
-        line.note(order.title() + (line.dryRun() ? " would" : " will") + " stop before the next member");
-        line.note(
+    private void abort(Invocation invocation) throws InterruptedException {
+        ChangeOrder order = set(invocation, choice.cluster(invocation), ChangeRecord.State.ABORTED);
+        invocation.note(order.title() + (invocation.dryRun() ? " would" : " will") + " stop before the next member");
+        invocation.note(
                 switch (order.kind()) {
                     case RESTART -> "the next 'cluster restart' will restart all members again";
                     case UP -> "to roll back, undo the changes in the cluster file and run 'cluster up'";
@@ -94,26 +94,26 @@ record RollingCommands(
                 });
     }
 
-    private ChangeOrder set(Invocation line, KnownCluster cluster, ChangeRecord.State state)
+    private ChangeOrder set(Invocation invocation, KnownCluster cluster, ChangeRecord.State state)
             throws InterruptedException {
         return operations.get().withRecords(cluster, records -> {
             ChangeRecord change = open(records, cluster);
-            if (!line.dryRun()) {
+            if (!invocation.dryRun()) {
                 records.set(change, state);
             }
             return change.order();
         });
     }
 
-    private void resume(Invocation line) throws Exception {
-        KnownCluster cluster = choice.cluster(line);
+    private void resume(Invocation invocation) throws Exception {
+        KnownCluster cluster = choice.cluster(invocation);
         ChangeRecord change = operations.get().withRecords(cluster, records -> open(records, cluster));
-        line.note("%s was %s by %s"
+        invocation.note("%s was %s by %s"
                 .formatted(
                         change.order().title(),
                         change.state() == ChangeRecord.State.PAUSED ? "paused" : "started",
                         change.console()));
-        handlers.apply(change.order().kind()).run(line, cluster, change.order());
+        handlers.apply(change.order().kind()).run(invocation, cluster, change.order());
     }
 
     private static ChangeRecord open(ChangeRecords records, KnownCluster cluster) throws InterruptedException {

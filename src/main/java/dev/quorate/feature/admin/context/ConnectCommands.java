@@ -39,17 +39,18 @@ public record ConnectCommands(ClusterConnector connector) implements CommandGrou
                 .runs(this::connect));
     }
 
-    private void connect(Invocation line) throws Exception {
+    private void connect(Invocation invocation) throws Exception {
         Connected connected = connector.connect(
-                String.join(",", line.get(ENDPOINTS)), line.get(SAVE).filter(_ -> !line.dryRun()));
-        line.print(connected.view());
-        connector.warning().ifPresent(line::note);
-        connected.note().ifPresent(line::note);
+                String.join(",", invocation.get(ENDPOINTS)),
+                invocation.get(SAVE).filter(_ -> !invocation.dryRun()));
+        invocation.print(connected.view());
+        connector.warning().ifPresent(invocation::note);
+        connected.note().ifPresent(invocation::note);
     }
 
-    private static void describe(Invocation line) {
-        line.note("would connect to " + EndpointList.shown(String.join(",", line.get(ENDPOINTS)))
+    private static void describe(Invocation invocation) {
+        invocation.note("would connect to " + EndpointList.shown(String.join(",", invocation.get(ENDPOINTS)))
                 + " and, if the cluster responds, send later commands there");
-        line.get(SAVE).ifPresent(name -> line.note("would save the connection as the context " + name));
+        invocation.get(SAVE).ifPresent(name -> invocation.note("would save the connection as the context " + name));
     }
 }

@@ -79,16 +79,16 @@ public record ContextCommands(Sessions sessions, SessionResolver resolver, Conte
         return CommandSpec.named(words, summary).group(GROUP);
     }
 
-    private void use(Invocation line) {
-        Session next = wanted(line);
-        if (!line.dryRun() && line.get(NONE)) {
+    private void use(Invocation invocation) {
+        Session next = wanted(invocation);
+        if (!invocation.dryRun() && invocation.get(NONE)) {
             contexts.forgetCurrent();
-        } else if (!line.dryRun()) {
+        } else if (!invocation.dryRun()) {
             next.cluster().ifPresent(contexts::use);
         }
         sessions.change(next);
-        if (!line.get(NONE)) {
-            line.note("using " + described(next));
+        if (!invocation.get(NONE)) {
+            invocation.note("using " + described(next));
         }
     }
 
@@ -99,15 +99,15 @@ public record ContextCommands(Sessions sessions, SessionResolver resolver, Conte
                 .orElse(session.endpointList() + user);
     }
 
-    private void describeUse(Invocation line) {
-        resolver.differences(sessions.standing(), wanted(line)).forEach(line::note);
+    private void describeUse(Invocation invocation) {
+        resolver.differences(sessions.standing(), wanted(invocation)).forEach(invocation::note);
     }
 
-    private Session wanted(Invocation line) {
-        if (line.get(NONE)) {
+    private Session wanted(Invocation invocation) {
+        if (invocation.get(NONE)) {
             return resolver.withoutContext(sessions.standing());
         }
-        String name = line.get(TARGET).orElseThrow(ContextCommands::noName);
+        String name = invocation.get(TARGET).orElseThrow(ContextCommands::noName);
         if (!name.equals("-")) {
             return using(name, sessions.lastOn(name));
         }
@@ -129,56 +129,58 @@ public record ContextCommands(Sessions sessions, SessionResolver resolver, Conte
                 "run 'context list' to see the saved contexts, then 'use NAME'");
     }
 
-    private void list(Invocation line) {
+    private void list(Invocation invocation) {
         Optional<String> inUse = sessions.current().cluster();
         List<Context> all = contexts.names().stream().map(contexts::get).toList();
         Set<String> guarded =
                 contexts.names().stream().filter(contexts::isProtected).collect(Collectors.toSet());
-        line.print(new ContextList(all, inUse, guarded));
+        invocation.print(new ContextList(all, inUse, guarded));
     }
 
-    private void current(Invocation line) {
+    private void current(Invocation invocation) {
         String name = sessions.current().cluster().orElseThrow(ContextCommands::noneInUse);
-        line.print(new Listing(List.of("name"), List.of(List.of(name))));
+        invocation.print(new Listing(List.of("name"), List.of(List.of(name))));
     }
 
-    private void show(Invocation line) {
-        String name = line.get(WHICH).or(() -> sessions.current().cluster()).orElseThrow(ContextCommands::noneInUse);
+    private void show(Invocation invocation) {
+        String name =
+                invocation.get(WHICH).or(() -> sessions.current().cluster()).orElseThrow(ContextCommands::noneInUse);
         Context context = contexts.get(name);
         List<List<String>> rows = new ArrayList<>();
         context.values().words().forEach((setting, word) -> rows.add(List.of(setting.word(), word)));
         rows.add(List.of("protected", Boolean.toString(contexts.isProtected(name))));
-        line.print(new Listing(List.of("setting", "value"), rows));
-        resolver.using(sessions.standing(), context).warning().ifPresent(line::note);
+        invocation.print(new Listing(List.of("setting", "value"), rows));
+        resolver.using(sessions.standing(), context).warning().ifPresent(invocation::note);
     }
 
-    private void explain(Invocation line) {
+    private void explain(Invocation invocation) {
         Session session = sessions.current();
         List<List<String>> rows = resolver.explain(session).stream()
                 .map(value -> List.of(
                         value.name().word(), value.shown(), value.source().toString()))
                 .toList();
-        line.print(new Listing(List.of("setting", "value", "source"), rows));
-        session.warning().ifPresent(line::note);
+        invocation.print(new Listing(List.of("setting", "value", "source"), rows));
+        session.warning().ifPresent(invocation::note);
         List<String> ignored = resolver.ignoredVariables(session);
         if (!ignored.isEmpty()) {
-            line.note("these variables are ignored while a saved context is in use: " + String.join(", ", ignored));
+            invocation.note(
+                    "these variables are ignored while a saved context is in use: " + String.join(", ", ignored));
         }
     }
 
-    private void save(Invocation line) {
-        Context context = resolver.contextOf(sessions.current(), line.get(NEW_NAME));
+    private void save(Invocation invocation) {
+        Context context = resolver.contextOf(sessions.current(), invocation.get(NEW_NAME));
         Optional<String> start = contexts.saveForLater(context);
         sessions.change(resolver.savedAs(sessions.current(), context));
-        line.note("saved " + context.name() + ": "
+        invocation.note("saved " + context.name() + ": "
                 + context.values().find(SettingName.ENDPOINTS).orElse(""));
-        start.ifPresent(other -> line.note(Connected.elsewhere(context.name(), other)));
+        start.ifPresent(other -> invocation.note(Connected.elsewhere(context.name(), other)));
     }
 
-    private void delete(Invocation line) {
-        String name = contexts.get(line.get(NAME)).name();
+    private void delete(Invocation invocation) {
+        String name = contexts.get(invocation.get(NAME)).name();
         if (contexts.isProtected(name)) {
-            new Confirmation(line)
+            new Confirmation(invocation)
                     .of(new Risk.Loss(
                             "changes to the cluster of context " + name + " will no longer require confirmation",
                             name));
@@ -187,7 +189,7 @@ public record ContextCommands(Sessions sessions, SessionResolver resolver, Conte
         if (sessions.standing().cluster().filter(name::equals).isPresent()) {
             sessions.change(resolver.withoutContext(sessions.standing()));
         }
-        line.note("deleted " + name);
+        invocation.note("deleted " + name);
     }
 
     private static OperatorException noName() {

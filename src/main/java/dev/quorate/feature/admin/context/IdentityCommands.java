@@ -16,6 +16,6 @@ record IdentityCommands(SessionIdentity identity) implements CommandGroup {
 
       whoami
     """)
-                .runs(line -> line.print(identity.describe())));
+                .runs(invocation -> invocation.print(identity.describe())));
     }
 }

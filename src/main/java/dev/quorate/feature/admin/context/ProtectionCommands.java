@@ -62,8 +62,8 @@ public record ProtectionCommands(Sessions sessions, ContextStore contexts, Prote
 
                               unlock 15m INC-42: drop the stale lock""")
                         .arguments(TIME, REASON)
-                        .explainedBy(line -> line.note(
-                                "would allow changes to " + inUse() + " for " + DurationText.text(line.get(TIME))))
+                        .explainedBy(invocation -> invocation.note("would allow changes to " + inUse() + " for "
+                                + DurationText.text(invocation.get(TIME))))
                         .runs(this::unlock));
     }
 
@@ -77,36 +77,37 @@ public record ProtectionCommands(Sessions sessions, ContextStore contexts, Prote
                 .onProtected(OnProtected.RUNS);
     }
 
-    private void protect(Invocation line) {
-        String name = named(line);
+    private void protect(Invocation invocation) {
+        String name = named(invocation);
         protection.protect(name);
-        line.note(name + " is protected");
+        invocation.note(name + " is protected");
     }
 
-    private void unprotect(Invocation line) {
-        String name = named(line);
+    private void unprotect(Invocation invocation) {
+        String name = named(invocation);
         if (!contexts.isProtected(name)) {
-            line.note(name + " was not protected");
+            invocation.note(name + " was not protected");
             return;
         }
-        new Confirmation(line).of(new Risk.Loss("changes to " + name + " will no longer require confirmation", name));
+        new Confirmation(invocation)
+                .of(new Risk.Loss("changes to " + name + " will no longer require confirmation", name));
         protection.unprotect(name);
-        line.note(name + " is no longer protected");
+        invocation.note(name + " is no longer protected");
     }
 
-    private void unlock(Invocation line) {
+    private void unlock(Invocation invocation) {
         String name = inUse();
         if (!contexts.isProtected(name)) {
-            line.note(name + " is not protected, so there is nothing to unlock");
+            invocation.note(name + " is not protected, so there is nothing to unlock");
             return;
         }
-        var until = protection.unlock(name, line.get(TIME));
-        line.note(name + " is unlocked until " + until.truncatedTo(ChronoUnit.SECONDS)
+        var until = protection.unlock(name, invocation.get(TIME));
+        invocation.note(name + " is unlocked until " + until.truncatedTo(ChronoUnit.SECONDS)
                 + ", in this console or script only");
     }
 
-    private String named(Invocation line) {
-        return contexts.get(line.get(WHICH).orElseGet(this::inUse)).name();
+    private String named(Invocation invocation) {
+        return contexts.get(invocation.get(WHICH).orElseGet(this::inUse)).name();
     }
 
     private String inUse() {

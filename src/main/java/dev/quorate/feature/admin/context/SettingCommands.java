@@ -52,16 +52,16 @@ public record SettingCommands(Sessions sessions, SessionResolver resolver, Conne
                         .details("Use 'context explain' to show all settings and where each value comes from.")
                         .arguments(NAME, VALUE)
                         .inScripts(SettingCommands::checkValue)
-                        .explainedBy(line -> resolver.differences(sessions.standing(), withValue(line))
-                                .forEach(line::note))
+                        .explainedBy(invocation -> resolver.differences(sessions.standing(), withValue(invocation))
+                                .forEach(invocation::note))
                         .runs(this::set),
                 CommandSpec.named("unset", "Resets a setting that was changed with set")
                         .example("unset command-timeout")
                         .group(GROUP)
                         .changesSession()
                         .arguments(NAME)
-                        .explainedBy(line -> resolver.differences(sessions.standing(), withoutValue(line))
-                                .forEach(line::note))
+                        .explainedBy(invocation -> resolver.differences(sessions.standing(), withoutValue(invocation))
+                                .forEach(invocation::note))
                         .runs(this::unset),
                 CommandSpec.named("x", "Turns expanded output on or off, like \\x in psql")
                         .group(GROUP)
@@ -71,10 +71,10 @@ public record SettingCommands(Sessions sessions, SessionResolver resolver, Conne
     }
 
     /** The password is asked for at once. Otherwise the operator might type it at the next prompt, where it is shown. */
-    private void set(Invocation line) throws Exception {
-        Session next = withValue(line);
-        forgetPassword(line.get(NAME), next);
-        if (line.get(NAME) == SettingName.USER && !sessions.inScript()) {
+    private void set(Invocation invocation) throws Exception {
+        Session next = withValue(invocation);
+        forgetPassword(invocation.get(NAME), next);
+        if (invocation.get(NAME) == SettingName.USER && !sessions.inScript()) {
             sessions.under(next, () -> {
                 connections.logIn();
                 return next;
@@ -83,31 +83,31 @@ public record SettingCommands(Sessions sessions, SessionResolver resolver, Conne
         sessions.change(next);
     }
 
-    private void unset(Invocation line) {
-        forgetPassword(line.get(NAME), sessions.standing());
-        sessions.change(withoutValue(line));
+    private void unset(Invocation invocation) {
+        forgetPassword(invocation.get(NAME), sessions.standing());
+        sessions.change(withoutValue(invocation));
     }
 
-    private Session withValue(Invocation line) {
-        return resolver.with(sessions.standing(), line.get(NAME), value(line));
+    private Session withValue(Invocation invocation) {
+        return resolver.with(sessions.standing(), invocation.get(NAME), value(invocation));
     }
 
     /** Files are checked when the line runs, because an earlier line may create them. */
-    private static void checkValue(Values line) {
-        if (!line.get(NAME).type().equals(ValueTypes.FILE)) {
-            SettingValues.check(line.get(NAME), value(line));
+    private static void checkValue(Values values) {
+        if (!values.get(NAME).type().equals(ValueTypes.FILE)) {
+            SettingValues.check(values.get(NAME), value(values));
         }
     }
 
     /** Every switch can be set to on or off, though etcdctl's flags take only true or false. */
-    private static String value(Values line) {
-        String word = line.get(VALUE);
-        boolean switched = line.get(NAME).type().equals(ValueTypes.BOOL) && (word.equals("on") || word.equals("off"));
+    private static String value(Values values) {
+        String word = values.get(VALUE);
+        boolean switched = values.get(NAME).type().equals(ValueTypes.BOOL) && (word.equals("on") || word.equals("off"));
         return switched ? String.valueOf(word.equals("on")) : word;
     }
 
-    private Session withoutValue(Invocation line) {
-        return resolver.without(sessions.standing(), line.get(NAME));
+    private Session withoutValue(Invocation invocation) {
+        return resolver.without(sessions.standing(), invocation.get(NAME));
     }
 
     private void forgetPassword(SettingName changed, Session session) {
@@ -116,10 +116,10 @@ public record SettingCommands(Sessions sessions, SessionResolver resolver, Conne
         }
     }
 
-    private void toggleExpand(Invocation line) {
+    private void toggleExpand(Invocation invocation) {
         String next = sessions.standing().options().expand() ? "off" : "on";
         sessions.change(resolver.with(sessions.standing(), SettingName.EXPAND, next));
-        line.note("expand is " + next);
+        invocation.note("expand is " + next);
     }
 
     /** Secrets cannot be set, as they would stay on the screen and in the history. The context is changed with {@code use}. */

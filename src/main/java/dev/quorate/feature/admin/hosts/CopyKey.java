@@ -24,21 +24,21 @@ import java.util.stream.Collectors;
 /**
  * Adds a public key to {@code authorized_keys} on every host that lacks it, then asks each server whether it accepts the key.
  */
-record CopyKey(SshHosts connections, Function<SshSettings, Host> audited, Invocation line) {
+record CopyKey(SshHosts connections, Function<SshSettings, Host> audited, Invocation invocation) {
 
     private static final ShellScript ADD = ShellScript.file("add-authorized-key", "write ~/.ssh/authorized_keys");
 
     void to(List<SshSettings> hosts, PublicKey key, int width) throws InterruptedException {
         String names = hosts.stream().map(SshSettings::name).collect(Collectors.joining(", "));
         String consequence = "%s will be allowed to log in on %s".formatted(key.file(), names);
-        if (line.dryRun()) {
-            line.note(consequence);
+        if (invocation.dryRun()) {
+            invocation.note(consequence);
             return;
         }
-        new Confirmation(line).of(new Risk.Disruption(consequence));
+        new Confirmation(invocation).of(new Risk.Disruption(consequence));
         List<CommandAnswer<Copied>> answers = CommandAnswer.ofAll(hosts, width, host -> copied(host, key));
-        line.print(new CopiedView(CommandAnswer.values(answers)));
-        CommandAnswer.requireAll(answers, line::note);
+        invocation.print(new CopiedView(CommandAnswer.values(answers)));
+        CommandAnswer.requireAll(answers, invocation::note);
     }
 
     private Copied copied(SshSettings host, PublicKey key) throws InterruptedException {

@@ -35,13 +35,14 @@ import java.util.stream.Collectors;
  * Runs a command typed by an operator. With one host, its output is shown as it arrives; with several, equal output is shown
  * once.
  */
-record Exec(Function<SshSettings, Host> connections, Invocation line) {
+record Exec(Function<SshSettings, Host> connections, Invocation invocation) {
 
     void run(HostCommandLine command, List<SshSettings> hosts) throws InterruptedException {
         if (!command.onlyLooks() && !confirmed(command, hosts)) {
             return;
         }
-        if (hosts.size() == 1 && (line.format() == OutputFormat.SIMPLE || line.format() == OutputFormat.AUTO)) {
+        if (hosts.size() == 1
+                && (invocation.format() == OutputFormat.SIMPLE || invocation.format() == OutputFormat.AUTO)) {
             stream(command, connections.apply(hosts.getFirst()));
         } else {
             runOnAll(command, hosts);
@@ -51,16 +52,16 @@ record Exec(Function<SshSettings, Host> connections, Invocation line) {
     /** A dry run can only show the command and the hosts, since the effect of the command is unknown. */
     private boolean confirmed(HostCommandLine command, List<SshSettings> hosts) {
         String consequence = "'%s' will run on %s".formatted(command, names(hosts));
-        if (line.dryRun()) {
-            line.note(consequence);
+        if (invocation.dryRun()) {
+            invocation.note(consequence);
             return false;
         }
-        new Confirmation(line).of(new Risk.Disruption(consequence));
+        new Confirmation(invocation).of(new Risk.Disruption(consequence));
         return true;
     }
 
     private void stream(HostCommandLine command, Host host) throws InterruptedException {
-        int status = host.stream(command.command(), new ToLine(line, line.output()));
+        int status = host.stream(command.command(), new ToLine(invocation, invocation.output()));
         if (status != 0) {
             throw OperatorException.passingOn(
                     status, "'%s' exited with status %d on %s".formatted(command, status, host.name()));
@@ -68,7 +69,7 @@ record Exec(Function<SshSettings, Host> connections, Invocation line) {
     }
 
     /** Passes on standard output as it arrives. Standard error is shown line by line, as notes. */
-    private record ToLine(Invocation line, OutputStream target) implements CommandOutput {
+    private record ToLine(Invocation invocation, OutputStream target) implements CommandOutput {
 
         @Override
         public void output(byte[] bytes) {
@@ -82,24 +83,24 @@ record Exec(Function<SshSettings, Host> connections, Invocation line) {
 
         @Override
         public void errors(byte[] bytes) {
-            new String(bytes, StandardCharsets.UTF_8).lines().forEach(line::note);
+            new String(bytes, StandardCharsets.UTF_8).lines().forEach(invocation::note);
         }
     }
 
     private void runOnAll(HostCommandLine command, List<SshSettings> hosts) throws InterruptedException {
-        boolean rolling = line.get(HostFlags.ROLLING);
-        int width = rolling && !line.given(HostFlags.WIDTH) ? 1 : line.get(HostFlags.WIDTH);
+        boolean rolling = invocation.get(HostFlags.ROLLING);
+        int width = rolling && !invocation.given(HostFlags.WIDTH) ? 1 : invocation.get(HostFlags.WIDTH);
         CommandAnswer.Work<CommandResult> work = host -> connections.apply(host).run(command.command());
         List<CommandAnswer<CommandResult>> answers =
                 rolling ? untilFailure(hosts, width, work) : CommandAnswer.ofAll(hosts, width, work);
         List<CommandResult> results = CommandAnswer.values(answers);
-        line.print(new ExecView(results, line.get(HostFlags.DIFF)));
+        invocation.print(new ExecView(results, invocation.get(HostFlags.DIFF)));
         results.forEach(this::noteErrors);
         if (answers.size() < hosts.size()) {
-            line.note("the command was not run on " + names(hosts.subList(answers.size(), hosts.size())));
+            invocation.note("the command was not run on " + names(hosts.subList(answers.size(), hosts.size())));
         }
         CommandAnswer.requireAll(
-                answers.stream().map(answer -> judged(command, answer)).toList(), line::note);
+                answers.stream().map(answer -> judged(command, answer)).toList(), invocation::note);
     }
 
     /** Works on {@code width} hosts, and on the next ones only if all of them have succeeded. */
@@ -109,7 +110,7 @@ record Exec(Function<SshSettings, Host> connections, Invocation line) {
         while (answers.size() < hosts.size() && answers.stream().allMatch(Exec::succeeded)) {
             List<SshSettings> batch =
                     hosts.stream().skip(answers.size()).limit(width).toList();
-            line.note("running on " + names(batch));
+            invocation.note("running on " + names(batch));
             answers.addAll(CommandAnswer.ofAll(batch, width, work));
         }
         return answers;
@@ -124,8 +125,8 @@ record Exec(Function<SshSettings, Host> connections, Invocation line) {
     }
 
     private void noteErrors(CommandResult result) {
-        if (line.format() != OutputFormat.JSON) {
-            result.errorText().lines().forEach(text -> line.note(result.host() + ": " + text));
+        if (invocation.format() != OutputFormat.JSON) {
+            result.errorText().lines().forEach(text -> invocation.note(result.host() + ": " + text));
         }
     }
 

@@ -36,9 +36,9 @@ final class HostChoice {
     }
 
     /** The hosts in the order named, each once. */
-    List<SshSettings> of(Values line) {
-        Optional<ClusterSpec> cluster = clusterFile(line).map(ClusterFile::load);
-        List<String> words = HostFlags.named(line);
+    List<SshSettings> of(Values values) {
+        Optional<ClusterSpec> cluster = clusterFile(values).map(ClusterFile::load);
+        List<String> words = HostFlags.named(values);
         if (words.isEmpty()) {
             words = cluster.orElseThrow(this::notClear).members().stream()
                     .map(NodeSpec::name)
@@ -46,16 +46,16 @@ final class HostChoice {
         }
         Map<String, SshSettings> hosts = new LinkedHashMap<>();
         for (String word : words) {
-            SshSettings host = overlaid(line, settings(cluster, word));
+            SshSettings host = overlaid(values, settings(cluster, word));
             hosts.putIfAbsent(word, host);
         }
         return List.copyOf(hosts.values());
     }
 
     /** The logs of the cluster's members that the journal does not have, by member name. */
-    Map<String, MemberRuntime.ServiceLog> ownLogs(Values line) {
+    Map<String, MemberRuntime.ServiceLog> ownLogs(Values values) {
         Map<String, MemberRuntime.ServiceLog> logs = new LinkedHashMap<>();
-        clusterFile(line)
+        clusterFile(values)
                 .map(ClusterFile::load)
                 .ifPresent(cluster -> cluster.members()
                         .forEach(member ->
@@ -63,13 +63,13 @@ final class HostChoice {
         return logs;
     }
 
-    private Optional<Path> clusterFile(Values line) {
-        return line.get(HostFlags.FILE).map(Path::toAbsolutePath).or(clusters::fileInUse);
+    private Optional<Path> clusterFile(Values values) {
+        return values.get(HostFlags.FILE).map(Path::toAbsolutePath).or(clusters::fileInUse);
     }
 
     /** The cluster whose hosts a command line changes. */
-    ChangeTarget target(Values line) {
-        return clusters.target(line.get(HostFlags.FILE), Optional.empty());
+    ChangeTarget target(Values values) {
+        return clusters.target(values.get(HostFlags.FILE), Optional.empty());
     }
 
     private SshSettings settings(Optional<ClusterSpec> cluster, String word) {
@@ -90,13 +90,13 @@ final class HostChoice {
     }
 
     /** Applies the flags of the line. Commands run as the login user unless the line asks for sudo: reading needs no root. */
-    private static SshSettings overlaid(Values line, SshSettings host) {
-        List<Path> identities = line.get(HostFlags.IDENTITY);
-        return host.withUser(line.get(HostFlags.SSH_USER).or(host::user))
+    private static SshSettings overlaid(Values values, SshSettings host) {
+        List<Path> identities = values.get(HostFlags.IDENTITY);
+        return host.withUser(values.get(HostFlags.SSH_USER).or(host::user))
                 .withIdentities(identities.isEmpty() ? host.identities() : identities)
-                .withJump(line.get(HostFlags.JUMP).or(host::jump))
-                .withKnownHosts(line.get(HostFlags.KNOWN_HOSTS).or(host::knownHosts))
-                .withAcceptNew(line.get(HostFlags.ACCEPT_NEW) || host.acceptNew())
+                .withJump(values.get(HostFlags.JUMP).or(host::jump))
+                .withKnownHosts(values.get(HostFlags.KNOWN_HOSTS).or(host::knownHosts))
+                .withAcceptNew(values.get(HostFlags.ACCEPT_NEW) || host.acceptNew())
                 .withSudo(Sudo.NONE);
     }
 

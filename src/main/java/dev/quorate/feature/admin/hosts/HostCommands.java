@@ -78,12 +78,12 @@ public final class HostCommands implements CommandGroup {
                                 Effect.READS,
                                 HostHelp.FACTS)
                         .flags(HostFlags.with())
-                        .explainedBy(line ->
-                                describe(line, "read information about the system, memory, disk, clock and etcd"))
+                        .explainedBy(invocation ->
+                                describe(invocation, "read information about the system, memory, disk, clock and etcd"))
                         .runs(this::facts),
                 declare("exec", "Runs a command on several hosts at once", Effect.WRITES, HostHelp.EXEC)
                         .arguments(COMMAND)
-                        .reparses(line -> line.get(COMMAND).size() == 1)
+                        .reparses(values -> values.get(COMMAND).size() == 1)
                         .flags(execFlags())
                         .runs(this::exec),
                 onCommand(),
@@ -94,7 +94,7 @@ public final class HostCommands implements CommandGroup {
                                 Effect.READS,
                                 HostHelp.TRUST)
                         .flags(HostFlags.with())
-                        .explainedBy(line -> describe(line, "add the host key to known_hosts if it is new"))
+                        .explainedBy(invocation -> describe(invocation, "add the host key to known_hosts if it is new"))
                         .runs(this::trust),
                 declare(
                                 "copy-key",
@@ -109,7 +109,7 @@ public final class HostCommands implements CommandGroup {
         return declare("logs", "Shows the journals of several hosts, merged by time", Effect.READS, HostHelp.LOGS)
                 .flags(HostFlags.with(
                         UNIT, LINES, SINCE, FOLLOW, EXPLAIN, HostFlags.SUDO, SudoFlags.FILE, SudoFlags.ENVIRONMENT))
-                .explainedBy(line -> describe(line, "read the journal of " + line.get(UNIT)))
+                .explainedBy(invocation -> describe(invocation, "read the journal of " + invocation.get(UNIT)))
                 .runs(this::logs);
     }
 
@@ -120,7 +120,7 @@ public final class HostCommands implements CommandGroup {
                 .changes(choice::target)
                 .details(HostHelp.ON)
                 .arguments(HostFlags.TARGETS, COMMAND)
-                .reparses(line -> line.get(COMMAND).size() == 1)
+                .reparses(values -> values.get(COMMAND).size() == 1)
                 .flags(Stream.of(execFlags())
                         .filter(flag -> !flag.equals(HostFlags.HOSTS))
                         .toArray(Flag<?>[]::new))
@@ -139,59 +139,62 @@ public final class HostCommands implements CommandGroup {
                 .details(details);
     }
 
-    private void describe(Invocation line, String action) {
-        choice.of(line)
+    private void describe(Invocation invocation, String action) {
+        choice.of(invocation)
                 .forEach(host ->
-                        line.note("%s (SSH to %s): would %s".formatted(host.name(), host.destination(), action)));
+                        invocation.note("%s (SSH to %s): would %s".formatted(host.name(), host.destination(), action)));
     }
 
-    private void facts(Invocation line) throws InterruptedException {
+    private void facts(Invocation invocation) throws InterruptedException {
         List<CommandAnswer<FactsOfHost>> answers = CommandAnswer.ofAll(
-                choice.of(line),
-                line.get(HostFlags.WIDTH),
+                choice.of(invocation),
+                invocation.get(HostFlags.WIDTH),
                 host -> FactsOfHost.of(connections.get().host(host), auditor.clock()));
-        line.print(new FactsView(CommandAnswer.values(answers)));
-        CommandAnswer.requireAll(answers, line::note);
+        invocation.print(new FactsView(CommandAnswer.values(answers)));
+        CommandAnswer.requireAll(answers, invocation::note);
     }
 
-    private void exec(Invocation line) throws InterruptedException {
-        HostCommandLine command = new HostCommandLine(line.get(COMMAND));
-        new Exec(audited(line), line).run(command, withSudo(line));
+    private void exec(Invocation invocation) throws InterruptedException {
+        HostCommandLine command = new HostCommandLine(invocation.get(COMMAND));
+        new Exec(audited(invocation), invocation).run(command, withSudo(invocation));
     }
 
-    private void logs(Invocation line) throws InterruptedException {
-        String unit = line.get(UNIT);
-        Map<String, MemberRuntime.ServiceLog> logs = unit.equals("etcd") ? choice.ownLogs(line) : Map.of();
-        var request = new Journals.Request(unit, line.get(LINES), line.get(SINCE), line.get(FOLLOW), logs);
-        List<SshSettings> hosts = withSudo(line);
-        Journals journals = new Journals(connections.get(), line, hosts);
-        var width = line.get(HostFlags.WIDTH);
+    private void logs(Invocation invocation) throws InterruptedException {
+        String unit = invocation.get(UNIT);
+        Map<String, MemberRuntime.ServiceLog> logs = unit.equals("etcd") ? choice.ownLogs(invocation) : Map.of();
+        var request =
+                new Journals.Request(unit, invocation.get(LINES), invocation.get(SINCE), invocation.get(FOLLOW), logs);
+        List<SshSettings> hosts = withSudo(invocation);
+        Journals journals = new Journals(connections.get(), invocation, hosts);
+        var width = invocation.get(HostFlags.WIDTH);
         if (request.follow()) {
             journals.follow(request, width);
         } else {
-            journals.show(request, width, line.get(EXPLAIN) ? ExplainedLogs::of : journals::plain);
+            journals.show(request, width, invocation.get(EXPLAIN) ? ExplainedLogs::of : journals::plain);
         }
     }
 
-    private void trust(Invocation line) throws InterruptedException {
-        new HostTrust(connections.get(), line)
-                .establish(choice.of(line), line.get(HostFlags.WIDTH), line.get(HostFlags.ACCEPT_NEW));
+    private void trust(Invocation invocation) throws InterruptedException {
+        new HostTrust(connections.get(), invocation)
+                .establish(
+                        choice.of(invocation), invocation.get(HostFlags.WIDTH), invocation.get(HostFlags.ACCEPT_NEW));
     }
 
-    private void copyKey(Invocation line) throws InterruptedException {
+    private void copyKey(Invocation invocation) throws InterruptedException {
         Path home = UserHome.of(environment);
-        PublicKey key = PublicKey.find(line.get(PUBLIC_KEY), home);
-        new CopyKey(connections.get(), audited(line), line).to(choice.of(line), key, line.get(HostFlags.WIDTH));
+        PublicKey key = PublicKey.find(invocation.get(PUBLIC_KEY), home);
+        new CopyKey(connections.get(), audited(invocation), invocation)
+                .to(choice.of(invocation), key, invocation.get(HostFlags.WIDTH));
     }
 
-    private List<SshSettings> withSudo(Invocation line) {
-        Sudo sudo = line.get(HostFlags.SUDO) ? Sudo.AUTO : Sudo.NONE;
-        return choice.of(line).stream().map(host -> host.withSudo(sudo)).toList();
+    private List<SshSettings> withSudo(Invocation invocation) {
+        Sudo sudo = invocation.get(HostFlags.SUDO) ? Sudo.AUTO : Sudo.NONE;
+        return choice.of(invocation).stream().map(host -> host.withSudo(sudo)).toList();
     }
 
-    private Function<SshSettings, Host> audited(Invocation line) {
-        String cluster = choice.target(line) instanceof ChangeTarget.Named(String name) ? name : "";
+    private Function<SshSettings, Host> audited(Invocation invocation) {
+        String cluster = choice.target(invocation) instanceof ChangeTarget.Named(String name) ? name : "";
         return host -> auditor.audited(
-                connections.get().host(host), cluster, line.command().words());
+                connections.get().host(host), cluster, invocation.command().words());
     }
 }

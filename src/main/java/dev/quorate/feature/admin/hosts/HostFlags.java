@@ -57,9 +57,9 @@ final class HostFlags {
         return flags.toArray(Flag<?>[]::new);
     }
 
-    /** The hosts that {@code line} names; none for all members. */
-    static List<String> named(Values line) {
-        return line.command().arguments().contains(TARGETS) ? line.get(TARGETS) : line.get(HOSTS);
+    /** The hosts that {@code values} names; none for all members. */
+    static List<String> named(Values values) {
+        return values.command().arguments().contains(TARGETS) ? values.get(TARGETS) : values.get(HOSTS);
     }
 
     private static List<String> targets(String word) throws BadValueException {

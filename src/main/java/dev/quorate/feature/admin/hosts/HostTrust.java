@@ -9,31 +9,32 @@ import dev.quorate.kernel.guard.Risk;
 import java.util.List;
 
 /** Shows the keys of all hosts, and adds the unknown ones to {@code known_hosts} after one confirmation. */
-record HostTrust(SshHosts connections, Invocation line) {
+record HostTrust(SshHosts connections, Invocation invocation) {
 
     void establish(List<SshSettings> hosts, int width, boolean acceptNew) throws InterruptedException {
         List<CommandAnswer<SeenHostKey>> answers =
                 CommandAnswer.ofAll(hosts, width, host -> connections.hostKey(host.withAcceptNew(false)));
         List<SeenHostKey> keys = CommandAnswer.values(answers);
-        line.print(new HostTrustView(keys));
+        invocation.print(new HostTrustView(keys));
         List<SeenHostKey> unknown = SeenHostKey.unknown(keys);
-        unknown.forEach(key -> key.certificateFault().ifPresent(fault -> line.note(key.host() + ": " + fault)));
+        unknown.forEach(key -> key.certificateFault().ifPresent(fault -> invocation.note(key.host() + ": " + fault)));
         if (unknown.isEmpty()) {
-            line.note("there are no new host keys to add");
-        } else if (line.dryRun()) {
-            line.note(consequence(unknown));
+            invocation.note("there are no new host keys to add");
+        } else if (invocation.dryRun()) {
+            invocation.note(consequence(unknown));
         } else {
             confirm(unknown, acceptNew);
             unknown.forEach(SeenHostKey::remember);
-            line.note("added " + count(unknown) + " to " + unknown.getFirst().file());
+            invocation.note(
+                    "added " + count(unknown) + " to " + unknown.getFirst().file());
         }
         keys.forEach(SeenHostKey::refuseContradiction);
-        CommandAnswer.requireAll(answers, line::note);
+        CommandAnswer.requireAll(answers, invocation::note);
     }
 
     private void confirm(List<SeenHostKey> unknown, boolean acceptNew) {
         if (!acceptNew) {
-            new Confirmation(line).of(new Risk.Disruption(consequence(unknown)));
+            new Confirmation(invocation).of(new Risk.Disruption(consequence(unknown)));
         }
     }
 

@@ -19,7 +19,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The journals of several hosts, merged by time. */
-record Journals(SshHosts connections, Invocation line, List<SshSettings> hosts) {
+record Journals(SshHosts connections, Invocation invocation, List<SshSettings> hosts) {
 
     private static final Duration LONGEST = Duration.ofDays(30);
 
@@ -77,8 +77,8 @@ record Journals(SshHosts connections, Invocation line, List<SshSettings> hosts) 
                 .flatMap(List::stream)
                 .sorted(Comparator.comparing(LogEntry::time))
                 .toList();
-        line.print(result.apply(all));
-        CommandAnswer.requireAll(answers, line::note);
+        invocation.print(result.apply(all));
+        CommandAnswer.requireAll(answers, invocation::note);
     }
 
     private List<LogEntry> entries(SshSettings host, Request request) throws InterruptedException {
@@ -91,7 +91,7 @@ record Journals(SshHosts connections, Invocation line, List<SshSettings> hosts) 
         if (access.filter(JournalAccess::isPod).isPresent()) {
             List<LogEntry> entries = new PodLog(connections.host(host), request).entries();
             if (entries.isEmpty()) {
-                line.note(host.name() + ": the pod's log has no matching entries; " + PodLog.DELETED);
+                invocation.note(host.name() + ": the pod's log has no matching entries; " + PodLog.DELETED);
             }
             return entries;
         }
@@ -103,7 +103,7 @@ record Journals(SshHosts connections, Invocation line, List<SshSettings> hosts) 
         List<LogEntry> entries = LogEntry.all(host.name(), result.text().lines().toList());
         if (entries.isEmpty()) {
             boolean known = access.filter(JournalAccess::knowsUnit).isPresent();
-            line.note(nothing(host.name(), request.unit(), known));
+            invocation.note(nothing(host.name(), request.unit(), known));
         }
         return entries;
     }
@@ -116,11 +116,12 @@ record Journals(SshHosts connections, Invocation line, List<SshSettings> hosts) 
 
     /** Follows the journals until interrupted, or until every host has failed. */
     void follow(Request request, int width) throws InterruptedException {
-        JournalMerger merging = new JournalMerger(entries -> line.print(new LogsView(entries, nameWidth(), true)));
+        JournalMerger merging =
+                new JournalMerger(entries -> invocation.print(new LogsView(entries, nameWidth(), true)));
         int all = Math.max(width, hosts.size());
         List<CommandAnswer<Integer>> answers = merging.during(() -> CommandAnswer.ofAll(
-                hosts, all, host -> new JournalTail(connections.host(host), request, merging, line::note).run()));
-        CommandAnswer.requireAll(answers, line::note);
+                hosts, all, host -> new JournalTail(connections.host(host), request, merging, invocation::note).run()));
+        CommandAnswer.requireAll(answers, invocation::note);
     }
 
     /** The entries without explanations. */

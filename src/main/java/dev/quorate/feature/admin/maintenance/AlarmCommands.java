@@ -33,14 +33,14 @@ public record AlarmCommands(Connections connections) implements CommandGroup {
                         .runs(this::disarm));
     }
 
-    private void list(Invocation line) {
-        line.print(HexIds.beside(AlarmsView.raised(maintenance().alarms()), line.hex()));
+    private void list(Invocation invocation) {
+        invocation.print(HexIds.beside(AlarmsView.raised(maintenance().alarms()), invocation.hex()));
     }
 
-    private void disarm(Invocation line) {
+    private void disarm(Invocation invocation) {
         AlarmList disarmed = maintenance().disarm(EVERY);
-        line.print(HexIds.beside(AlarmsView.disarmed(disarmed), line.hex()));
-        new DisarmedAlarms(disarmed.alarms(), connections.client()).report(line);
+        invocation.print(HexIds.beside(AlarmsView.disarmed(disarmed), invocation.hex()));
+        new DisarmedAlarms(disarmed.alarms(), connections.client()).report(invocation);
     }
 
     private Maintenance maintenance() {

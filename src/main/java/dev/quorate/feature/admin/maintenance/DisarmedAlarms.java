@@ -10,14 +10,14 @@ import java.util.List;
 /** Reports which alarms were disarmed, with the names of their members, in addition to etcdctl's own output. */
 record DisarmedAlarms(List<Alarm> alarms, EtcdClient client) {
 
-    void report(Invocation line) {
+    void report(Invocation invocation) {
         if (alarms.isEmpty()) {
-            line.note("no alarm was active");
+            invocation.note("no alarm was active");
             return;
         }
         List<Member> members = members();
         for (Alarm alarm : alarms) {
-            line.note("disarmed " + alarm.type() + " on " + name(alarm, members));
+            invocation.note("disarmed " + alarm.type() + " on " + name(alarm, members));
         }
     }
 

@@ -31,7 +31,7 @@ public record DowngradeCommands(Connections connections) implements CommandGroup
                                   downgrade validate 3.5
                                 """)
                         .arguments(TARGET)
-                        .runs(line -> print(line, DowngradeAction.VALIDATE, line.get(TARGET))),
+                        .runs(invocation -> print(invocation, DowngradeAction.VALIDATE, invocation.get(TARGET))),
                 CommandSpec.named(
                                 "downgrade enable",
                                 "Enables a downgrade, so that members with the older version can join")
@@ -44,16 +44,17 @@ public record DowngradeCommands(Connections connections) implements CommandGroup
                                   downgrade enable 3.5
                                 """)
                         .arguments(TARGET)
-                        .runs(line -> print(line, DowngradeAction.ENABLE, line.get(TARGET))),
+                        .runs(invocation -> print(invocation, DowngradeAction.ENABLE, invocation.get(TARGET))),
                 CommandSpec.named("downgrade cancel", "Cancels a downgrade")
                         .example("downgrade cancel")
                         .group(GROUP)
                         .answeredByMembers()
                         .effect(Effect.WRITES)
-                        .runs(line -> print(line, DowngradeAction.CANCEL, "")));
+                        .runs(invocation -> print(invocation, DowngradeAction.CANCEL, "")));
     }
 
-    private void print(Invocation line, DowngradeAction action, String version) {
-        line.print(new DowngradeView(action, connections.client().maintenance().downgrade(action, version)));
+    private void print(Invocation invocation, DowngradeAction action, String version) {
+        invocation.print(
+                new DowngradeView(action, connections.client().maintenance().downgrade(action, version)));
     }
 }

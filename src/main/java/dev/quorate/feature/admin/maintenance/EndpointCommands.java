@@ -46,25 +46,26 @@ public record EndpointCommands(EndpointSurvey survey) implements CommandGroup {
                         .runs(this::hashKv));
     }
 
-    private void status(Invocation line) throws InterruptedException {
-        List<Reply<EndpointStatus>> replies = survey.statuses(line.get(CLUSTER));
-        line.print(HexIds.beside(new EndpointStatusView(replies, Compat.AUTO), line.hex()));
-        UnansweredEndpoints.of("status", replies).report(line);
+    private void status(Invocation invocation) throws InterruptedException {
+        List<Reply<EndpointStatus>> replies = survey.statuses(invocation.get(CLUSTER));
+        invocation.print(HexIds.beside(new EndpointStatusView(replies, Compat.AUTO), invocation.hex()));
+        UnansweredEndpoints.of("status", replies).report(invocation);
     }
 
-    private void hashKv(Invocation line) throws InterruptedException {
-        List<Reply<HashKv>> replies = survey.hashes(line.get(CLUSTER), line.get(REVISION));
-        line.print(HexIds.beside(new HashKvView(replies, Compat.AUTO), line.hex()));
-        UnansweredEndpoints.of("hash", replies).report(line);
+    private void hashKv(Invocation invocation) throws InterruptedException {
+        List<Reply<HashKv>> replies = survey.hashes(invocation.get(CLUSTER), invocation.get(REVISION));
+        invocation.print(HexIds.beside(new HashKvView(replies, Compat.AUTO), invocation.hex()));
+        UnansweredEndpoints.of("hash", replies).report(invocation);
     }
 
-    private void health(Invocation line) throws InterruptedException {
-        List<EndpointHealth> checked = survey.ask(survey.endpoints(line.get(CLUSTER)), EndpointHealth::check).stream()
-                .map(EndpointHealth::of)
-                .toList();
-        line.print(new EndpointHealthView(checked, Compat.AUTO));
-        if (line.format() == OutputFormat.SIMPLE) {
-            checked.stream().filter(EndpointHealth::bad).forEach(bad -> line.note(bad.line()));
+    private void health(Invocation invocation) throws InterruptedException {
+        List<EndpointHealth> checked =
+                survey.ask(survey.endpoints(invocation.get(CLUSTER)), EndpointHealth::check).stream()
+                        .map(EndpointHealth::of)
+                        .toList();
+        invocation.print(new EndpointHealthView(checked, Compat.AUTO));
+        if (invocation.format() == OutputFormat.SIMPLE) {
+            checked.stream().filter(EndpointHealth::bad).forEach(bad -> invocation.note(bad.line()));
         }
         EndpointHealth.requireAll(checked);
     }

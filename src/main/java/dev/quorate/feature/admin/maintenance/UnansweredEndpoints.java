@@ -19,11 +19,11 @@ record UnansweredEndpoints(String question, int asked, List<? extends Reply<?>> 
     /**
      * Reports each failure, and throws if there is one. If no endpoint answered, the exception has the first failure itself.
      */
-    void report(Invocation line) {
+    void report(Invocation invocation) {
         for (Reply<?> reply : failed) {
             reply.failure()
-                    .ifPresent(failure -> line.note("Failed to get the " + question + " of endpoint " + reply.endpoint()
-                            + " (" + failure.what() + ")"));
+                    .ifPresent(failure -> invocation.note("Failed to get the " + question + " of endpoint "
+                            + reply.endpoint() + " (" + failure.what() + ")"));
         }
         if (failed.isEmpty()) {
             return;

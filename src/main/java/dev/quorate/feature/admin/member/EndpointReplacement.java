@@ -32,9 +32,9 @@ import java.util.stream.Stream;
 record EndpointReplacement(SharedServices shared, SnapshotTaker snapshots) {
 
     /** Whether the command is about such a cluster. The file in use counts if the session has an endpoint of one of its members. */
-    boolean isMeant(Values line) {
+    boolean isMeant(Values values) {
         var choice = new ClusterChoice(shared.home(), shared.sessions());
-        return choice.meansEndpoints(line)
+        return choice.meansEndpoints(values)
                 && (choice.fileInUse().isEmpty()
                         || !isConnectedTo(choice.current().spec()));
     }
@@ -49,8 +49,8 @@ record EndpointReplacement(SharedServices shared, SnapshotTaker snapshots) {
     }
 
     /** @param host the member's new address; empty if it keeps its peer URLs */
-    void run(Invocation line, String word, Optional<String> host) throws Exception {
-        if (line.get(MemberChanges.PARK)) {
+    void run(Invocation invocation, String word, Optional<String> host) throws Exception {
+        if (invocation.get(MemberChanges.PARK)) {
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS,
                     "--park moves data on a host, but this cluster has no cluster file",
@@ -70,9 +70,9 @@ record EndpointReplacement(SharedServices shared, SnapshotTaker snapshots) {
                 ConnectionFlags.of(shared.sessions()),
                 runner.tools(),
                 snapshots);
-        runner.run(line, operation, shared.connections().settings().withEndpoints(voters(state)));
-        if (!line.dryRun()) {
-            line.note("%s has rejoined the cluster as a voting member.".formatted(replacement.name()));
+        runner.run(invocation, operation, shared.connections().settings().withEndpoints(voters(state)));
+        if (!invocation.dryRun()) {
+            invocation.note("%s has rejoined the cluster as a voting member.".formatted(replacement.name()));
         }
     }
 

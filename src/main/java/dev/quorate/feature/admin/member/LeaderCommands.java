@@ -35,11 +35,11 @@ public final class LeaderCommands implements CommandGroup {
                 .runs(this::move));
     }
 
-    private void move(Invocation line) throws InterruptedException {
-        long next = finder.find(line.get(NEXT));
+    private void move(Invocation invocation) throws InterruptedException {
+        long next = finder.find(invocation.get(NEXT));
         if (asEtcdctl) {
             move.requireLeaderAmongEndpoints();
         }
-        line.print(move.to(next));
+        invocation.print(move.to(next));
     }
 }

@@ -26,7 +26,7 @@ import java.util.Optional;
 /** After {@code member add}, the operator starts the member without data. If its host has a drop-in against that, it is removed. */
 record ManualStart(SharedServices shared) {
     /** The member has been added by then, so a host that cannot be changed is only a warning. */
-    void allow(Invocation line, PeerUrls urls) {
+    void allow(Invocation invocation, PeerUrls urls) {
         Optional<String> context = shared.sessions().current().cluster();
         if (context.filter(
                         name -> Files.exists(new ClusterDirectory(shared.home().cluster(name)).identity()))
@@ -44,12 +44,12 @@ record ManualStart(SharedServices shared) {
                                     .change(cluster, new RemoveDropIn(hosts), PlanListener.NONE)
                                     .changes()
                             > 0) {
-                line.note(
+                invocation.note(
                         "the new member is now allowed to start without data; after it has joined, run 'cluster guard %s'"
                                 .formatted(cluster.spec().name()));
             }
         } catch (OperatorException e) {
-            line.note("warning: the host may refuse to start the new member without data; if so, the journal on"
+            invocation.note("warning: the host may refuse to start the new member without data; if so, the journal on"
                     + " the host shows what to delete: " + e.failure().what());
         }
     }

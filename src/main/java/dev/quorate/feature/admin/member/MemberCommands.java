@@ -115,23 +115,23 @@ public final class MemberCommands implements CommandGroup {
                 .runs(this::add);
     }
 
-    private void list(Invocation line) {
-        boolean linearizable = line.get(CONSISTENCY) == Consistency.L;
-        line.print(new MemberListView(membership().list(linearizable), line.hex()));
+    private void list(Invocation invocation) {
+        boolean linearizable = invocation.get(CONSISTENCY) == Consistency.L;
+        invocation.print(new MemberListView(membership().list(linearizable), invocation.hex()));
     }
 
-    private void add(Invocation line) throws InterruptedException {
-        PeerUrls urls = PeerUrls.parse(line.get(PEER_URLS));
-        boolean learner = line.get(LEARNER);
-        guard.beforeAdding(line, line.get(NEW_NAME), learner, urls);
+    private void add(Invocation invocation) throws InterruptedException {
+        PeerUrls urls = PeerUrls.parse(invocation.get(PEER_URLS));
+        boolean learner = invocation.get(LEARNER);
+        guard.beforeAdding(invocation, invocation.get(NEW_NAME), learner, urls);
         Compat release = asEtcdctl && learner ? releaseOfServers() : Compat.AUTO;
         var added = new MemberAddedView(
                 connected.change(() -> membership().add(urls, learner)),
-                line.get(NEW_NAME),
-                line.get(PEER_URLS),
+                invocation.get(NEW_NAME),
+                invocation.get(PEER_URLS),
                 release);
-        line.print(HexIds.ofMembers(added, line.hex()));
-        start.allow(line, urls);
+        invocation.print(HexIds.ofMembers(added, invocation.hex()));
+        start.allow(invocation, urls);
     }
 
     /** Scripts expect the wording of the etcdctl that came with their etcd. */
@@ -146,27 +146,27 @@ public final class MemberCommands implements CommandGroup {
         return newer ? Compat.V3_6 : Compat.V3_5;
     }
 
-    private void remove(Invocation line) throws InterruptedException {
-        long target = finder.find(line.get(WHICH));
-        Membership staying = guard.beforeRemoving(line, target).membership();
+    private void remove(Invocation invocation) throws InterruptedException {
+        long target = finder.find(invocation.get(WHICH));
+        Membership staying = guard.beforeRemoving(invocation, target).membership();
         var removed = MembershipChangeView.removed(target, connected.change(() -> staying.remove(target)));
-        line.print(HexIds.ofMembers(removed, line.hex()));
+        invocation.print(HexIds.ofMembers(removed, invocation.hex()));
     }
 
-    private void update(Invocation line) throws InterruptedException {
-        PeerUrls urls = PeerUrls.parse(line.get(PEER_URLS));
-        long target = finder.find(line.get(WHICH));
-        guard.beforeUpdating(line, target, urls);
+    private void update(Invocation invocation) throws InterruptedException {
+        PeerUrls urls = PeerUrls.parse(invocation.get(PEER_URLS));
+        long target = finder.find(invocation.get(WHICH));
+        guard.beforeUpdating(invocation, target, urls);
         var updated = MembershipChangeView.updated(target, membership().update(target, urls));
-        line.print(HexIds.ofMembers(updated, line.hex()));
+        invocation.print(HexIds.ofMembers(updated, invocation.hex()));
     }
 
-    private void promote(Invocation line) throws InterruptedException {
-        long target = finder.find(line.get(WHICH));
-        line.print(HexIds.ofMembers(
+    private void promote(Invocation invocation) throws InterruptedException {
+        long target = finder.find(invocation.get(WHICH));
+        invocation.print(HexIds.ofMembers(
                 MembershipChangeView.promoted(
-                        target, guard.forPromotion(line).membership().promote(target)),
-                line.hex()));
+                        target, guard.forPromotion(invocation).membership().promote(target)),
+                invocation.hex()));
     }
 
     private Membership membership() {

@@ -36,32 +36,32 @@ record ReplaceCommands(MemberChanges changes, EndpointReplacement withoutHosts) 
                               member replace etcd2 --host 10.0.0.9""")
                         .arguments(MemberChanges.MEMBER, ClusterChoice.NAME)
                         .flags(HOST, MemberChanges.PARK, PassphraseFlags.FILE, PassphraseFlags.ENVIRONMENT)
-                        .changes(line -> withoutHosts.isMeant(line)
+                        .changes(values -> withoutHosts.isMeant(values)
                                 ? new ChangeTarget.InUse()
-                                : changes.choice().target(line))
+                                : changes.choice().target(values))
                         .runs(this::replace));
     }
 
-    private void replace(Invocation line) throws Exception {
-        if (withoutHosts.isMeant(line)) {
-            withoutHosts.run(line, line.get(MemberChanges.MEMBER), line.get(HOST));
+    private void replace(Invocation invocation) throws Exception {
+        if (withoutHosts.isMeant(invocation)) {
+            withoutHosts.run(invocation, invocation.get(MemberChanges.MEMBER), invocation.get(HOST));
         } else {
-            replaceOnHosts(line);
+            replaceOnHosts(invocation);
         }
     }
 
-    private void replaceOnHosts(Invocation line) throws Exception {
-        KnownCluster cluster = changes.choice().cluster(line);
-        NodeSpec old = cluster.member(line.get(MemberChanges.MEMBER));
+    private void replaceOnHosts(Invocation invocation) throws Exception {
+        KnownCluster cluster = changes.choice().cluster(invocation);
+        NodeSpec old = cluster.member(invocation.get(MemberChanges.MEMBER));
         KnownCluster changed =
-                line.get(HOST).map(host -> moved(cluster, old, host)).orElse(cluster);
+                invocation.get(HOST).map(host -> moved(cluster, old, host)).orElse(cluster);
         ReplaceMember replacement = new ReplaceMember(
-                "member replace", old, changed.member(old.name()), changes.options(line), changes.snapshots());
-        changes.operations().get().run(line, changed, replacement);
-        if (line.given(HOST) || changed.home().isAdopted()) {
-            changes.updateConnection(line, changed);
+                "member replace", old, changed.member(old.name()), changes.options(invocation), changes.snapshots());
+        changes.operations().get().run(invocation, changed, replacement);
+        if (invocation.given(HOST) || changed.home().isAdopted()) {
+            changes.updateConnection(invocation, changed);
         }
-        changes.backups().get().run(line, changed, old.name());
+        changes.backups().get().run(invocation, changed, old.name());
     }
 
     private static KnownCluster moved(KnownCluster cluster, NodeSpec member, String host) {

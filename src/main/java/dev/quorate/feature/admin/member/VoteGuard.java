@@ -23,28 +23,28 @@ import java.util.Optional;
 record VoteGuard(Connections connections) {
 
     /** Checks the quorum, because a new voter counts from the moment it is added, whether it ever starts or not. */
-    void beforeAdding(Invocation line, String name, boolean learner, PeerUrls urls) throws InterruptedException {
+    void beforeAdding(Invocation invocation, String name, boolean learner, PeerUrls urls) throws InterruptedException {
         Optional<ClusterState> state = looked();
         state.ifPresent(seen -> refuseTaken(urls, seen, 0));
-        if (state.isEmpty() || learner || !line.interactive()) {
+        if (state.isEmpty() || learner || !invocation.interactive()) {
             return;
         }
         Quorum now = state.get().votes();
         Quorum after = QuorumPolicy.mayJoin(state.get(), false).votes();
         if (now.survives(after)) {
-            line.note("Until " + name + " has started, " + counted(after));
+            invocation.note("Until " + name + " has started, " + counted(after));
             return;
         }
         String consequence = "Until " + name + " has started, " + counted(after)
                 + " It will not accept writes during that time. To avoid this, use --learner.";
-        new Confirmation(line).of(new Risk.Loss(consequence, name));
+        new Confirmation(invocation).of(new Risk.Loss(consequence, name));
     }
 
     /**
      * Checks the quorum, because a member that cannot be reached at its new URL is lost to the others. Changes that etcd
      * would accept although they harm other members or the votes are rejected, also in scripts.
      */
-    void beforeUpdating(Invocation line, long id, PeerUrls urls) throws InterruptedException {
+    void beforeUpdating(Invocation invocation, long id, PeerUrls urls) throws InterruptedException {
         Optional<ClusterState> state = looked();
         Optional<MemberState> moving = member(state, id);
         if (state.isEmpty() || moving.isEmpty()) {
@@ -52,13 +52,14 @@ record VoteGuard(Connections connections) {
         }
         refuseTaken(urls, state.get(), id);
         refuseForgottenLearner(moving.get(), state.get());
-        if (!line.interactive() || urls.list().equals(moving.get().member().peerUrls())) {
+        if (!invocation.interactive()
+                || urls.list().equals(moving.get().member().peerUrls())) {
             return;
         }
         Quorum after = QuorumPolicy.mayStop(state.get(), moving.get().name()).votes();
         String consequence = "The other members will connect to %s at %s. Until it responds at that address, %s"
                 .formatted(moving.get().name(), String.join(",", urls.list()), counted(after));
-        new Confirmation(line).of(new Risk.Loss(consequence, moving.get().name()));
+        new Confirmation(invocation).of(new Risk.Loss(consequence, moving.get().name()));
     }
 
     private static void refuseForgottenLearner(MemberState moving, ClusterState state) {
@@ -98,15 +99,15 @@ record VoteGuard(Connections connections) {
      * Shows the votes that remain, and returns the client to send the removal with. That is one of a member that stays, if
      * there is a choice: a member that removes itself may stop before it answers.
      */
-    EtcdClient beforeRemoving(Invocation line, long id) throws InterruptedException {
+    EtcdClient beforeRemoving(Invocation invocation, long id) throws InterruptedException {
         EtcdClient client = connections.client();
-        Optional<ClusterState> state = lookedIfUseful(line);
+        Optional<ClusterState> state = lookedIfUseful(invocation);
         Optional<MemberState> leaving = member(state, id);
         if (state.isEmpty() || leaving.isEmpty()) {
             return client;
         }
-        if (line.interactive()) {
-            confirmRemoval(line, leaving.get(), state.get());
+        if (invocation.interactive()) {
+            confirmRemoval(invocation, leaving.get(), state.get());
         }
         return state.get().members().stream()
                 .filter(other -> other.member().id() != id && other.votes() && other.healthy())
@@ -121,9 +122,9 @@ record VoteGuard(Connections connections) {
      * The client to send a promotion with: that of the leader, if there is a choice. With authentication, a follower may forward
      * the request without its user, so that it times out.
      */
-    EtcdClient forPromotion(Invocation line) throws InterruptedException {
+    EtcdClient forPromotion(Invocation invocation) throws InterruptedException {
         EtcdClient client = connections.client();
-        return lookedIfUseful(line)
+        return lookedIfUseful(invocation)
                 .flatMap(ClusterState::leader)
                 .filter(MemberState::healthy)
                 .flatMap(MemberState::endpoint)
@@ -132,11 +133,11 @@ record VoteGuard(Connections connections) {
     }
 
     /** A script with one endpoint talks only to that, as with etcdctl. */
-    private Optional<ClusterState> lookedIfUseful(Invocation line) throws InterruptedException {
-        return line.interactive() || connections.client().endpoints().size() > 1 ? looked() : Optional.empty();
+    private Optional<ClusterState> lookedIfUseful(Invocation invocation) throws InterruptedException {
+        return invocation.interactive() || connections.client().endpoints().size() > 1 ? looked() : Optional.empty();
     }
 
-    private static void confirmRemoval(Invocation line, MemberState leaving, ClusterState state)
+    private static void confirmRemoval(Invocation invocation, MemberState leaving, ClusterState state)
             throws InterruptedException {
         Quorum after = QuorumPolicy.mayLeave(state, leaving.member().id()).votes();
         if (after.voters() == 0) {
@@ -147,7 +148,7 @@ record VoteGuard(Connections connections) {
         }
         String consequence =
                 leaving.name() + " will be permanently removed from the cluster. Afterwards, " + counted(after);
-        new Confirmation(line).of(new Risk.Loss(consequence, leaving.name()));
+        new Confirmation(invocation).of(new Risk.Loss(consequence, leaving.name()));
     }
 
     private static Optional<MemberState> member(Optional<ClusterState> state, long id) {

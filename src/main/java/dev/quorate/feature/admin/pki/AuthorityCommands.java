@@ -88,23 +88,23 @@ record AuthorityCommands(Stores stores, Passphrases passphrases) implements Comm
                 .runs(this::init);
     }
 
-    private void init(Invocation line) {
-        PkiStore store = stores.of(line);
-        NewAuthority wanted = new NewAuthority(line, inFile(line).orElse(NewAuthority.USUAL));
-        wanted.requireRoom(store, line.get(REPLACE));
-        if (line.dryRun()) {
-            line.print(wanted.preview(store));
+    private void init(Invocation invocation) {
+        PkiStore store = stores.of(invocation);
+        NewAuthority wanted = new NewAuthority(invocation, inFile(invocation).orElse(NewAuthority.USUAL));
+        wanted.requireRoom(store, invocation.get(REPLACE));
+        if (invocation.dryRun()) {
+            invocation.print(wanted.preview(store));
             return;
         }
         Optional<Passphrase> passphrase =
-                wanted.encrypted() ? Optional.of(passphrases.chosen(line, "the CA key")) : Optional.empty();
+                wanted.encrypted() ? Optional.of(passphrases.chosen(invocation, "the CA key")) : Optional.empty();
         CertificateAuthority made = store.createAuthority(wanted.request(), wanted.files(), passphrase);
-        wanted.notes().forEach(line::note);
-        line.print(AuthorityViews.of(store, made.certificate()));
+        wanted.notes().forEach(invocation::note);
+        invocation.print(AuthorityViews.of(store, made.certificate()));
     }
 
-    private Optional<AuthorityRequest> inFile(Invocation line) {
-        return stores.clusterSpec(line)
+    private Optional<AuthorityRequest> inFile(Invocation invocation) {
+        return stores.clusterSpec(invocation)
                 .map(spec -> spec.certificates().authority().request());
     }
 
@@ -120,21 +120,23 @@ record AuthorityCommands(Stores stores, Passphrases passphrases) implements Comm
             String certificateFile,
             String keyFile) {
 
-        static Flags of(Invocation line) {
+        static Flags of(Invocation invocation) {
             return new Flags(
-                    line.get(SUBJECT),
-                    given(line, KEY_TYPE),
-                    given(line, DAYS),
-                    given(line, PATH_LENGTH),
-                    line.get(NAMES),
-                    line.get(FROM),
-                    line.get(ENCRYPT) || line.given(PassphraseFlags.FILE) || line.given(PassphraseFlags.ENVIRONMENT),
-                    line.get(CERTIFICATE_FILE),
-                    line.get(KEY_FILE));
+                    invocation.get(SUBJECT),
+                    given(invocation, KEY_TYPE),
+                    given(invocation, DAYS),
+                    given(invocation, PATH_LENGTH),
+                    invocation.get(NAMES),
+                    invocation.get(FROM),
+                    invocation.get(ENCRYPT)
+                            || invocation.given(PassphraseFlags.FILE)
+                            || invocation.given(PassphraseFlags.ENVIRONMENT),
+                    invocation.get(CERTIFICATE_FILE),
+                    invocation.get(KEY_FILE));
         }
 
-        private static <T> Optional<T> given(Invocation line, Flag<T> flag) {
-            return line.given(flag) ? Optional.of(line.get(flag)) : Optional.empty();
+        private static <T> Optional<T> given(Invocation invocation, Flag<T> flag) {
+            return invocation.given(flag) ? Optional.of(invocation.get(flag)) : Optional.empty();
         }
     }
 
@@ -146,13 +148,13 @@ record AuthorityCommands(Stores stores, Passphrases passphrases) implements Comm
                 .runs(this::unlock);
     }
 
-    private void unlock(Invocation line) {
-        PkiStore store = stores.withAuthority(line);
+    private void unlock(Invocation invocation) {
+        PkiStore store = stores.withAuthority(invocation);
         Path key = store.authorityKeyFile();
-        try (Passphrase passphrase = passphrases.of(line).passphraseFor(key.toString())) {
+        try (Passphrase passphrase = passphrases.of(invocation).passphraseFor(key.toString())) {
             store.authority(what -> passphrase.copy());
-            Instant until = passphrases.keyring().unlock(key, passphrase, line.get(FOR));
-            line.note("the CA key is unlocked in this console until " + until);
+            Instant until = passphrases.keyring().unlock(key, passphrase, invocation.get(FOR));
+            invocation.note("the CA key is unlocked in this console until " + until);
         }
     }
 
@@ -164,9 +166,10 @@ record AuthorityCommands(Stores stores, Passphrases passphrases) implements Comm
                 .runs(this::lock);
     }
 
-    private void lock(Invocation line) {
-        boolean was = passphrases.keyring().lock(stores.withAuthority(line).authorityKeyFile());
-        line.note(was ? "the CA key is locked" : "the CA key was not unlocked");
+    private void lock(Invocation invocation) {
+        boolean was =
+                passphrases.keyring().lock(stores.withAuthority(invocation).authorityKeyFile());
+        invocation.note(was ? "the CA key is locked" : "the CA key was not unlocked");
     }
 
     private CommandSpec revoke() {
@@ -185,18 +188,18 @@ record AuthorityCommands(Stores stores, Passphrases passphrases) implements Comm
                 .runs(this::revoke);
     }
 
-    private void revoke(Invocation line) {
-        PkiStore store = stores.withAuthority(line);
-        var certificate = store.require(line.get(CERTIFICATE));
-        if (line.dryRun()) {
-            line.note("would revoke " + certificate.name() + ", " + certificate.certificate());
+    private void revoke(Invocation invocation) {
+        PkiStore store = stores.withAuthority(invocation);
+        var certificate = store.require(invocation.get(CERTIFICATE));
+        if (invocation.dryRun()) {
+            invocation.note("would revoke " + certificate.name() + ", " + certificate.certificate());
             return;
         }
-        CertificateAuthority authority = passphrases.authority(line, store);
-        StoreRevocations.Revoked revoked =
-                new StoreRevocations(store).revoke(authority, certificate, line.get(REASON), line.get(LIST_DAYS));
-        line.note("copy " + revoked.list() + " to each member's client-crl-file");
-        line.print(AuthorityViews.revoked(certificate, revoked));
+        CertificateAuthority authority = passphrases.authority(invocation, store);
+        StoreRevocations.Revoked revoked = new StoreRevocations(store)
+                .revoke(authority, certificate, invocation.get(REASON), invocation.get(LIST_DAYS));
+        invocation.note("copy " + revoked.list() + " to each member's client-crl-file");
+        invocation.print(AuthorityViews.revoked(certificate, revoked));
     }
 
     private CommandSpec revocationList() {
@@ -209,12 +212,12 @@ record AuthorityCommands(Stores stores, Passphrases passphrases) implements Comm
                 .runs(this::revocationList);
     }
 
-    private void revocationList(Invocation line) {
-        PkiStore store = stores.withAuthority(line);
+    private void revocationList(Invocation invocation) {
+        PkiStore store = stores.withAuthority(invocation);
         StoreRevocations revocations = new StoreRevocations(store);
-        if (!line.dryRun()) {
-            revocations.refresh(passphrases.authority(line, store), line.get(LIST_DAYS));
+        if (!invocation.dryRun()) {
+            revocations.refresh(passphrases.authority(invocation, store), invocation.get(LIST_DAYS));
         }
-        line.print(AuthorityViews.list(store, revocations.serials()));
+        invocation.print(AuthorityViews.list(store, revocations.serials()));
     }
 }

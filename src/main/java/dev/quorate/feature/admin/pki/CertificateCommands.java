@@ -53,7 +53,7 @@ final class CertificateCommands implements CommandGroup {
     /** Copies the certificates of the current cluster to its hosts, after a renewal if there is one. */
     @FunctionalInterface
     interface Installer {
-        void install(Invocation line, Optional<PendingRenewal> renewal) throws Exception;
+        void install(Invocation invocation, Optional<PendingRenewal> renewal) throws Exception;
     }
 
     private final Stores stores;
@@ -94,18 +94,18 @@ final class CertificateCommands implements CommandGroup {
                 .runs(this::list);
     }
 
-    private void list(Invocation line) throws InterruptedException {
-        if (line.get(SERVED)) {
-            ServedCertificates.Result result = served.look(stores.authorities(line));
-            result.remarks().forEach(line::note);
-            line.print(result.view());
+    private void list(Invocation invocation) throws InterruptedException {
+        if (invocation.get(SERVED)) {
+            ServedCertificates.Result result = served.look(stores.authorities(invocation));
+            result.remarks().forEach(invocation::note);
+            invocation.print(result.view());
             return;
         }
-        if (stores.isOfKubeadm(line)) {
-            kubeadm.get().print(line, _ -> true);
+        if (stores.isOfKubeadm(invocation)) {
+            kubeadm.get().print(invocation, _ -> true);
             return;
         }
-        line.print(new StoredCertificates(stores.existing(line), stores.clock()).all());
+        invocation.print(new StoredCertificates(stores.existing(invocation), stores.clock()).all());
     }
 
     private CommandSpec expiring() {
@@ -116,29 +116,29 @@ final class CertificateCommands implements CommandGroup {
                 .runs(this::expiring);
     }
 
-    private void expiring(Invocation line) throws InterruptedException {
-        Duration time = line.get(PkiFlags.WITHIN);
+    private void expiring(Invocation invocation) throws InterruptedException {
+        Duration time = invocation.get(PkiFlags.WITHIN);
         Instant limit = stores.clock().instant().plus(time);
-        if (!stores.isOfKubeadm(line)) {
-            expiringInStore(line, time);
+        if (!stores.isOfKubeadm(invocation)) {
+            expiringInStore(invocation, time);
         } else if (!kubeadm.get()
-                .print(line, each -> !each.validity().notAfter().isAfter(limit))) {
-            noteNone(line, time);
+                .print(invocation, each -> !each.validity().notAfter().isAfter(limit))) {
+            noteNone(invocation, time);
         }
     }
 
-    private static void noteNone(Invocation line, Duration time) {
-        line.note("no certificate expires within " + DurationText.text(time));
+    private static void noteNone(Invocation invocation, Duration time) {
+        invocation.note("no certificate expires within " + DurationText.text(time));
     }
 
-    private void expiringInStore(Invocation line, Duration time) {
-        StoredCertificates stored = new StoredCertificates(stores.existing(line), stores.clock());
-        stored.remark().ifPresent(line::note);
+    private void expiringInStore(Invocation invocation, Duration time) {
+        StoredCertificates stored = new StoredCertificates(stores.existing(invocation), stores.clock());
+        stored.remark().ifPresent(invocation::note);
         CertificateListView ending = stored.endingWithin(time);
         if (ending.rows().isEmpty()) {
-            noteNone(line, time);
+            noteNone(invocation, time);
         }
-        line.print(ending);
+        invocation.print(ending);
     }
 
     private CommandSpec show() {
@@ -150,9 +150,9 @@ final class CertificateCommands implements CommandGroup {
                 .runs(this::show);
     }
 
-    private void show(Invocation line) {
-        GivenCertificateFile file = GivenCertificateFile.named(line.get(SHOWN), () -> stores.of(line));
-        line.print(CertificateDetails.of(file, stores.clock().instant()));
+    private void show(Invocation invocation) {
+        GivenCertificateFile file = GivenCertificateFile.named(invocation.get(SHOWN), () -> stores.of(invocation));
+        invocation.print(CertificateDetails.of(file, stores.clock().instant()));
     }
 
     private CommandSpec verify() {
@@ -164,20 +164,20 @@ final class CertificateCommands implements CommandGroup {
                 .runs(this::verify);
     }
 
-    private void verify(Invocation line) {
-        Verification verification = new Verification(stores.clock().instant(), passphrases.of(line));
-        FindingsView findings =
-                verification.of(line.get(CERTIFICATE), line.get(KEY), () -> trusted(line), line.get(PROFILE));
-        line.print(findings);
+    private void verify(Invocation invocation) {
+        Verification verification = new Verification(stores.clock().instant(), passphrases.of(invocation));
+        FindingsView findings = verification.of(
+                invocation.get(CERTIFICATE), invocation.get(KEY), () -> trusted(invocation), invocation.get(PROFILE));
+        invocation.print(findings);
         findings.requireNoBlocker();
     }
 
     /** The given CA, or else the PKI's own CA with the certificates it revoked. */
-    private Verification.Trusted trusted(Invocation line) {
-        if (line.get(CA).isPresent()) {
-            return new Verification.Trusted(line.get(CA).get(), Set.of());
+    private Verification.Trusted trusted(Invocation invocation) {
+        if (invocation.get(CA).isPresent()) {
+            return new Verification.Trusted(invocation.get(CA).get(), Set.of());
         }
-        PkiStore store = stores.of(line);
+        PkiStore store = stores.of(invocation);
         return new Verification.Trusted(store.authorityFile(), new StoreRevocations(store).serials());
     }
 
@@ -191,12 +191,12 @@ final class CertificateCommands implements CommandGroup {
                 .runs(this::lint);
     }
 
-    private void lint(Invocation line) {
-        PkiStore store = stores.of(line);
-        TargetSources.Learned learned = TargetSources.learn(line, served.members(), stores);
+    private void lint(Invocation invocation) {
+        PkiStore store = stores.of(invocation);
+        TargetSources.Learned learned = TargetSources.learn(invocation, served.members(), stores);
         LintView result = new Lint(store, stores.clock().instant()).check(learned);
-        line.print(result);
-        learned.notes().forEach(line::note);
+        invocation.print(result);
+        learned.notes().forEach(invocation::note);
         result.findings().requireNoBlocker();
     }
 }

@@ -38,13 +38,13 @@ final class CertificateImport {
         this.clock = clock;
     }
 
-    View preview(Values line) {
-        Found found = find(line);
+    View preview(Values values) {
+        Found found = find(values);
         List<PropertiesView.Property> properties = new ArrayList<>();
         for (Path file : found.certificates()) {
             Certificate certificate = PemFiles.certificates(file).getFirst();
             if (certificate.isAuthority()) {
-                requireRoom(certificate, line.get(PkiExchangeCommands.REPLACE));
+                requireRoom(certificate, values.get(PkiExchangeCommands.REPLACE));
             }
             properties.add(new PropertiesView.Property(
                     "would import", certificate.subject().toString()));
@@ -60,9 +60,9 @@ final class CertificateImport {
     }
 
     /** Notes for the operator about the certificates to import. None of them prevents the import. */
-    List<String> notes(Values line) {
-        List<String> notes = new ArrayList<>(policyMistakes(line.get(IssueFlags.POLICY)));
-        for (Path file : find(line).certificates()) {
+    List<String> notes(Values values) {
+        List<String> notes = new ArrayList<>(policyMistakes(values.get(IssueFlags.POLICY)));
+        for (Path file : find(values).certificates()) {
             List<Certificate> all = PemFiles.certificates(file);
             Certificate first = all.getFirst();
             if (all.size() > 1 && first.isAuthority()) {
@@ -81,22 +81,22 @@ final class CertificateImport {
         return notes;
     }
 
-    View run(Values line) {
-        Found found = find(line);
+    View run(Values values) {
+        Found found = find(values);
         Certificate first =
                 PemFiles.certificates(found.certificates().getFirst()).getFirst();
         if (first.isAuthority()) {
-            requireRoom(first, line.get(PkiExchangeCommands.REPLACE));
+            requireRoom(first, values.get(PkiExchangeCommands.REPLACE));
             Certificate authority = imports.authority(found.certificates().getFirst(), found.key(), passphrases);
-            line.get(IssueFlags.POLICY).ifPresent(imports::policy);
+            values.get(IssueFlags.POLICY).ifPresent(imports::policy);
             return AuthorityViews.of(store, authority);
         }
         List<IssuedCertificate> imported = found.certificates().stream()
                 .map(file -> imports.certificate(
                         file,
                         found.key(),
-                        line.get(PkiExchangeCommands.NAME),
-                        line.get(PkiExchangeCommands.PROFILE),
+                        values.get(PkiExchangeCommands.NAME),
+                        values.get(PkiExchangeCommands.PROFILE),
                         passphrases))
                 .toList();
         return new CertificateIssue(store, clock).rows(imported, "imported");
@@ -119,13 +119,13 @@ final class CertificateImport {
      * Finds the files to import. From a directory, these are the certificates that answer requests created here, or else the
      * authority.
      */
-    private Found find(Values line) {
-        Path source = line.get(PkiExchangeCommands.CERTIFICATE);
-        Optional<Path> key = line.get(PkiExchangeCommands.KEY);
+    private Found find(Values values) {
+        Path source = values.get(PkiExchangeCommands.CERTIFICATE);
+        Optional<Path> key = values.get(PkiExchangeCommands.KEY);
         if (!Files.isDirectory(source)) {
             return new Found(List.of(source), key);
         }
-        if (key.isPresent() || line.get(PkiExchangeCommands.NAME).isPresent()) {
+        if (key.isPresent() || values.get(PkiExchangeCommands.NAME).isPresent()) {
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS,
                     source + " is a directory, so a key or a name cannot be specified",

@@ -33,9 +33,10 @@ import java.util.function.Function;
 record CertificateIssue(PkiStore store, Clock clock) {
 
     /** The certificates to issue: one by its name, or those of the members and clients in the command or the cluster file. */
-    List<CertificateRequest> requests(CertificateRequests wanted, Values line) {
-        Optional<String> name = nameOf(line);
-        boolean plan = line.given(IssueFlags.MODE) || line.given(IssueFlags.MEMBERS) || line.given(IssueFlags.CLIENTS);
+    List<CertificateRequest> requests(CertificateRequests wanted, Values values) {
+        Optional<String> name = nameOf(values);
+        boolean plan =
+                values.given(IssueFlags.MODE) || values.given(IssueFlags.MEMBERS) || values.given(IssueFlags.CLIENTS);
         boolean ofFile = name.isEmpty() && wanted.isPlannedByFile();
         List<CertificateRequest> requests = plan || ofFile
                 ? wanted.plan(name)
@@ -44,8 +45,8 @@ record CertificateIssue(PkiStore store, Clock clock) {
         return requests;
     }
 
-    private static Optional<String> nameOf(Values line) {
-        return line.get(IssueCommands.NAME);
+    private static Optional<String> nameOf(Values values) {
+        return values.get(IssueCommands.NAME);
     }
 
     private static OperatorException nothingWanted() {
@@ -74,10 +75,11 @@ record CertificateIssue(PkiStore store, Clock clock) {
      * The terms for signing somebody else's request. The names and the subject of the request are used unless the command sets
      * them.
      */
-    CertificateRequest terms(CertificateRequests wanted, Values line, Path file) {
-        String name = nameOf(line).orElseGet(() -> file.getFileName().toString().replaceFirst("\\.[^.]*$", ""));
+    CertificateRequest terms(CertificateRequests wanted, Values values, Path file) {
+        String name =
+                nameOf(values).orElseGet(() -> file.getFileName().toString().replaceFirst("\\.[^.]*$", ""));
         CertificateRequest terms = wanted.one(name);
-        return line.given(IssueFlags.SUBJECT) ? terms : terms.withSubject(Subject.EMPTY);
+        return values.given(IssueFlags.SUBJECT) ? terms : terms.withSubject(Subject.EMPTY);
     }
 
     /** Notes to show to the operator before issuing. */

@@ -28,7 +28,7 @@ import java.util.function.Function;
 /** The certificates that a command asks for: one by its name, or all of a cluster, given by a mode and its members. */
 final class CertificateRequests {
 
-    private final Values line;
+    private final Values values;
     private final Optional<SigningPolicy.Profile> policy;
     private final Optional<RequestFile> file;
     private final Optional<PkiPlan> ofFile;
@@ -36,14 +36,14 @@ final class CertificateRequests {
     private final Optional<ClusterAuthority> authority;
 
     /** @param cluster the cluster file, if there is one */
-    CertificateRequests(Values line, PkiStore store, Optional<RequestFile> file, Optional<ClusterSpec> cluster) {
-        this.line = line;
+    CertificateRequests(Values values, PkiStore store, Optional<RequestFile> file, Optional<ClusterSpec> cluster) {
+        this.values = values;
         this.file = file;
         this.authority = cluster.map(ClusterAuthority::ofClients);
         this.policy = policy(store);
         this.ofFile = cluster.map(spec -> new ClusterCertificates(spec).plan());
-        this.templates =
-                new Templates(line, file, policy, ofFile.map(PkiPlan::templates).orElse(Map.of()));
+        this.templates = new Templates(
+                values, file, policy, ofFile.map(PkiPlan::templates).orElse(Map.of()));
     }
 
     /** Whether a cluster file says what to issue. */
@@ -52,15 +52,15 @@ final class CertificateRequests {
     }
 
     private Optional<SigningPolicy.Profile> policy(PkiStore store) {
-        Optional<String> profile = line.get(IssueFlags.PROFILE);
+        Optional<String> profile = values.get(IssueFlags.PROFILE);
         Path kept = store.directory().resolve(PkiStore.POLICY);
         Optional<Path> policyFile =
-                line.get(IssueFlags.POLICY).or(() -> Optional.of(kept).filter(Files::exists));
+                values.get(IssueFlags.POLICY).or(() -> Optional.of(kept).filter(Files::exists));
         if (profile.isEmpty() || policyFile.isEmpty()) {
             return Optional.empty();
         }
         SigningPolicy read = SigningPolicy.read(policyFile.get());
-        boolean ours = PkiValues.role(profile.get()).isPresent() && !line.given(IssueFlags.POLICY);
+        boolean ours = PkiValues.role(profile.get()).isPresent() && !values.given(IssueFlags.POLICY);
         if (ours && !read.profiles().containsKey(profile.get())) {
             return Optional.empty();
         }
@@ -84,7 +84,7 @@ final class CertificateRequests {
     }
 
     private CertificateRequest find(String name) {
-        if (!line.given(IssueFlags.PROFILE) && !line.given(IssueFlags.NAMES) && ofFile.isPresent()) {
+        if (!values.given(IssueFlags.PROFILE) && !values.given(IssueFlags.NAMES) && ofFile.isPresent()) {
             Optional<CertificateRequest> planned = planOf(Optional.empty()).requests().stream()
                     .filter(request -> request.name().equals(name))
                     .findFirst();
@@ -93,7 +93,7 @@ final class CertificateRequests {
             }
         }
         CertificateProfile profile = profile();
-        List<AlternativeName> names = new ArrayList<>(line.get(IssueFlags.NAMES));
+        List<AlternativeName> names = new ArrayList<>(values.get(IssueFlags.NAMES));
         if (names.isEmpty()) {
             file.ifPresent(each -> names.addAll(each.names()));
         }
@@ -102,7 +102,7 @@ final class CertificateRequests {
 
     /** The profile that the command gives. The usages decide for a profile that only the signing policy has. */
     private CertificateProfile profile() {
-        Optional<CertificateProfile> role = line.get(IssueFlags.PROFILE).flatMap(PkiValues::role);
+        Optional<CertificateProfile> role = values.get(IssueFlags.PROFILE).flatMap(PkiValues::role);
         if (role.isPresent()) {
             return role.get();
         }
@@ -112,7 +112,7 @@ final class CertificateRequests {
         }
         throw OperatorException.of(
                 ExitCode.BAD_ARGUMENTS,
-                line.get(IssueFlags.PROFILE)
+                values.get(IssueFlags.PROFILE)
                         .map(word -> "profile \"" + word + "\" does not exist")
                         .orElse("no profile specified"),
                 "use --profile server, peer, client or combined, or import a signing policy that defines"
@@ -121,15 +121,15 @@ final class CertificateRequests {
 
     /** All certificates of a cluster, or only client certificates if the command gives only {@code --client}. */
     List<CertificateRequest> plan(Optional<String> sharedName) {
-        boolean clientsAlone = !line.given(IssueFlags.MODE) && !line.given(IssueFlags.MEMBERS);
-        if (clientsAlone && line.given(IssueFlags.CLIENTS)) {
+        boolean clientsAlone = !values.given(IssueFlags.MODE) && !values.given(IssueFlags.MEMBERS);
+        if (clientsAlone && values.given(IssueFlags.CLIENTS)) {
             return new PkiPlan(
                             IssueMode.COMBINED,
                             "",
                             List.of(),
                             List.of(),
                             List.of(),
-                            line.get(IssueFlags.CLIENTS),
+                            values.get(IssueFlags.CLIENTS),
                             templates.all())
                     .requests();
         }
@@ -145,7 +145,7 @@ final class CertificateRequests {
 
     private PkiPlan planOf(Optional<String> sharedName) {
         IssueMode mode =
-                line.get(IssueFlags.MODE).or(() -> ofFile.map(PkiPlan::mode)).orElse(IssueMode.PER_MEMBER);
+                values.get(IssueFlags.MODE).or(() -> ofFile.map(PkiPlan::mode)).orElse(IssueMode.PER_MEMBER);
         return new PkiPlan(
                 mode,
                 sharedName.or(() -> ofFile.map(PkiPlan::sharedName)).orElseGet(() -> sharedName(mode)),
@@ -174,7 +174,7 @@ final class CertificateRequests {
 
     /** The value of the flag, else that of the cluster file, else the default. */
     private <T> List<T> given(Flag<List<T>> flag, Function<PkiPlan, List<T>> inFile, List<T> usual) {
-        return line.given(flag) ? line.get(flag) : ofFile.map(inFile).orElse(usual);
+        return values.given(flag) ? values.get(flag) : ofFile.map(inFile).orElse(usual);
     }
 
     List<String> mistakes() {

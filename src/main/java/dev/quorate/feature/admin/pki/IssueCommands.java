@@ -87,49 +87,49 @@ record IssueCommands(
                 .runs(this::issue);
     }
 
-    private void issue(Invocation line) {
-        PkiStore store = stores.withAuthority(line);
-        Optional<Path> request = line.get(IssueFlags.FROM).filter(SigningRequest::isIn);
+    private void issue(Invocation invocation) {
+        PkiStore store = stores.withAuthority(invocation);
+        Optional<Path> request = invocation.get(IssueFlags.FROM).filter(SigningRequest::isIn);
         if (request.isPresent()) {
-            sign(line, store, request.get());
+            sign(invocation, store, request.get());
             return;
         }
         CertificateIssue issuing = new CertificateIssue(store, stores.clock());
-        List<CertificateRequest> requests = issuing.requests(wanted(line, store), line);
-        if (line.dryRun()) {
-            line.print(issuing.preview(requests));
+        List<CertificateRequest> requests = issuing.requests(wanted(invocation, store), invocation);
+        if (invocation.dryRun()) {
+            invocation.print(issuing.preview(requests));
             return;
         }
-        issue(line, issuing, requests);
+        issue(invocation, issuing, requests);
     }
 
-    private void issue(Invocation line, CertificateIssue issuing, List<CertificateRequest> requests) {
-        CertificateAuthority authority = passphrases.authority(line, issuing.store());
-        issuing.notes(requests, authority).forEach(line::note);
-        line.print(issuing.issue(authority, requests));
+    private void issue(Invocation invocation, CertificateIssue issuing, List<CertificateRequest> requests) {
+        CertificateAuthority authority = passphrases.authority(invocation, issuing.store());
+        issuing.notes(requests, authority).forEach(invocation::note);
+        invocation.print(issuing.issue(authority, requests));
     }
 
-    private CertificateRequests wanted(Invocation line, PkiStore store) {
+    private CertificateRequests wanted(Invocation invocation, PkiStore store) {
         CertificateRequests wanted = new CertificateRequests(
-                line,
+                invocation,
                 store,
-                line.get(IssueFlags.FROM).map(file -> RequestFile.read(file, line.get(IssueFlags.SECTION))),
-                stores.clusterSpec(line));
-        wanted.mistakes().forEach(line::note);
+                invocation.get(IssueFlags.FROM).map(file -> RequestFile.read(file, invocation.get(IssueFlags.SECTION))),
+                stores.clusterSpec(invocation));
+        wanted.mistakes().forEach(invocation::note);
         return wanted;
     }
 
-    private void sign(Invocation line, PkiStore store, Path file) {
+    private void sign(Invocation invocation, PkiStore store, Path file) {
         CertificateIssue issuing = new CertificateIssue(store, stores.clock());
         SigningRequest request = SigningRequest.read(file);
-        CertificateRequest terms =
-                issuing.terms(new CertificateRequests(line, store, Optional.empty(), Optional.empty()), line, file);
-        if (line.dryRun()) {
-            line.print(issuing.preview(List.of(terms)));
+        CertificateRequest terms = issuing.terms(
+                new CertificateRequests(invocation, store, Optional.empty(), Optional.empty()), invocation, file);
+        if (invocation.dryRun()) {
+            invocation.print(issuing.preview(List.of(terms)));
             return;
         }
-        CertificateAuthority authority = passphrases.authority(line, store);
-        line.print(issuing.rows(List.of(new StoreRequests(store).sign(authority, request, terms)), "issued"));
+        CertificateAuthority authority = passphrases.authority(invocation, store);
+        invocation.print(issuing.rows(List.of(new StoreRequests(store).sign(authority, request, terms)), "issued"));
     }
 
     private CommandSpec request() {
@@ -144,17 +144,17 @@ record IssueCommands(
                 .runs(this::request);
     }
 
-    private void request(Invocation line) {
-        PkiStore store = stores.of(line);
-        CertificateRequest request = wanted(line, store).one(line.get(REQUESTED));
-        if (line.dryRun()) {
-            line.print(new CertificateIssue(store, stores.clock()).preview(List.of(request)));
+    private void request(Invocation invocation) {
+        PkiStore store = stores.of(invocation);
+        CertificateRequest request = wanted(invocation, store).one(invocation.get(REQUESTED));
+        if (invocation.dryRun()) {
+            invocation.print(new CertificateIssue(store, stores.clock()).preview(List.of(request)));
             return;
         }
         Path file = new StoreRequests(store).create(request);
         Path key = store.directory().resolve(request.files().key());
-        line.note("have the request signed by your CA, then run: pki import CERTIFICATE");
-        line.print(PropertiesView.of(
+        invocation.note("have the request signed by your CA, then run: pki import CERTIFICATE");
+        invocation.print(PropertiesView.of(
                 new PropertiesView.Property("request", file.toString()),
                 new PropertiesView.Property("key", key.toString())));
     }
@@ -172,29 +172,29 @@ record IssueCommands(
                 .runs(this::renew);
     }
 
-    private void renew(Invocation line) throws Exception {
-        requireOwnCluster(line);
-        if (stores.isOfKubeadm(line)) {
-            kubeadm.get().renew(line, choice(line));
-        } else if (line.get(INSTALL)) {
-            installer.install(line, selects(line) ? Optional.of(renewal(line)) : Optional.empty());
+    private void renew(Invocation invocation) throws Exception {
+        requireOwnCluster(invocation);
+        if (stores.isOfKubeadm(invocation)) {
+            kubeadm.get().renew(invocation, choice(invocation));
+        } else if (invocation.get(INSTALL)) {
+            installer.install(invocation, selects(invocation) ? Optional.of(renewal(invocation)) : Optional.empty());
         } else {
-            renewHere(line);
+            renewHere(invocation);
         }
     }
 
-    private void renewHere(Invocation line) {
-        PlanHash.requireNone(line, INSTALL);
-        PendingRenewal renewal = renewal(line);
-        if (line.dryRun()) {
-            line.print(renewal.preview());
+    private void renewHere(Invocation invocation) {
+        PlanHash.requireNone(invocation, INSTALL);
+        PendingRenewal renewal = renewal(invocation);
+        if (invocation.dryRun()) {
+            invocation.print(renewal.preview());
             return;
         }
         renewal.apply();
     }
 
-    private static void requireOwnCluster(Invocation line) {
-        if (line.get(INSTALL) && line.given(PkiFlags.DIRECTORY)) {
+    private static void requireOwnCluster(Invocation invocation) {
+        if (invocation.get(INSTALL) && invocation.given(PkiFlags.DIRECTORY)) {
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS,
                     "--install works only with the PKI of the current cluster, not with a PKI in another directory",
@@ -202,20 +202,24 @@ record IssueCommands(
         }
     }
 
-    private static boolean selects(Invocation line) {
-        return !line.get(RENEWED).isEmpty() || line.get(ALL) || line.get(AUTHORITY) || line.given(PkiFlags.WITHIN);
+    private static boolean selects(Invocation invocation) {
+        return !invocation.get(RENEWED).isEmpty()
+                || invocation.get(ALL)
+                || invocation.get(AUTHORITY)
+                || invocation.given(PkiFlags.WITHIN);
     }
 
-    private PendingRenewal renewal(Invocation line) {
-        return new PendingRenewal(line, stores.withAuthority(line), choice(line), passphrases, stores.clock());
+    private PendingRenewal renewal(Invocation invocation) {
+        return new PendingRenewal(
+                invocation, stores.withAuthority(invocation), choice(invocation), passphrases, stores.clock());
     }
 
-    private static CertificateRenewal.Choice choice(Invocation line) {
+    private static CertificateRenewal.Choice choice(Invocation invocation) {
         return new CertificateRenewal.Choice(
-                line.get(RENEWED),
-                line.get(ALL),
-                Optional.of(line.get(PkiFlags.WITHIN)).filter(time -> line.given(PkiFlags.WITHIN)),
-                line.get(AUTHORITY),
-                line.get(NEW_KEY));
+                invocation.get(RENEWED),
+                invocation.get(ALL),
+                Optional.of(invocation.get(PkiFlags.WITHIN)).filter(time -> invocation.given(PkiFlags.WITHIN)),
+                invocation.get(AUTHORITY),
+                invocation.get(NEW_KEY));
     }
 }

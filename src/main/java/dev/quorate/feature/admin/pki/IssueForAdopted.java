@@ -26,7 +26,7 @@ import java.util.Optional;
 record IssueForAdopted(String name, SharedServices shared, PassphraseSource passphrases) implements ClusterOperation {
 
     /** Does nothing unless {@code cluster} was adopted and lacks certificates. */
-    void runIfNeeded(Invocation line, KnownCluster cluster) throws Exception {
+    void runIfNeeded(Invocation invocation, KnownCluster cluster) throws Exception {
         PkiStore pki = cluster.pki(shared.clock());
         if (!cluster.home().isAdopted() || MemberOwner.of(cluster.spec()).issuer() == MemberOwner.Issuer.KUBEADM) {
             return;
@@ -40,7 +40,7 @@ record IssueForAdopted(String name, SharedServices shared, PassphraseSource pass
                 .anyMatch(authority -> authority.requests().stream()
                         .anyMatch(request ->
                                 authority.store(pki).find(request.name()).isEmpty()))) {
-            shared.operations().run(line, cluster, this);
+            shared.operations().run(invocation, cluster, this);
         }
     }
 
@@ -67,7 +67,7 @@ record IssueForAdopted(String name, SharedServices shared, PassphraseSource pass
     }
 
     @Override
-    public void done(Invocation line, KnownCluster cluster, PlanReport report) {
+    public void done(Invocation invocation, KnownCluster cluster, PlanReport report) {
         shared.clusterContexts()
                 .update(cluster.spec().name(), shared.operations().connection(cluster));
     }

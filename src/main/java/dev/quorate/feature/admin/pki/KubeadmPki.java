@@ -36,7 +36,7 @@ record KubeadmPki(SharedServices shared) {
      *
      * @throws OperatorException afterwards, if a node could not be asked
      */
-    boolean print(Invocation line, Predicate<Certificate> test) throws InterruptedException {
+    boolean print(Invocation invocation, Predicate<Certificate> test) throws InterruptedException {
         KnownCluster cluster = cluster();
         List<Answer> answers;
         try (Hosts open = shared.clusterHosts().open(cluster.spec())) {
@@ -47,7 +47,7 @@ record KubeadmPki(SharedServices shared) {
                 .flatMap(answer -> answer.rows.stream())
                 .filter(row -> test.test(row.certificate()))
                 .toList();
-        line.print(new CertificateListView(rows, shared.clock().instant()));
+        invocation.print(new CertificateListView(rows, shared.clock().instant()));
         requireAll(answers);
         return !rows.isEmpty();
     }
@@ -91,7 +91,7 @@ record KubeadmPki(SharedServices shared) {
     }
 
     /** kubeadm always makes a new key, and installs what it renews. */
-    void renew(Invocation line, CertificateRenewal.Choice choice) throws Exception {
+    void renew(Invocation invocation, CertificateRenewal.Choice choice) throws Exception {
         KnownCluster cluster = cluster();
         if (choice.authority()) {
             MemberOwner.require(OwnerTask.REPLACE_CA, cluster.spec());
@@ -100,7 +100,7 @@ record KubeadmPki(SharedServices shared) {
         KubeadmRenewal.Selection selection = (node, now) -> KubeadmCertificate.OF_ETCD.stream()
                 .filter(kind -> isChosen(choice, node, kind, now))
                 .toList();
-        shared.operations().run(line, cluster, KubeadmRenewal.of("pki renew", selection));
+        shared.operations().run(invocation, cluster, KubeadmRenewal.of("pki renew", selection));
     }
 
     private static boolean isChosen(

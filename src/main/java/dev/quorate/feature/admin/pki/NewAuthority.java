@@ -22,8 +22,8 @@ final class NewAuthority {
     private final AuthorityRequest request;
 
     /** @param base the authority in the cluster file, else {@link #USUAL} */
-    NewAuthority(Invocation line, AuthorityRequest base) {
-        flags = AuthorityCommands.Flags.of(line);
+    NewAuthority(Invocation invocation, AuthorityRequest base) {
+        flags = AuthorityCommands.Flags.of(invocation);
         file = flags.from().map(RequestFile::read);
         request = new AuthorityRequest(
                 flags.subject().or(() -> file.map(RequestFile::subject)).orElse(base.subject()),
@@ -31,8 +31,8 @@ final class NewAuthority {
                 flags.days().orElse(base.validity()),
                 flags.pathLength().map(PkiValues.PathLength::number).orElse(base.pathLength()),
                 flags.names().isEmpty() ? base.names() : flags.names(),
-                PkiFlags.distribution(line, base.distribution()),
-                line.get(PkiFlags.DIGEST).or(base::digest));
+                PkiFlags.distribution(invocation, base.distribution()),
+                invocation.get(PkiFlags.DIGEST).or(base::digest));
     }
 
     AuthorityRequest request() {

@@ -21,15 +21,19 @@ final class PendingRenewal {
     private record Part(PkiStore store, CertificateRenewal renewal, CertificateRenewal.Choice choice) {}
 
     private final List<Part> parts = new ArrayList<>();
-    private final Invocation line;
+    private final Invocation invocation;
     private final Passphrases passphrases;
     private final Clock clock;
     private volatile boolean done;
 
     /** @throws OperatorException if a certificate of {@code choice} must not be renewed */
     PendingRenewal(
-            Invocation line, PkiStore pki, CertificateRenewal.Choice choice, Passphrases passphrases, Clock clock) {
-        this.line = line;
+            Invocation invocation,
+            PkiStore pki,
+            CertificateRenewal.Choice choice,
+            Passphrases passphrases,
+            Clock clock) {
+        this.invocation = invocation;
         this.passphrases = passphrases;
         this.clock = clock;
         List<PkiStore> stores = Stores.withPeers(pki);
@@ -69,13 +73,13 @@ final class PendingRenewal {
     /** Opens all keys first, so that a wrong passphrase leaves everything as it was. */
     void apply() {
         Map<Part, CertificateAuthority> signers = new LinkedHashMap<>();
-        parts.forEach(part -> signers.put(part, passphrases.authority(line, part.store())));
+        parts.forEach(part -> signers.put(part, passphrases.authority(invocation, part.store())));
         List<CertificateListView.Row> rows = new ArrayList<>();
         signers.forEach((part, authority) -> {
-            part.renewal().notes(authority, part.choice()).forEach(line::note);
+            part.renewal().notes(authority, part.choice()).forEach(invocation::note);
             rows.addAll(part.renewal().renew(authority, part.choice()).rows());
         });
-        line.print(new CertificateListView(rows, clock.instant()));
+        invocation.print(new CertificateListView(rows, clock.instant()));
         done = true;
     }
 }

@@ -85,15 +85,15 @@ record PkiExchangeCommands(Stores stores, Passphrases passphrases) implements Co
                 .runs(this::importing);
     }
 
-    private void importing(Invocation line) {
-        PkiStore store = line.get(PEER) ? stores.ofPeers(line) : stores.of(line);
-        CertificateImport importing = new CertificateImport(store, passphrases.of(line), stores.clock());
-        if (line.dryRun()) {
-            line.print(importing.preview(line));
+    private void importing(Invocation invocation) {
+        PkiStore store = invocation.get(PEER) ? stores.ofPeers(invocation) : stores.of(invocation);
+        CertificateImport importing = new CertificateImport(store, passphrases.of(invocation), stores.clock());
+        if (invocation.dryRun()) {
+            invocation.print(importing.preview(invocation));
             return;
         }
-        importing.notes(line).forEach(line::note);
-        line.print(importing.run(line));
+        importing.notes(invocation).forEach(invocation::note);
+        invocation.print(importing.run(invocation));
     }
 
     private CommandSpec exporting() {
@@ -106,43 +106,43 @@ record PkiExchangeCommands(Stores stores, Passphrases passphrases) implements Co
                 .runs(this::exporting);
     }
 
-    private void exporting(Invocation line) {
-        PkiStore store = stores.withAuthority(line);
-        String name = exported(line, store);
-        Format format = line.get(FORMAT);
-        Path target = target(line.get(TO), defaultTarget(name, format), format);
-        if (!line.dryRun()) {
-            export(line, new Exports(store), store.require(name), target);
+    private void exporting(Invocation invocation) {
+        PkiStore store = stores.withAuthority(invocation);
+        String name = exported(invocation, store);
+        Format format = invocation.get(FORMAT);
+        Path target = target(invocation.get(TO), defaultTarget(name, format), format);
+        if (!invocation.dryRun()) {
+            export(invocation, new Exports(store), store.require(name), target);
             new ClientBundle(format, name, target).recordIn(store);
         }
-        line.print(PropertiesView.of(
+        invocation.print(PropertiesView.of(
                 new PropertiesView.Property("certificate", name),
-                new PropertiesView.Property(line.dryRun() ? "would write" : "written", target.toString())));
+                new PropertiesView.Property(invocation.dryRun() ? "would write" : "written", target.toString())));
     }
 
     /** The name of the certificate. That of the API server is issued if it is missing, since kubeadm leaves nothing to choose. */
-    private String exported(Invocation line, PkiStore store) {
-        String name = line.get(EXPORTED);
-        if (line.get(FORMAT) != Format.KUBEADM
+    private String exported(Invocation invocation, PkiStore store) {
+        String name = invocation.get(EXPORTED);
+        if (invocation.get(FORMAT) != Format.KUBEADM
                 || !name.equals(API_SERVER)
                 || store.find(name).isPresent()) {
             return store.require(name).name();
         }
-        if (!line.dryRun()) {
+        if (!invocation.dryRun()) {
             var request = CertificateRequest.of(name, CertificateProfile.CLIENT, List.of());
-            store.issue(passphrases.authority(line, store), List.of(request));
+            store.issue(passphrases.authority(invocation, store), List.of(request));
         }
-        line.note((line.dryRun() ? "would issue" : "issued") + " the client certificate " + name);
+        invocation.note((invocation.dryRun() ? "would issue" : "issued") + " the client certificate " + name);
         return name;
     }
 
-    private void export(Invocation line, Exports exports, IssuedCertificate certificate, Path target) {
-        switch (line.get(FORMAT)) {
+    private void export(Invocation invocation, Exports exports, IssuedCertificate certificate, Path target) {
+        switch (invocation.get(FORMAT)) {
             case PEM -> exports.bundle(certificate, target);
             case KUBEADM -> exports.kubeadm(certificate, target);
             case PKCS12 -> {
-                try (Passphrase passphrase = passphrases.chosen(line, target.toString())) {
-                    exports.pkcs12(certificate, target, passphrase, passphrases.of(line));
+                try (Passphrase passphrase = passphrases.chosen(invocation, target.toString())) {
+                    exports.pkcs12(certificate, target, passphrase, passphrases.of(invocation));
                 }
             }
         }

@@ -31,14 +31,14 @@ public record PkiFeature(SharedServices shared) implements Feature {
                 new RotationCommands(shared));
     }
 
-    private void install(Invocation line, Optional<PendingRenewal> renewal) throws Exception {
+    private void install(Invocation invocation, Optional<PendingRenewal> renewal) throws Exception {
         ClusterChoice choice = new ClusterChoice(shared.home(), shared.sessions());
         new ClusterCertificates(choice.current().spec()).requireUsed();
         RollingChange.requireNone(shared.operations(), choice.current());
         InstallCertificates install = new InstallCertificates(RestartRules.USUAL, renewal);
-        new IssueForAdopted(install.name(), shared, shared.passphrases().once(line))
-                .runIfNeeded(line, choice.current());
-        shared.operations().run(line, choice.current(), install);
+        new IssueForAdopted(install.name(), shared, shared.passphrases().once(invocation))
+                .runIfNeeded(invocation, choice.current());
+        shared.operations().run(invocation, choice.current(), install);
     }
 
     @Override
@@ -49,7 +49,7 @@ public record PkiFeature(SharedServices shared) implements Feature {
     }
 
     /** Continues the rotation of a CA. */
-    public void resume(Invocation line, KnownCluster cluster, ChangeOrder order) throws Exception {
-        new RotationCommands(shared).run(line, cluster, order);
+    public void resume(Invocation invocation, KnownCluster cluster, ChangeOrder order) throws Exception {
+        new RotationCommands(shared).run(invocation, cluster, order);
     }
 }

@@ -33,14 +33,14 @@ final class PkiFlags {
     private PkiFlags() {}
 
     /** The URLs that the flags give. Each kind that is not given is taken from {@code base}. */
-    static Distribution distribution(Values line, Distribution base) {
+    static Distribution distribution(Values values, Distribution base) {
         return new Distribution(
-                given(line, REVOCATION_URLS, base.revocationLists()),
-                given(line, ISSUER_URLS, base.issuers()),
-                given(line, RESPONDER_URLS, base.responders()));
+                given(values, REVOCATION_URLS, base.revocationLists()),
+                given(values, ISSUER_URLS, base.issuers()),
+                given(values, RESPONDER_URLS, base.responders()));
     }
 
-    private static List<String> given(Values line, Flag<List<String>> flag, List<String> base) {
-        return line.given(flag) ? line.get(flag) : base;
+    private static List<String> given(Values values, Flag<List<String>> flag, List<String> base) {
+        return values.given(flag) ? values.get(flag) : base;
     }
 }

@@ -163,8 +163,8 @@ record RotateAuthority(Phase phase, RestartRules rules, PassphraseSource passphr
     }
 
     @Override
-    public void done(Invocation line, KnownCluster cluster, PlanReport report) {
+    public void done(Invocation invocation, KnownCluster cluster, PlanReport report) {
         Clock clock = Clock.systemUTC();
-        phase.advice(new AuthorityRotation(cluster.pki(clock), clock)).ifPresent(line::note);
+        phase.advice(new AuthorityRotation(cluster.pki(clock), clock)).ifPresent(invocation::note);
     }
 }

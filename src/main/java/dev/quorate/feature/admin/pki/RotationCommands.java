@@ -70,18 +70,22 @@ final class RotationCommands implements CommandGroup {
                         .runs(this::rotate));
     }
 
-    private void rotate(Invocation line) throws Exception {
-        List<String> last = List.of(line.get(UNTIL).toString());
-        run(line, choice.cluster(line), new ChangeOrder(ChangeOrder.Kind.ROTATE_CA, last, line.get(RollingFlags.SOAK)));
+    private void rotate(Invocation invocation) throws Exception {
+        List<String> last = List.of(invocation.get(UNTIL).toString());
+        run(
+                invocation,
+                choice.cluster(invocation),
+                new ChangeOrder(ChangeOrder.Kind.ROTATE_CA, last, invocation.get(RollingFlags.SOAK)));
     }
 
-    void run(Invocation line, KnownCluster cluster, ChangeOrder order) throws Exception {
+    void run(Invocation invocation, KnownCluster cluster, ChangeOrder order) throws Exception {
         MemberOwner.require(OwnerTask.REPLACE_CA, cluster.spec());
         new ClusterCertificates(cluster.spec()).requireUsed();
         AuthorityRotation rotation = new AuthorityRotation(cluster.pki(shared.clock()), shared.clock());
         requirePossible(rotation, order);
-        new IssueForAdopted(order.title(), shared, shared.passphrases().once(line)).runIfNeeded(line, cluster);
-        new RotationRun(shared, line, cluster, order).run(rotation);
+        new IssueForAdopted(order.title(), shared, shared.passphrases().once(invocation))
+                .runIfNeeded(invocation, cluster);
+        new RotationRun(shared, invocation, cluster, order).run(rotation);
     }
 
     private static int step(String word) throws BadValueException {

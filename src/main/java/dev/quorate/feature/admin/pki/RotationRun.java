@@ -14,15 +14,15 @@ import dev.quorate.model.pki.AuthorityRotation;
 import java.util.List;
 
 /** Runs the phases of a rotation that are left, until one after which clients must be updated. */
-record RotationRun(SharedServices shared, Invocation line, KnownCluster cluster, ChangeOrder order) {
+record RotationRun(SharedServices shared, Invocation invocation, KnownCluster cluster, ChangeOrder order) {
     private static final String STOPS =
             "if Kubernetes uses the cluster, the rotation stops here until the API servers are restarted";
 
     void run(AuthorityRotation rotation) throws Exception {
         RollingChange change = new RollingChange(shared.operations(), order);
-        PassphraseSource passphrases = shared.passphrases().once(line);
+        PassphraseSource passphrases = shared.passphrases().once(invocation);
         if (rotation.hasExpired()) {
-            change.run(line, cluster, new ReplaceExpiredAuthority(shared.clock(), passphrases), true);
+            change.run(invocation, cluster, new ReplaceExpiredAuthority(shared.clock(), passphrases), true);
             return;
         }
         int last = Character.digit(order.arguments().getFirst().charAt(0), 10);
@@ -30,7 +30,7 @@ record RotationRun(SharedServices shared, Invocation line, KnownCluster cluster,
                 change,
                 Phase.left(rotation).stream()
                         .filter(phase -> phase.number() <= last)
-                        .map(phase -> new RotateAuthority(phase, order.rules(line), passphrases))
+                        .map(phase -> new RotateAuthority(phase, order.rules(invocation), passphrases))
                         .toList());
     }
 
@@ -38,14 +38,14 @@ record RotationRun(SharedServices shared, Invocation line, KnownCluster cluster,
         ApiServerPause pause = pause();
         for (RotateAuthority step : steps) {
             boolean last = step.equals(steps.getLast());
-            pause.requireRestartedFor(step.phase(), line.dryRun());
+            pause.requireRestartedFor(step.phase(), invocation.dryRun());
             boolean pauses = pause.mayFollow(step.phase());
-            PlanReport report = change.run(line, cluster, step, last || pauses);
-            if (line.dryRun() && !report.settled() && !last) {
-                line.note(pauses ? STOPS : "the next step can be shown only after this step has run");
+            PlanReport report = change.run(invocation, cluster, step, last || pauses);
+            if (invocation.dryRun() && !report.settled() && !last) {
+                invocation.note(pauses ? STOPS : "the next step can be shown only after this step has run");
                 return;
             }
-            if (pauses && !line.dryRun() && pause.follows(step.phase())) {
+            if (pauses && !invocation.dryRun() && pause.follows(step.phase())) {
                 stop(pause.begin(step.phase()), last);
             }
         }
@@ -64,7 +64,7 @@ record RotationRun(SharedServices shared, Invocation line, KnownCluster cluster,
         if (!wanted) {
             throw new OperatorException(stop);
         }
-        line.note(stop.what());
-        line.note("to continue, " + stop.hint());
+        invocation.note(stop.what());
+        invocation.note("to continue, " + stop.hint());
     }
 }

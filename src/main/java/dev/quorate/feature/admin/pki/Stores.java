@@ -27,16 +27,16 @@ import java.util.stream.Stream;
 record Stores(Sessions sessions, StateDirectory home, Clock clock) {
 
     /** @throws OperatorException if it is that of a cluster that has none and needs none */
-    PkiStore of(Values line) {
-        PkiStore store = at(line);
-        if (isOfKubeadm(line)) {
+    PkiStore of(Values values) {
+        PkiStore store = at(values);
+        if (isOfKubeadm(values)) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
                     "the members of this cluster are static pods, so kubeadm manages their PKI on the nodes",
                     "use 'pki list', 'pki expiring' or 'pki renew'; to work with a separate PKI, add --directory");
         }
         if (!Files.exists(store.directory())) {
-            keptFile(line)
+            keptFile(values)
                     .map(ClusterFile::read)
                     .filter(file -> file.faults().isEmpty())
                     .ifPresent(file -> new ClusterCertificates(file.spec()).requireUsed());
@@ -45,14 +45,14 @@ record Stores(Sessions sessions, StateDirectory home, Clock clock) {
     }
 
     /** Like {@link #of}, for a command that needs the CA. An adopted cluster has one already, so a new one would not help. */
-    PkiStore withAuthority(Values line) {
-        PkiStore store = of(line);
-        if (kept(line)
+    PkiStore withAuthority(Values values) {
+        PkiStore store = of(values);
+        if (kept(values)
                         .map(ClusterDirectory::new)
                         .filter(ClusterDirectory::isAdopted)
                         .isPresent()
                 && !store.hasAuthority()) {
-            keptFile(line).map(ClusterFile::load).ifPresent(spec -> {
+            keptFile(values).map(ClusterFile::load).ifPresent(spec -> {
                 throw ClusterAuthority.ofClients(spec).notImported();
             });
         }
@@ -60,8 +60,8 @@ record Stores(Sessions sessions, StateDirectory home, Clock clock) {
     }
 
     /** Whether the line means a cluster whose members are kubeadm's static pods. */
-    boolean isOfKubeadm(Values line) {
-        return keptFile(line)
+    boolean isOfKubeadm(Values values) {
+        return keptFile(values)
                 .map(ClusterFile::read)
                 .filter(file ->
                         file.faults().isEmpty() && MemberOwner.of(file.spec()).issuer() == MemberOwner.Issuer.KUBEADM)
@@ -69,9 +69,9 @@ record Stores(Sessions sessions, StateDirectory home, Clock clock) {
     }
 
     /** @throws OperatorException if the cluster file has one CA for clients and peers */
-    PkiStore ofPeers(Values line) {
-        PkiStore store = of(line);
-        keptFile(line)
+    PkiStore ofPeers(Values values) {
+        PkiStore store = of(values);
+        keptFile(values)
                 .filter(file ->
                         ClusterFile.load(file).certificates().peerAuthority().isEmpty())
                 .ifPresent(file -> {
@@ -89,16 +89,16 @@ record Stores(Sessions sessions, StateDirectory home, Clock clock) {
         return Files.isDirectory(peers.directory()) && peers.hasAuthority() ? List.of(store, peers) : List.of(store);
     }
 
-    private PkiStore at(Values line) {
+    private PkiStore at(Values values) {
         return PkiStore.at(
-                line.get(PkiFlags.DIRECTORY).orElseGet(this::ofCluster).toAbsolutePath(), clock);
+                values.get(PkiFlags.DIRECTORY).orElseGet(this::ofCluster).toAbsolutePath(), clock);
     }
 
     /** A PKI that is not empty. If there is none, this is an error, as an empty list would look like a valid result. */
-    PkiStore existing(Values line) {
-        PkiStore store = of(line);
+    PkiStore existing(Values values) {
+        PkiStore store = of(values);
         if (store.entries().isEmpty()) {
-            withAuthority(line);
+            withAuthority(values);
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
                     "there is no PKI in " + store.directory(),
@@ -109,11 +109,11 @@ record Stores(Sessions sessions, StateDirectory home, Clock clock) {
     }
 
     /** The certificates of the PKI's CA; empty if there is no PKI. */
-    List<Certificate> authorities(Values line) {
+    List<Certificate> authorities(Values values) {
         boolean meant =
-                line.given(PkiFlags.DIRECTORY) || sessions.current().cluster().isPresent();
-        return meant && at(line).hasAuthority()
-                ? withPeers(at(line)).stream()
+                values.given(PkiFlags.DIRECTORY) || sessions.current().cluster().isPresent();
+        return meant && at(values).hasAuthority()
+                ? withPeers(at(values)).stream()
                         .flatMap(store -> store.authorityChain().certificates().stream())
                         .toList()
                 : List.of();
@@ -131,17 +131,17 @@ record Stores(Sessions sessions, StateDirectory home, Clock clock) {
     }
 
     /** The cluster file in {@code --file}, else that of the current cluster, if there is one. */
-    Optional<ClusterSpec> clusterSpec(Values line) {
-        return line.get(PkiFlags.CLUSTER_FILE).or(() -> keptFile(line)).map(ClusterFile::load);
+    Optional<ClusterSpec> clusterSpec(Values values) {
+        return values.get(PkiFlags.CLUSTER_FILE).or(() -> keptFile(values)).map(ClusterFile::load);
     }
 
-    private Optional<Path> keptFile(Values line) {
-        return kept(line).map(kept -> kept.resolve(ClusterFile.NAME)).filter(Files::exists);
+    private Optional<Path> keptFile(Values values) {
+        return kept(values).map(kept -> kept.resolve(ClusterFile.NAME)).filter(Files::exists);
     }
 
     /** The members' configurations in the directory of the current cluster, which has them if the members run on this machine. */
-    List<Path> configurations(Values line) {
-        return kept(line).map(kept -> kept.resolve("members")).filter(Files::isDirectory).stream()
+    List<Path> configurations(Values values) {
+        return kept(values).map(kept -> kept.resolve("members")).filter(Files::isDirectory).stream()
                 .flatMap(Stores::configurations)
                 .toList();
     }
@@ -158,8 +158,8 @@ record Stores(Sessions sessions, StateDirectory home, Clock clock) {
     }
 
     /** The directory of the current cluster; empty if {@code --directory} is given, as that PKI belongs to no known cluster. */
-    private Optional<Path> kept(Values line) {
-        return line.given(PkiFlags.DIRECTORY)
+    private Optional<Path> kept(Values values) {
+        return values.given(PkiFlags.DIRECTORY)
                 ? Optional.empty()
                 : sessions.current().cluster().map(home::cluster);
     }

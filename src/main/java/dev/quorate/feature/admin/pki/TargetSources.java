@@ -61,30 +61,30 @@ final class TargetSources {
     /** @param findings problems with the sources themselves */
     record Learned(List<LintTarget> targets, List<Finding> findings, List<String> notes) {}
 
-    static Learned learn(Values line, KnownMembers members, Stores stores) {
-        TargetSources sources = new TargetSources(members, stores, version(line, stores));
-        sources.learn(line);
+    static Learned learn(Values values, KnownMembers members, Stores stores) {
+        TargetSources sources = new TargetSources(members, stores, version(values, stores));
+        sources.learn(values);
         return new Learned(List.copyOf(sources.targets.values()), sources.findings.worstFirst(), sources.notes);
     }
 
     /** The version of etcd that reads the configurations. */
-    private static Optional<EtcdVersion> version(Values line, Stores stores) {
-        return line.get(LintFlags.ETCD_VERSION)
-                .or(() -> stores.clusterSpec(line).map(spec -> spec.etcd().version()));
+    private static Optional<EtcdVersion> version(Values values, Stores stores) {
+        return values.get(LintFlags.ETCD_VERSION)
+                .or(() -> stores.clusterSpec(values).map(spec -> spec.etcd().version()));
     }
 
-    private void learn(Values line) {
-        line.get(LintFlags.MEMBERS).forEach(member -> add(LintTarget.of(member)));
-        line.get(LintFlags.CONFIGURATIONS).forEach(this::configuration);
-        boolean given = line.given(LintFlags.MEMBERS) || line.given(LintFlags.CONFIGURATIONS);
-        if (!given || line.given(PkiFlags.CLUSTER_FILE)) {
-            stores.clusterSpec(line).ifPresent(this::clusterFile);
+    private void learn(Values values) {
+        values.get(LintFlags.MEMBERS).forEach(member -> add(LintTarget.of(member)));
+        values.get(LintFlags.CONFIGURATIONS).forEach(this::configuration);
+        boolean given = values.given(LintFlags.MEMBERS) || values.given(LintFlags.CONFIGURATIONS);
+        if (!given || values.given(PkiFlags.CLUSTER_FILE)) {
+            stores.clusterSpec(values).ifPresent(this::clusterFile);
         }
         if (!given) {
-            stores.configurations(line).forEach(this::configuration);
-            askMembers(line);
+            stores.configurations(values).forEach(this::configuration);
+            askMembers(values);
         }
-        if (!given && !targets.isEmpty() && line.given(PkiFlags.DIRECTORY) && !line.given(PkiFlags.CLUSTER_FILE)) {
+        if (!given && !targets.isEmpty() && values.given(PkiFlags.DIRECTORY) && !values.given(PkiFlags.CLUSTER_FILE)) {
             notes.add(
                     "The certificates were checked against the members of the current cluster (%s). For other members, add --member NAME=ADDRESS."
                             .formatted(String.join(", ", targets.keySet())));
@@ -96,8 +96,8 @@ final class TargetSources {
         }
     }
 
-    private void askMembers(Values line) {
-        if (!line.get(LintFlags.OFFLINE)) {
+    private void askMembers(Values values) {
+        if (!values.get(LintFlags.OFFLINE)) {
             members.targets().forEach(this::add);
         }
     }

@@ -27,18 +27,18 @@ import java.util.Set;
  */
 final class Templates {
 
-    private final Values line;
+    private final Values values;
     private final Optional<RequestFile> file;
     private final Optional<SigningPolicy.Profile> policy;
     private final Map<CertificateProfile, CertificateTemplate> defaults;
 
     /** @param defaults templates from the cluster file; empty if there is none */
     Templates(
-            Values line,
+            Values values,
             Optional<RequestFile> file,
             Optional<SigningPolicy.Profile> policy,
             Map<CertificateProfile, CertificateTemplate> defaults) {
-        this.line = line;
+        this.values = values;
         this.file = file;
         this.policy = policy;
         this.defaults = Map.copyOf(defaults);
@@ -54,25 +54,25 @@ final class Templates {
 
     CertificateTemplate of(CertificateProfile role) {
         CertificateTemplate base = defaults.getOrDefault(role, CertificateTemplate.DEFAULT);
-        KeyType keyType = ForRole.choose(line.get(IssueFlags.KEY_TYPE), role)
+        KeyType keyType = ForRole.choose(values.get(IssueFlags.KEY_TYPE), role)
                 .or(() -> file.flatMap(RequestFile::keyType))
                 .orElse(base.keyType());
         return new CertificateTemplate(
-                ForRole.choose(line.get(IssueFlags.SUBJECT), role)
+                ForRole.choose(values.get(IssueFlags.SUBJECT), role)
                         .or(() -> file.map(RequestFile::subject))
                         .orElse(base.subject()),
                 keyType,
                 encoding(role, keyType, base),
-                ForRole.choose(line.get(IssueFlags.DAYS), role)
+                ForRole.choose(values.get(IssueFlags.DAYS), role)
                         .or(() -> policy.flatMap(SigningPolicy.Profile::expiry))
                         .orElse(base.validity()),
-                ForRole.choose(line.get(IssueFlags.CERTIFICATE_FILE), role).orElse(base.certificateFile()),
-                ForRole.choose(line.get(IssueFlags.KEY_FILE), role).orElse(base.keyFile()),
+                ForRole.choose(values.get(IssueFlags.CERTIFICATE_FILE), role).orElse(base.certificateFile()),
+                ForRole.choose(values.get(IssueFlags.KEY_FILE), role).orElse(base.keyFile()),
                 special(role, keyType, base.special()));
     }
 
     private KeyEncoding encoding(CertificateProfile role, KeyType keyType, CertificateTemplate base) {
-        Optional<KeyEncoding> given = ForRole.choose(line.get(IssueFlags.ENCODING), role);
+        Optional<KeyEncoding> given = ForRole.choose(values.get(IssueFlags.ENCODING), role);
         KeyEncoding usual = base.keyEncoding().fits(keyType) ? base.keyEncoding() : KeyEncoding.PKCS8;
         KeyEncoding encoding = given.orElse(usual);
         if (!encoding.fits(keyType)) {
@@ -88,16 +88,16 @@ final class Templates {
             CertificateProfile role, KeyType keyType, CertificateRequest.Special base) {
         return new CertificateRequest.Special(
                 usages(role, keyType, base.usages()),
-                PkiFlags.distribution(line, base.distribution()),
-                line.get(PkiFlags.DIGEST).or(base::digest),
+                PkiFlags.distribution(values, base.distribution()),
+                values.get(PkiFlags.DIGEST).or(base::digest),
                 Optional.empty());
     }
 
     private Optional<Usages> usages(CertificateProfile role, KeyType keyType, Optional<Usages> ofFile) {
         Set<KeyUsage> key = EnumSet.noneOf(KeyUsage.class);
-        key.addAll(ForRole.all(line.get(IssueFlags.KEY_USAGE), role));
+        key.addAll(ForRole.all(values.get(IssueFlags.KEY_USAGE), role));
         Set<ExtendedKeyUsage> extended = EnumSet.noneOf(ExtendedKeyUsage.class);
-        extended.addAll(ForRole.all(line.get(IssueFlags.EXTENDED_USAGE), role));
+        extended.addAll(ForRole.all(values.get(IssueFlags.EXTENDED_USAGE), role));
         Optional<Usages> base = policy.map(SigningPolicy.Profile::usages)
                 .or(() -> file.flatMap(RequestFile::usages))
                 .or(() -> ofFile);

@@ -49,19 +49,19 @@ record DefragCommands(
                 .runs(this::defragment));
     }
 
-    private void defragment(Invocation line) throws Exception {
-        if (line.get(ROLLING) || line.get(WHEN).isPresent()) {
-            DefragRule rule = line.get(WHEN).orElse(DefragRule.USUAL);
-            operations.get().run(line, new DefragmentCluster(policies.policy(line, survey.state(), rule)));
+    private void defragment(Invocation invocation) throws Exception {
+        if (invocation.get(ROLLING) || invocation.get(WHEN).isPresent()) {
+            DefragRule rule = invocation.get(WHEN).orElse(DefragRule.USUAL);
+            operations.get().run(invocation, new DefragmentCluster(policies.policy(invocation, survey.state(), rule)));
             return;
         }
-        PlanHash.requireNone(line, ROLLING);
-        if (line.dryRun()) {
-            defrag.preview(line.get(CLUSTER)).forEach(line::note);
+        PlanHash.requireNone(invocation, ROLLING);
+        if (invocation.dryRun()) {
+            defrag.preview(invocation.get(CLUSTER)).forEach(invocation::note);
             return;
         }
-        Defragmented done = defrag.run(line.get(CLUSTER));
-        line.print(new DefragView(done));
-        done.report(line);
+        Defragmented done = defrag.run(invocation.get(CLUSTER));
+        invocation.print(new DefragView(done));
+        done.report(invocation);
     }
 }

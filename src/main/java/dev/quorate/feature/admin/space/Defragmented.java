@@ -29,12 +29,12 @@ record Defragmented(List<Result> results) {
     /**
      * Reports each failure, and throws if there is one. If all endpoints failed, the exception has the first failure itself.
      */
-    void report(Invocation line) {
+    void report(Invocation invocation) {
         List<Failure> failures = new ArrayList<>();
         for (Result result : results) {
             result.failure().ifPresent(failure -> {
                 failures.add(failure);
-                line.note("Failed to defragment etcd member[" + result.endpoint() + "] (" + failure.what() + ")");
+                invocation.note("Failed to defragment etcd member[" + result.endpoint() + "] (" + failure.what() + ")");
             });
         }
         if (!failures.isEmpty()) {

@@ -18,8 +18,9 @@ record PolicyFlags(Sessions sessions, StateDirectory home, Supplier<ClusterHosts
     static final Flag<Boolean> FORCE =
             Flag.bool("force", "continues even if defragmentation can corrupt data in this version of etcd");
 
-    DefragPolicy policy(Invocation line, ClusterState state, DefragRule rule) throws InterruptedException {
-        return new DefragPolicy(rule, survey.quotas(state), disk(), line.get(FORCE), line.get(ALLOW_OUTAGE));
+    DefragPolicy policy(Invocation invocation, ClusterState state, DefragRule rule) throws InterruptedException {
+        return new DefragPolicy(
+                rule, survey.quotas(state), disk(), invocation.get(FORCE), invocation.get(ALLOW_OUTAGE));
     }
 
     private FreeDisk disk() {

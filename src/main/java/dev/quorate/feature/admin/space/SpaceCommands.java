@@ -55,9 +55,9 @@ record SpaceCommands(SpaceSurvey survey, SpaceRecovery recovery) implements Comm
                         .runs(recovery::run));
     }
 
-    private void show(Invocation line) throws InterruptedException {
+    private void show(Invocation invocation) throws InterruptedException {
         SpaceReport report = survey.report();
-        line.print(SpaceView.of(report, line));
-        report.silent().forEach(member -> line.note(member + " is not responding; run 'status' to see why"));
+        invocation.print(SpaceView.of(report, invocation));
+        report.silent().forEach(member -> invocation.note(member + " is not responding; run 'status' to see why"));
     }
 }

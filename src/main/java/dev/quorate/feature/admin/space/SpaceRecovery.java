@@ -46,8 +46,8 @@ record SpaceRecovery(
         }
     }
 
-    void run(Invocation line) throws Exception {
-        long keep = line.get(SpaceCommands.KEEP);
+    void run(Invocation invocation) throws Exception {
+        long keep = invocation.get(SpaceCommands.KEEP);
         if (keep < 1) {
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS,
@@ -57,28 +57,28 @@ record SpaceRecovery(
         ClusterState state = survey.state();
         List<MemberSpace> before = survey.members(state);
         if (!SpaceReport.exceeded(state) && !SpaceReport.nearlyFull(before)) {
-            line.note("nothing to recover: the NOSPACE alarm is not active, and no database is nearly full");
+            invocation.note("nothing to recover: the NOSPACE alarm is not active, and no database is nearly full");
             return;
         }
-        DefragPolicy policy = policies.policy(line, state, DefragRule.SCARCE);
-        operations.get().run(line, new RecoverSpace(file(line, state), snapshots.taker(), keep, policy));
-        if (!line.dryRun()) {
-            tell(line, before);
+        DefragPolicy policy = policies.policy(invocation, state, DefragRule.SCARCE);
+        operations.get().run(invocation, new RecoverSpace(file(invocation, state), snapshots.taker(), keep, policy));
+        if (!invocation.dryRun()) {
+            tell(invocation, before);
         }
     }
 
-    private Optional<Path> file(Invocation line, ClusterState state) {
-        if (line.get(SpaceCommands.NO_SNAPSHOT)) {
+    private Optional<Path> file(Invocation invocation, ClusterState state) {
+        if (invocation.get(SpaceCommands.NO_SNAPSHOT)) {
             return Optional.empty();
         }
-        return Optional.of(line.get(SpaceCommands.SNAPSHOT).orElseGet(() -> snapshots.file(state.clusterId())));
+        return Optional.of(invocation.get(SpaceCommands.SNAPSHOT).orElseGet(() -> snapshots.file(state.clusterId())));
     }
 
-    private void tell(Invocation line, List<MemberSpace> before) throws InterruptedException {
+    private void tell(Invocation invocation, List<MemberSpace> before) throws InterruptedException {
         SpaceReport report = survey.report();
-        line.print(SpaceView.of(report, line));
-        line.note("old revisions were removed; all current keys were kept");
-        line.note(new RecoveredSpace(before, report.members()).text());
+        invocation.print(SpaceView.of(report, invocation));
+        invocation.note("old revisions were removed; all current keys were kept");
+        invocation.note(new RecoveredSpace(before, report.members()).text());
     }
 
     /**

@@ -25,8 +25,8 @@ record SpaceView(SpaceReport report, boolean atTerminal) implements View {
 
     private static final int KEY_WIDTH = 44;
 
-    static SpaceView of(SpaceReport report, Invocation line) {
-        return new SpaceView(report, line.format() == OutputFormat.AUTO);
+    static SpaceView of(SpaceReport report, Invocation invocation) {
+        return new SpaceView(report, invocation.format() == OutputFormat.AUTO);
     }
 
     private RowLayout<MemberSpace> columns() {

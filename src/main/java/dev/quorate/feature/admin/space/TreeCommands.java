@@ -39,12 +39,12 @@ record TreeCommands(Connections connections) implements CommandGroup {
                 .runs(this::tree));
     }
 
-    private void tree(Invocation line) throws InterruptedException {
-        Bytes prefix = Bytes.of(line.get(PREFIX).orElse(""));
+    private void tree(Invocation invocation) throws InterruptedException {
+        Bytes prefix = Bytes.of(invocation.get(PREFIX).orElse(""));
         Keys keys = connections.client().keys();
-        line.print(
-                line.get(LIST)
-                        ? KeyListView.of(keys, prefix, line.given(LINES) ? line.get(LINES) : LINES_OF_LIST)
-                        : new KeyTreeView(KeyTree.of(keys, prefix, line.get(DEPTH), line.get(LINES))));
+        invocation.print(
+                invocation.get(LIST)
+                        ? KeyListView.of(keys, prefix, invocation.given(LINES) ? invocation.get(LINES) : LINES_OF_LIST)
+                        : new KeyTreeView(KeyTree.of(keys, prefix, invocation.get(DEPTH), invocation.get(LINES))));
     }
 }

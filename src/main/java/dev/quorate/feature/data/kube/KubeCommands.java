@@ -107,72 +107,74 @@ record KubeCommands(Connections connections, Supplier<ClusterPast> past) impleme
         return CommandSpec.named(words, summary).group(GROUP).answeredByMembers();
     }
 
-    private KubeRegistry registry(Invocation line) {
-        return new KubeRegistry(connections.client().keys(), line.get(PREFIX), line.get(REVISION));
+    private KubeRegistry registry(Invocation invocation) {
+        return new KubeRegistry(connections.client().keys(), invocation.get(PREFIX), invocation.get(REVISION));
     }
 
     /** Does not connect to the cluster. */
-    private void readSnapshot(Invocation line, String word, Consumer<KubeRegistry> reader) throws InterruptedException {
-        Optional<Long> revision = Optional.of(line.get(REVISION)).filter(number -> number != 0);
-        try (SnapshotPast snapshot = past.get().inSnapshots().of(word, Optional.empty(), revision, line::note)) {
+    private void readSnapshot(Invocation invocation, String word, Consumer<KubeRegistry> reader)
+            throws InterruptedException {
+        Optional<Long> revision = Optional.of(invocation.get(REVISION)).filter(number -> number != 0);
+        try (SnapshotPast snapshot = past.get().inSnapshots().of(word, Optional.empty(), revision, invocation::note)) {
             snapshot.file().requireUnchanged();
-            try (SnapshotRanges ranges = new SnapshotRanges(snapshot, line.get(PREFIX))) {
+            try (SnapshotRanges ranges = new SnapshotRanges(snapshot, invocation.get(PREFIX))) {
                 reader.accept(ranges.registry());
             }
         }
     }
 
-    private void list(Invocation line) throws InterruptedException {
-        if (line.get(SNAPSHOT).isPresent()) {
-            readSnapshot(line, line.get(SNAPSHOT).get(), registry -> list(line, registry));
+    private void list(Invocation invocation) throws InterruptedException {
+        if (invocation.get(SNAPSHOT).isPresent()) {
+            readSnapshot(invocation, invocation.get(SNAPSHOT).get(), registry -> list(invocation, registry));
         } else {
-            list(line, registry(line));
+            list(invocation, registry(invocation));
         }
     }
 
-    private static void list(Invocation line, KubeRegistry registry) {
-        Optional<KubeResource> resource = line.get(RESOURCE).map(registry::resource);
+    private static void list(Invocation invocation, KubeRegistry registry) {
+        Optional<KubeResource> resource = invocation.get(RESOURCE).map(registry::resource);
         if (resource.isEmpty()) {
-            line.print(ResourceSizesView.of(registry, line.get(NAMESPACE)));
+            invocation.print(ResourceSizesView.of(registry, invocation.get(NAMESPACE)));
             return;
         }
-        String namespace = line.get(NAMESPACE).map(name -> name + "/").orElse("");
+        String namespace = invocation.get(NAMESPACE).map(name -> name + "/").orElse("");
         try (RangePages objects = registry.below(resource.get().path() + "/" + namespace)) {
-            line.print(new KubeObjectsView(registry, objects.keyValues()));
+            invocation.print(new KubeObjectsView(registry, objects.keyValues()));
         }
     }
 
-    private void get(Invocation line) throws InterruptedException {
-        WantedObject wanted = wanted(line.get(OBJECT), line);
-        if (line.get(SNAPSHOT).isPresent()) {
+    private void get(Invocation invocation) throws InterruptedException {
+        WantedObject wanted = wanted(invocation.get(OBJECT), invocation);
+        if (invocation.get(SNAPSHOT).isPresent()) {
             readSnapshot(
-                    line,
-                    line.get(SNAPSHOT).get(),
-                    registry -> show(line, wanted.read(registry).forApply()));
+                    invocation,
+                    invocation.get(SNAPSHOT).get(),
+                    registry -> show(invocation, wanted.read(registry).forApply()));
             return;
         }
-        KubeRegistry registry = registry(line);
+        KubeRegistry registry = registry(invocation);
         KubeObject object = new DeletionSearch(connections.client(), registry, wanted).objectOrHint();
         boolean outdated =
-                registry.revision() != 0 && isYaml(line) && wanted.isReplacedIn(registry.atRevision(0), object);
-        show(line, outdated ? object.withoutIdentity() : object);
+                registry.revision() != 0 && isYaml(invocation) && wanted.isReplacedIn(registry.atRevision(0), object);
+        show(invocation, outdated ? object.withoutIdentity() : object);
     }
 
-    private static boolean isYaml(Invocation line) {
-        return line.get(OUTPUT).orElse(KubeObjectView.Output.YAML) == KubeObjectView.Output.YAML
-                && line.format() != OutputFormat.JSON;
+    private static boolean isYaml(Invocation invocation) {
+        return invocation.get(OUTPUT).orElse(KubeObjectView.Output.YAML) == KubeObjectView.Output.YAML
+                && invocation.format() != OutputFormat.JSON;
     }
 
-    private static void show(Invocation line, KubeObject stored) {
-        KubeObject object = line.get(SECRETS) ? stored : stored.masked();
-        object = line.get(MANAGED) ? object : object.withoutManagedFields();
-        line.print(new KubeObjectView(object.tree(), line.get(OUTPUT).orElse(KubeObjectView.Output.YAML)));
-        object.remarks(!line.get(SECRETS)).forEach(line::note);
+    private static void show(Invocation invocation, KubeObject stored) {
+        KubeObject object = invocation.get(SECRETS) ? stored : stored.masked();
+        object = invocation.get(MANAGED) ? object : object.withoutManagedFields();
+        invocation.print(
+                new KubeObjectView(object.tree(), invocation.get(OUTPUT).orElse(KubeObjectView.Output.YAML)));
+        object.remarks(!invocation.get(SECRETS)).forEach(invocation::note);
     }
 
-    /** @param first the first argument of {@code line} */
-    static WantedObject wanted(String first, Values line) {
-        String object = first + line.get(NAME).map(name -> "/" + name).orElse("");
+    /** @param first the first argument of {@code values} */
+    static WantedObject wanted(String first, Values values) {
+        String object = first + values.get(NAME).map(name -> "/" + name).orElse("");
         List<String> words = List.of(object.split("/", -1));
         if (words.size() != 2 || words.contains("")) {
             throw OperatorException.of(
@@ -180,13 +182,13 @@ record KubeCommands(Connections connections, Supplier<ClusterPast> past) impleme
                     Quoting.of(object) + " does not specify both a resource and a name",
                     "specify the object as pods/NAME -n NAMESPACE; to list the names, run kube ls pods");
         }
-        return new WantedObject(words.getFirst(), line.get(NAMESPACE).orElse("default"), words.getLast());
+        return new WantedObject(words.getFirst(), values.get(NAMESPACE).orElse("default"), words.getLast());
     }
 
-    private void masterLeases(Invocation line) {
+    private void masterLeases(Invocation invocation) {
         MasterLeasesView leases =
-                MasterLeasesView.of(registry(line), connections.client().leases());
-        line.print(leases);
+                MasterLeasesView.of(registry(invocation), connections.client().leases());
+        invocation.print(leases);
         leases.requireNoneStale();
     }
 }

@@ -90,38 +90,38 @@ final class KubeRepairCommands implements CommandGroup {
                         .changes(choice::target)
                         .arguments(ClusterChoice.NAME)
                         .flags(ClusterChoice.FILE, SudoFlags.FILE, SudoFlags.ENVIRONMENT, PlanHash.APPROVE)
-                        .runs(line -> shared.operations()
-                                .run(line, choice.cluster(line), new RestartApiServers(new ApiServers()))));
+                        .runs(invocation -> shared.operations()
+                                .run(invocation, choice.cluster(invocation), new RestartApiServers(new ApiServers()))));
     }
 
-    private void restore(Invocation line) throws InterruptedException {
-        WantedObject wanted = wanted(line);
+    private void restore(Invocation invocation) throws InterruptedException {
+        WantedObject wanted = wanted(invocation);
         EtcdClient client = shared.connections().client();
-        var now = new KubeRegistry(client.keys(), line.get(KubeCommands.PREFIX), 0);
+        var now = new KubeRegistry(client.keys(), invocation.get(KubeCommands.PREFIX), 0);
         var journal = new UndoJournal(shared.home(), shared.sessions(), shared.clock());
-        read(line, new ObjectSources(client, now, shared.past(), wanted, line::note))
-                .run(line, new KeyRestore(shared.connections(), journal));
+        read(invocation, new ObjectSources(client, now, shared.past(), wanted, invocation::note))
+                .run(invocation, new KeyRestore(shared.connections(), journal));
     }
 
-    private static ObjectRestore read(Invocation line, ObjectSources sources) throws InterruptedException {
-        boolean overwrite = line.get(OVERWRITE) || !sources.wanted().isNamespace();
-        Optional<PointInTime> time = line.get(ClusterPast.AT);
-        if (line.get(SNAPSHOT).isPresent()) {
-            return sources.inSnapshot(line.get(SNAPSHOT).get(), time, line.get(REVISION), overwrite);
+    private static ObjectRestore read(Invocation invocation, ObjectSources sources) throws InterruptedException {
+        boolean overwrite = invocation.get(OVERWRITE) || !sources.wanted().isNamespace();
+        Optional<PointInTime> time = invocation.get(ClusterPast.AT);
+        if (invocation.get(SNAPSHOT).isPresent()) {
+            return sources.inSnapshot(invocation.get(SNAPSHOT).get(), time, invocation.get(REVISION), overwrite);
         }
         if (time.isPresent()) {
             return sources.atTime(time.get(), overwrite);
         }
-        return line.get(REVISION).isPresent()
-                ? sources.atRevision(line.get(REVISION).get(), overwrite)
-                : sources.beforeDeletion(line.get(OVERWRITE));
+        return invocation.get(REVISION).isPresent()
+                ? sources.atRevision(invocation.get(REVISION).get(), overwrite)
+                : sources.beforeDeletion(invocation.get(OVERWRITE));
     }
 
-    private static WantedObject wanted(Values line) {
-        requireOneSource(line);
-        Optional<String> namespace = line.get(KubeCommands.NAMESPACE);
-        if (line.get(OBJECT).isPresent()) {
-            return KubeCommands.wanted(line.get(OBJECT).get(), line);
+    private static WantedObject wanted(Values values) {
+        requireOneSource(values);
+        Optional<String> namespace = values.get(KubeCommands.NAMESPACE);
+        if (values.get(OBJECT).isPresent()) {
+            return KubeCommands.wanted(values.get(OBJECT).get(), values);
         }
         return namespace
                 .filter(name -> !name.isEmpty() && !name.contains("/"))
@@ -132,12 +132,12 @@ final class KubeRepairCommands implements CommandGroup {
                         "run kube restore --namespace NAME, or kube restore secrets/NAME -n NAMESPACE"));
     }
 
-    private static void requireOneSource(Values line) {
-        if (line.given(REVISION) && line.given(ClusterPast.AT)) {
+    private static void requireOneSource(Values values) {
+        if (values.given(REVISION) && values.given(ClusterPast.AT)) {
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS, "--at and --rev cannot be used together", "specify only one of them");
         }
-        if (line.get(REVISION).filter(revision -> revision < 1).isPresent()) {
+        if (values.get(REVISION).filter(revision -> revision < 1).isPresent()) {
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS,
                     "--rev must be 1 or more",

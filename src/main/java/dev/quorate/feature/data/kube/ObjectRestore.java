@@ -56,35 +56,35 @@ record ObjectRestore(RestoredObjects objects, List<String> warnings, String from
         }
     }
 
-    void run(Invocation line, KeyRestore keys) {
+    void run(Invocation invocation, KeyRestore keys) {
         List<Entry> writes = objects.writes();
-        if (line.dryRun()) {
-            line.print(objects);
+        if (invocation.dryRun()) {
+            invocation.print(objects);
         } else {
-            line.preview(objects);
+            invocation.preview(objects);
         }
-        noteOthers(line);
-        warnings.forEach(line::note);
-        if (line.dryRun()) {
-            line.note("%s would be restored with %s".formatted(RestoreResultView.objects(writes.size()), from));
+        noteOthers(invocation);
+        warnings.forEach(invocation::note);
+        if (invocation.dryRun()) {
+            invocation.note("%s would be restored with %s".formatted(RestoreResultView.objects(writes.size()), from));
         } else if (writes.isEmpty()) {
-            line.print(new RestoreResultView(0));
+            invocation.print(new RestoreResultView(0));
         } else {
-            new Confirmation(line).of(new Risk.Disruption(consequence(writes.size())));
-            write(line, keys, writes);
+            new Confirmation(invocation).of(new Risk.Disruption(consequence(writes.size())));
+            write(invocation, keys, writes);
         }
     }
 
-    private void noteOthers(Invocation line) {
+    private void noteOthers(Invocation invocation) {
         if (objects.count(Action.SAME) > 0) {
-            line.note("unchanged: " + RestoreResultView.objects(objects.count(Action.SAME)));
+            invocation.note("unchanged: " + RestoreResultView.objects(objects.count(Action.SAME)));
         }
         if (objects.count(Action.LEASED) > 0) {
-            line.note("skipped because they had a lease, as events do: "
+            invocation.note("skipped because they had a lease, as events do: "
                     + RestoreResultView.objects(objects.count(Action.LEASED)));
         }
         if (objects.count(Action.KEEP) > 0) {
-            line.note("objects that have changed since then are not restored; add --overwrite to replace them");
+            invocation.note("objects that have changed since then are not restored; add --overwrite to replace them");
         }
     }
 
@@ -98,10 +98,10 @@ record ObjectRestore(RestoredObjects objects, List<String> warnings, String from
     }
 
     /** It is no failure if a controller was quicker to create an object. */
-    private static void write(Invocation line, KeyRestore keys, List<Entry> writes) {
-        Set<Bytes> refused =
-                Set.copyOf(keys.write(line, writes.stream().map(Entry::change).toList()));
-        line.print(new RestoreResultView(writes.size() - refused.size()));
+    private static void write(Invocation invocation, KeyRestore keys, List<Entry> writes) {
+        Set<Bytes> refused = Set.copyOf(
+                keys.write(invocation, writes.stream().map(Entry::change).toList()));
+        invocation.print(new RestoreResultView(writes.size() - refused.size()));
         List<Entry> left = writes.stream()
                 .filter(entry -> refused.contains(entry.earlier().stored().key()))
                 .toList();
@@ -115,10 +115,10 @@ record ObjectRestore(RestoredObjects objects, List<String> warnings, String from
             throw OperatorException.of(ExitCode.ERROR, message, "run the command again");
         }
         if (!left.isEmpty()) {
-            line.note(message);
+            invocation.note(message);
         }
         if (writes.getFirst().earlier().isNamespace() && writes.getFirst().action() == Action.REPLACE) {
-            line.note("if Kubernetes was still deleting objects in the namespace, run the command again with the"
+            invocation.note("if Kubernetes was still deleting objects in the namespace, run the command again with the"
                     + " same source");
         }
     }

@@ -49,7 +49,7 @@ record RestartApiServers(ApiServers apiServers) implements ClusterOperation {
 
     /** Whoever relies on the restart must not be told that it has succeeded. */
     @Override
-    public void done(Invocation line, KnownCluster cluster, PlanReport report) {
+    public void done(Invocation invocation, KnownCluster cluster, PlanReport report) {
         report.requireClear();
         if (apiServers.names().isEmpty()) {
             throw OperatorException.of(

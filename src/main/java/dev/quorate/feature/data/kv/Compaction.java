@@ -47,36 +47,36 @@ record Compaction(Connections connections, Sessions sessions, SizeLog sizes) {
             etcd does not record the time of a revision. An open console records the current revision every five minutes, and --older uses the latest record that is old enough. If there is no such record, the command fails without compacting.
             """;
 
-    static Effect effect(Values line) {
-        return given(line) > 0 ? Effect.DESTROYS : Effect.READS;
+    static Effect effect(Values values) {
+        return given(values) > 0 ? Effect.DESTROYS : Effect.READS;
     }
 
-    private static long given(Values line) {
-        return Stream.of(line.get(REVISION), line.get(KEEP), line.get(OLDER))
+    private static long given(Values values) {
+        return Stream.of(values.get(REVISION), values.get(KEEP), values.get(OLDER))
                 .filter(Optional::isPresent)
                 .count();
     }
 
     /** @throws OperatorException unless exactly one of {@code <revision>}, {@code --keep} and {@code --older} is given */
-    static void requireExtent(Values line) {
-        if (given(line) == 0) {
+    static void requireExtent(Values values) {
+        if (given(values) == 0) {
             throw missing("for example, compaction --keep 1000 keeps the newest 1000 revisions");
         }
-        requireOneExtent(line);
+        requireOneExtent(values);
     }
 
-    private static void requireOneExtent(Values line) {
-        if (given(line) > 1) {
+    private static void requireOneExtent(Values values) {
+        if (given(values) > 1) {
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS, "only one of <revision>, --keep and --older can be specified");
         }
-        if (line.get(KEEP).filter(count -> count < 1).isPresent()) {
+        if (values.get(KEEP).filter(count -> count < 1).isPresent()) {
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS,
-                    "--keep " + line.get(KEEP).get() + ": the newest revision cannot be compacted",
+                    "--keep " + values.get(KEEP).get() + ": the newest revision cannot be compacted",
                     "to keep only the current values, specify --keep 1");
         }
-        if (line.get(OLDER).filter(age -> !age.isPositive()).isPresent()) {
+        if (values.get(OLDER).filter(age -> !age.isPositive()).isPresent()) {
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS, "--older must be greater than 0", "for example, specify --older 1h");
         }
@@ -89,23 +89,23 @@ record Compaction(Connections connections, Sessions sessions, SizeLog sizes) {
                 hint);
     }
 
-    void run(Invocation line) throws InterruptedException {
-        requireOneExtent(line);
-        Optional<Long> named = line.get(REVISION);
+    void run(Invocation invocation) throws InterruptedException {
+        requireOneExtent(invocation);
+        Optional<Long> named = invocation.get(REVISION);
         if (named.isPresent()) {
-            line.print(compact(named.get(), line.get(PHYSICAL)));
+            invocation.print(compact(named.get(), invocation.get(PHYSICAL)));
             return;
         }
-        long revision = derived(line);
+        long revision = derived(invocation);
         if (revision < 1) {
-            line.note("nothing to compact: the cluster does not have that many revisions yet");
+            invocation.note("nothing to compact: the cluster does not have that many revisions yet");
             return;
         }
-        if (line.dryRun()) {
-            line.note("would compact up to revision " + revision);
+        if (invocation.dryRun()) {
+            invocation.note("would compact up to revision " + revision);
             return;
         }
-        compactUnlessDone(line, revision);
+        compactUnlessDone(invocation, revision);
     }
 
     private CompactionView compact(long revision, boolean physical) {
@@ -113,22 +113,23 @@ record Compaction(Connections connections, Sessions sessions, SizeLog sizes) {
     }
 
     /** Compacts, or reports that there is nothing to compact because the revision is already compacted. */
-    private void compactUnlessDone(Invocation line, long revision) {
+    private void compactUnlessDone(Invocation invocation, long revision) {
         try {
-            line.print(compact(revision, line.get(PHYSICAL)));
+            invocation.print(compact(revision, invocation.get(PHYSICAL)));
         } catch (OperatorException e) {
             if (e.failure().refusal() != Refusal.COMPACTED) {
                 throw e;
             }
-            line.note("nothing to compact: the history before revision " + revision + " has already been compacted");
+            invocation.note(
+                    "nothing to compact: the history before revision " + revision + " has already been compacted");
         }
     }
 
-    private long derived(Invocation line) throws InterruptedException {
+    private long derived(Invocation invocation) throws InterruptedException {
         Duration deadline = sessions.current().etcd().timeouts().dial();
         Optional<ResponseHeader> newest = NewestRevision.header(connections.client(), deadline);
-        Optional<Long> keep = line.get(KEEP);
-        Optional<Duration> older = line.get(OLDER);
+        Optional<Long> keep = invocation.get(KEEP);
+        Optional<Duration> older = invocation.get(OLDER);
         if (keep.isEmpty() && older.isEmpty()) {
             throw missing(newest.map(ResponseHeader::revision)
                     .map(revision -> "the current revision is %d; to keep only the current values, run compaction %d"
@@ -139,14 +140,14 @@ record Compaction(Connections connections, Sessions sessions, SizeLog sizes) {
                 ExitCode.BAD_CONNECTION,
                 "no member reported the current revision",
                 "run status to see which members respond"));
-        return keep.isPresent() ? now.revision() - keep.get() + 1 : before(older.orElseThrow(), now, line);
+        return keep.isPresent() ? now.revision() - keep.get() + 1 : before(older.orElseThrow(), now, invocation);
     }
 
-    private long before(Duration age, ResponseHeader now, Invocation line) {
+    private long before(Duration age, ResponseHeader now, Invocation invocation) {
         SizeLog.Entry entry = sizes.before(now.clusterId(), age)
                 .filter(found -> found.revision() <= now.revision())
                 .orElseThrow(() -> unknown(age, now));
-        line.note("a console recorded that revision %d was the current revision at %s"
+        invocation.note("a console recorded that revision %d was the current revision at %s"
                 .formatted(entry.revision(), entry.time()));
         return entry.revision();
     }

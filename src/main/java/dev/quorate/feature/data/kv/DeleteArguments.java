@@ -42,27 +42,27 @@ final class DeleteArguments {
     }
 
     /** Deleting a single key destroys no more than a put does. */
-    private static Effect effect(Values line) {
-        return RANGES.of(line).isSingle() ? Effect.WRITES : Effect.DESTROYS;
+    private static Effect effect(Values values) {
+        return RANGES.of(values).isSingle() ? Effect.WRITES : Effect.DESTROYS;
     }
 
     /** To delete all keys of a protected cluster, it must be unlocked. A confirmation is not enough. */
-    private static OnProtected onProtected(Values line) {
-        return RANGES.of(line).isEverything() ? OnProtected.NEEDS_UNLOCK : OnProtected.ASKS;
+    private static OnProtected onProtected(Values values) {
+        return RANGES.of(values).isEverything() ? OnProtected.NEEDS_UNLOCK : OnProtected.ASKS;
     }
 
-    static DeleteRequest request(Values line) {
-        return new DeleteRequest(RANGES.of(line), line.get(PREVIOUS));
+    static DeleteRequest request(Values values) {
+        return new DeleteRequest(RANGES.of(values), values.get(PREVIOUS));
     }
 
     /**
      * Requires {@code --range} with a second key, unless {@code yes}. Without a confirmation, a mistake such as missing
      * quotes around a key with a blank would delete a whole range.
      */
-    static void requireRangeSaid(Values line, boolean yes) {
-        if (rangeUnsaid(line) && !yes) {
-            String first = Quoting.of(line.get(RANGES.key()));
-            String end = Quoting.of(line.get(RANGES.end()).orElse(""));
+    static void requireRangeSaid(Values values, boolean yes) {
+        if (rangeUnsaid(values) && !yes) {
+            String first = Quoting.of(values.get(RANGES.key()));
+            String end = Quoting.of(values.get(RANGES.end()).orElse(""));
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS,
                     "del with two keys deletes the whole range from the first key up to the second",
@@ -72,7 +72,7 @@ final class DeleteArguments {
     }
 
     /** Whether there is a second key, which makes this a range, but no {@code --range} to confirm that. */
-    static boolean rangeUnsaid(Values line) {
-        return line.get(RANGES.end()).isPresent() && !line.get(RANGE);
+    static boolean rangeUnsaid(Values values) {
+        return values.get(RANGES.end()).isPresent() && !values.get(RANGE);
     }
 }

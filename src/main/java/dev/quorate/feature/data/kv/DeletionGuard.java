@@ -16,13 +16,13 @@ record DeletionGuard(Connections connections, Sessions sessions) {
     /** From this number of keys on, the operator must type the cluster's name to confirm. */
     private static final long MANY = 10_000;
 
-    void before(Invocation line, KeyRange range) {
-        if (!line.interactive() || line.dryRun() || range.isSingle()) {
+    void before(Invocation invocation, KeyRange range) {
+        if (!invocation.interactive() || invocation.dryRun() || range.isSingle()) {
             return;
         }
         Deletion deletion = Deletion.of(connections.client().keys(), range);
         if (deletion.count() > 0) {
-            new Confirmation(line).of(risk(range, deletion));
+            new Confirmation(invocation).of(risk(range, deletion));
         }
     }
 

@@ -27,8 +27,8 @@ record DivergenceGuard(Connections connections, Sessions sessions) {
 
     private static final EtcdVersion SAFE = new EtcdVersion(3, 7, 0);
 
-    void before(Invocation line, TxnRequest request) throws InterruptedException {
-        if (line.assumeYes() || line.dryRun() || !risky(request)) {
+    void before(Invocation invocation, TxnRequest request) throws InterruptedException {
+        if (invocation.assumeYes() || invocation.dryRun() || !risky(request)) {
             return;
         }
         List<EtcdVersion> versions = versions();

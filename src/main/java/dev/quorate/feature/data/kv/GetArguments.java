@@ -88,78 +88,78 @@ final class GetArguments {
                 .flags(MIN_CREATE, MAX_CREATE, MIN_MODIFY, MAX_MODIFY, STREAM);
     }
 
-    static RangeRequest request(Values line) {
-        Contradiction.refuseBoth(line.get(KEYS_ONLY), "--keys-only", line.get(COUNT_ONLY), "--count-only");
-        SortTarget target = line.get(SORT_BY).orElse(SortTarget.KEY);
+    static RangeRequest request(Values values) {
+        Contradiction.refuseBoth(values.get(KEYS_ONLY), "--keys-only", values.get(COUNT_ONLY), "--count-only");
+        SortTarget target = values.get(SORT_BY).orElse(SortTarget.KEY);
         return new RangeRequest(
-                RANGES.of(line),
-                Math.max(0, line.get(LIMIT)),
-                Math.max(0, line.get(REVISION)),
+                RANGES.of(values),
+                Math.max(0, values.get(LIMIT)),
+                Math.max(0, values.get(REVISION)),
                 target,
-                order(target, line.get(ORDER)),
-                line.get(CONSISTENCY) == Consistency.S,
-                line.get(KEYS_ONLY),
-                line.get(COUNT_ONLY),
-                bounds(line));
+                order(target, values.get(ORDER)),
+                values.get(CONSISTENCY) == Consistency.S,
+                values.get(KEYS_ONLY),
+                values.get(COUNT_ONLY),
+                bounds(values));
     }
 
     /** Like {@link #request}, for a request in a transaction. */
-    static RangeRequest requestWithin(Values line) {
-        if (line.given(SEARCH)) {
+    static RangeRequest requestWithin(Values values) {
+        if (values.given(SEARCH)) {
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS,
                     "--search cannot be used in a transaction",
                     "run the search as a separate command");
         }
-        if (line.get(FAIL_MISSING)) {
+        if (values.get(FAIL_MISSING)) {
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS,
                     "--fail-missing cannot be used in a transaction",
                     "write a comparison instead: version(\"KEY\") != \"0\"");
         }
-        return request(line);
+        return request(values);
     }
 
     /** @throws OperatorException if no key was found and {@code --fail-missing} is given */
-    static void requireFound(Values line, RangePages found) {
-        if (line.get(FAIL_MISSING) && found.count() == 0) {
-            String key = Quoting.of(line.get(RANGES.key()));
-            if (line.given(SEARCH)) {
+    static void requireFound(Values values, RangePages found) {
+        if (values.get(FAIL_MISSING) && found.count() == 0) {
+            String key = Quoting.of(values.get(RANGES.key()));
+            if (values.given(SEARCH)) {
                 throw OperatorException.of(ExitCode.MISSING, NO_MATCH);
             }
             throw OperatorException.of(
                     ExitCode.MISSING,
-                    RANGES.of(line).isSingle()
+                    RANGES.of(values).isSingle()
                             ? "key " + key + " does not exist"
                             : "there are no keys in the range that starts at " + key);
         }
     }
 
-    static Optional<String> search(Values line) {
-        return line.get(SEARCH);
+    static Optional<String> search(Values values) {
+        return values.get(SEARCH);
     }
 
     /** The note for an empty result. There is none if the output or an error already says it. */
-    static Optional<String> nothingFound(Values line) {
-        if (line.get(COUNT_ONLY) || line.get(FAIL_MISSING)) {
+    static Optional<String> nothingFound(Values values) {
+        if (values.get(COUNT_ONLY) || values.get(FAIL_MISSING)) {
             return Optional.empty();
         }
-        if (line.given(SEARCH)) {
+        if (values.given(SEARCH)) {
             return Optional.of(NO_MATCH);
         }
-        String when = line.get(REVISION) > 0 ? " at revision " + line.get(REVISION) : "";
+        String when = values.get(REVISION) > 0 ? " at revision " + values.get(REVISION) : "";
         return Optional.of(
-                RANGES.of(line).isSingle()
-                        ? "key " + Quoting.of(line.get(RANGES.key())) + " does not exist" + when
+                RANGES.of(values).isSingle()
+                        ? "key " + Quoting.of(values.get(RANGES.key())) + " does not exist" + when
                         : "no keys found" + when);
     }
 
     /** What the simple format shows. */
-    static RangeView.Lines lines(Values line, OutputFormat format) {
-        if (line.get(COUNT_ONLY)) {
+    static RangeView.Lines lines(Values values, OutputFormat format) {
+        if (values.get(COUNT_ONLY)) {
             return RangeView.Lines.COUNT;
         }
-        if (!line.get(VALUE_ONLY)) {
+        if (!values.get(VALUE_ONLY)) {
             return RangeView.Lines.KEYS_AND_VALUES;
         }
         if (format != OutputFormat.SIMPLE && format != OutputFormat.AUTO) {
@@ -179,19 +179,19 @@ final class GetArguments {
         return order.get() == Order.ASCEND ? SortOrder.ASCEND : SortOrder.DESCEND;
     }
 
-    private static ModificationBounds bounds(Values line) {
-        requireOrder(line, MIN_CREATE, MAX_CREATE);
-        requireOrder(line, MIN_MODIFY, MAX_MODIFY);
+    private static ModificationBounds bounds(Values values) {
+        requireOrder(values, MIN_CREATE, MAX_CREATE);
+        requireOrder(values, MIN_MODIFY, MAX_MODIFY);
         return new ModificationBounds(
-                line.get(MIN_MODIFY), line.get(MAX_MODIFY), line.get(MIN_CREATE), line.get(MAX_CREATE));
+                values.get(MIN_MODIFY), values.get(MAX_MODIFY), values.get(MIN_CREATE), values.get(MAX_CREATE));
     }
 
-    private static void requireOrder(Values line, Flag<Long> least, Flag<Long> most) {
-        if (line.get(most) > 0 && line.get(least) > line.get(most)) {
+    private static void requireOrder(Values values, Flag<Long> least, Flag<Long> most) {
+        if (values.get(most) > 0 && values.get(least) > values.get(most)) {
             throw OperatorException.of(
                     ExitCode.BAD_FEATURE,
                     "--%s %d is larger than --%s %d"
-                            .formatted(least.name(), line.get(least), most.name(), line.get(most)),
+                            .formatted(least.name(), values.get(least), most.name(), values.get(most)),
                     "no revision is within these limits; swap the two values");
         }
     }

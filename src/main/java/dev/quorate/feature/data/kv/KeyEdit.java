@@ -54,8 +54,8 @@ record KeyEdit(Connections connections, UndoJournal journal, EditorProgram edito
                 .effect(Effect.WRITES);
     }
 
-    void run(Invocation line) throws InterruptedException {
-        Bytes key = Bytes.of(line.get(KEY));
+    void run(Invocation invocation) throws InterruptedException {
+        Bytes key = Bytes.of(invocation.get(KEY));
         Keys keys = connections.client().keys();
         Optional<KeyValue> present = keys.range(RangeRequest.of(KeyRange.single(key))).keyValues().stream()
                 .findFirst();
@@ -64,18 +64,19 @@ record KeyEdit(Connections connections, UndoJournal journal, EditorProgram edito
         Optional<JsonValue> json = JsonValue.of(text(before));
         Bytes opened = json.map(value -> bytes(value.opened())).orElse(before);
         try (EditedFile file =
-                EditedFile.of("value" + (json.isPresent() ? ".json" : extension(line.get(KEY))), opened)) {
-            Optional<ValueSyntax> syntax = ValueSyntax.of(line.get(KEY), text(before));
-            Bytes typed = syntax.isPresent() ? edited(file, line, syntax.get(), opened) : edited(file, line);
+                EditedFile.of("value" + (json.isPresent() ? ".json" : extension(invocation.get(KEY))), opened)) {
+            Optional<ValueSyntax> syntax = ValueSyntax.of(invocation.get(KEY), text(before));
+            Bytes typed =
+                    syntax.isPresent() ? edited(file, invocation, syntax.get(), opened) : edited(file, invocation);
             Bytes now = json.map(value -> bytes(value.restyled(text(typed)))).orElse(typed);
             if (now.equals(before)) {
-                line.note("the value is unchanged, so nothing was written");
+                invocation.note("the value is unchanged, so nothing was written");
             } else {
                 write(new Change(key, present, now), file);
-                if (line.interactive()) {
-                    ValueDifference.of(text(opened), text(typed)).forEach(line::note);
+                if (invocation.interactive()) {
+                    ValueDifference.of(text(opened), text(typed)).forEach(invocation::note);
                 }
-                line.note("wrote " + Quoting.shown(key.unsafeArray()));
+                invocation.note("wrote " + Quoting.shown(key.unsafeArray()));
             }
         } catch (IOException e) {
             throw new OperatorException(
@@ -84,10 +85,10 @@ record KeyEdit(Connections connections, UndoJournal journal, EditorProgram edito
     }
 
     /** At a terminal, the operator can correct a text that is no longer valid. */
-    private Bytes edited(EditedFile file, Invocation line, ValueSyntax syntax, Bytes opened)
+    private Bytes edited(EditedFile file, Invocation invocation, ValueSyntax syntax, Bytes opened)
             throws IOException, InterruptedException {
         while (true) {
-            Bytes typed = edited(file, line);
+            Bytes typed = edited(file, invocation);
             Optional<String> fault =
                     RawText.isUnicode(text(typed)) ? syntax.fault(text(typed)) : Optional.of("it is not UTF-8");
             if (fault.isEmpty() || typed.equals(opened)) {
@@ -96,7 +97,7 @@ record KeyEdit(Connections connections, UndoJournal journal, EditorProgram edito
             // The text must survive an interruption of the question too.
             Path kept = file.keep();
             String what = "the new value is not valid " + syntax + " (" + fault.get() + ")";
-            if (!line.interactive() || !reopens(line, what, kept)) {
+            if (!invocation.interactive() || !reopens(invocation, what, kept)) {
                 throw OperatorException.of(
                         ExitCode.INVALID_INPUT,
                         what + "; nothing was written",
@@ -105,9 +106,9 @@ record KeyEdit(Connections connections, UndoJournal journal, EditorProgram edito
         }
     }
 
-    private static boolean reopens(Invocation line, String what, Path kept) {
-        line.note(what + "; your text is in " + kept);
-        return line.readLine("Open the editor again? (yes/no) ").strip().matches("(?i)y|yes");
+    private static boolean reopens(Invocation invocation, String what, Path kept) {
+        invocation.note(what + "; your text is in " + kept);
+        return invocation.readLine("Open the editor again? (yes/no) ").strip().matches("(?i)y|yes");
     }
 
     private static String text(Bytes value) {
@@ -118,11 +119,11 @@ record KeyEdit(Connections connections, UndoJournal journal, EditorProgram edito
         return Bytes.wrap(RawText.bytes(text));
     }
 
-    private Bytes edited(EditedFile file, Invocation line) throws IOException, InterruptedException {
-        try (var _ = line.lendTerminal()) {
+    private Bytes edited(EditedFile file, Invocation invocation) throws IOException, InterruptedException {
+        try (var _ = invocation.lendTerminal()) {
             return file.edited(editor).orElseThrow(() -> editorFailed(file));
         } catch (InterruptedException e) {
-            file.kept().ifPresent(text -> line.note(whereItIs(text)));
+            file.kept().ifPresent(text -> invocation.note(whereItIs(text)));
             throw e;
         }
     }

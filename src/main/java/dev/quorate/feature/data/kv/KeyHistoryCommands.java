@@ -97,47 +97,49 @@ public final class KeyHistoryCommands implements CommandGroup {
         return CommandSpec.named(words, summary).group(GROUP).answeredByMembers();
     }
 
-    private void history(Invocation line) throws InterruptedException {
-        int limit = Math.toIntExact(Math.clamp(line.get(LIMIT), 1, 100_000));
-        Bytes key = Bytes.of(line.get(KEY));
+    private void history(Invocation invocation) throws InterruptedException {
+        int limit = Math.toIntExact(Math.clamp(invocation.get(LIMIT), 1, 100_000));
+        Bytes key = Bytes.of(invocation.get(KEY));
         KeyHistory.Found found = KeyHistory.of(
                 connections.client(),
-                line.get(BELOW) ? KeyRange.prefix(key) : KeyRange.single(key),
+                invocation.get(BELOW) ? KeyRange.prefix(key) : KeyRange.single(key),
                 limit,
                 sessions.current().etcd().timeouts().command());
-        line.print(new KeyHistoryView(found, line.hex(), line.format() == OutputFormat.AUTO));
-        found.remarks().forEach(line::note);
+        invocation.print(new KeyHistoryView(found, invocation.hex(), invocation.format() == OutputFormat.AUTO));
+        found.remarks().forEach(invocation::note);
     }
 
-    private void diff(Invocation line) throws InterruptedException {
-        requirePoints(line);
-        KeyRange range = KeyRange.prefix(Bytes.of(line.get(PREFIX).getLast()));
-        try (PastKeys before = point(line, 0, range);
-                PastKeys after = point(line, 1, range);
+    private void diff(Invocation invocation) throws InterruptedException {
+        requirePoints(invocation);
+        KeyRange range = KeyRange.prefix(Bytes.of(invocation.get(PREFIX).getLast()));
+        try (PastKeys before = point(invocation, 0, range);
+                PastKeys after = point(invocation, 1, range);
                 KeyChanges changes = KeyChanges.of(() -> before.read(range), () -> after.read(range))) {
-            line.print(new KeyChangesView(changes, line.hex()));
+            invocation.print(new KeyChangesView(changes, invocation.hex()));
         }
     }
 
     /** @param index 0 for the keys before, 1 for those after */
-    private PastKeys point(Invocation line, int index, KeyRange range) throws InterruptedException {
+    private PastKeys point(Invocation invocation, int index, KeyRange range) throws InterruptedException {
         Keys keys = connections.client().keys();
-        List<PointInTime> times = line.get(TIMES);
+        List<PointInTime> times = invocation.get(TIMES);
         if (times.isEmpty()) {
             return PastKeys.inCluster(
                     keys,
-                    index == 0 ? revisions(line).before() : revisions(line).after());
+                    index == 0
+                            ? revisions(invocation).before()
+                            : revisions(invocation).after());
         }
         return index < times.size()
-                ? past.get().at(times.get(index), keys, range, line::note)
+                ? past.get().at(times.get(index), keys, range, invocation::note)
                 : PastKeys.inCluster(keys, 0);
     }
 
-    private static void requirePoints(Values line) {
-        Contradiction.refuseBoth(line.given(REVISIONS), "--rev", line.given(TIMES), "--at");
-        if (!line.given(TIMES)) {
-            var _ = revisions(line);
-        } else if (line.get(TIMES).size() > 2 || line.get(PREFIX).size() > 1) {
+    private static void requirePoints(Values values) {
+        Contradiction.refuseBoth(values.given(REVISIONS), "--rev", values.given(TIMES), "--at");
+        if (!values.given(TIMES)) {
+            var _ = revisions(values);
+        } else if (values.get(TIMES).size() > 2 || values.get(PREFIX).size() > 1) {
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS,
                     "kv diff requires one prefix, and accepts --at once or twice",
@@ -146,8 +148,8 @@ public final class KeyHistoryCommands implements CommandGroup {
         }
     }
 
-    private static RevisionPair revisions(Values line) {
-        List<String> words = line.get(PREFIX);
-        return RevisionPair.of(line.get(REVISIONS), words.subList(0, words.size() - 1));
+    private static RevisionPair revisions(Values values) {
+        List<String> words = values.get(PREFIX);
+        return RevisionPair.of(values.get(REVISIONS), words.subList(0, words.size() - 1));
     }
 }

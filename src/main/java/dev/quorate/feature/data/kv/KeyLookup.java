@@ -27,20 +27,20 @@ import java.util.stream.StreamSupport;
  */
 record KeyLookup(Connections connections, boolean asEtcdctl) {
 
-    void run(Invocation line) {
-        RangeRequest request = GetArguments.request(line);
-        RangeView.Lines lines = GetArguments.lines(line, line.format());
-        Optional<KeySearch> search = GetArguments.search(line).map(text -> new KeySearch(request, text));
+    void run(Invocation invocation) {
+        RangeRequest request = GetArguments.request(invocation);
+        RangeView.Lines lines = GetArguments.lines(invocation, invocation.format());
+        Optional<KeySearch> search = GetArguments.search(invocation).map(text -> new KeySearch(request, text));
         Keys keys = connections.client().keys();
         try (RangePages all = keys.pages(search.map(KeySearch::scan).orElse(request))) {
             RangePages pages = search.map(each -> each.matches(all)).orElse(all);
-            line.print(new RangeView(pages, lines, line.hex(), !asEtcdctl));
-            if (pages.count() == 0 && line.format() == OutputFormat.AUTO) {
+            invocation.print(new RangeView(pages, lines, invocation.hex(), !asEtcdctl));
+            if (pages.count() == 0 && invocation.format() == OutputFormat.AUTO) {
                 Optional<String> below = search.isEmpty() ? new KeysBelow(keys).hint(request) : Optional.empty();
-                below.or(() -> asEtcdctl ? Optional.empty() : GetArguments.nothingFound(line))
-                        .ifPresent(line::note);
+                below.or(() -> asEtcdctl ? Optional.empty() : GetArguments.nothingFound(invocation))
+                        .ifPresent(invocation::note);
             }
-            GetArguments.requireFound(line, pages);
+            GetArguments.requireFound(invocation, pages);
         }
     }
 

@@ -21,11 +21,11 @@ record KeyRanges(Argument<String> key, Argument<Optional<String>> end, Flag<Bool
                 Flag.bool("from-key", verb + " all keys that are greater than or equal to the key, in byte order"));
     }
 
-    KeyRange of(Values line) {
-        Bytes first = Bytes.of(line.get(key));
-        Optional<String> last = line.get(end);
-        boolean byPrefix = line.get(prefix);
-        boolean open = line.get(fromKey);
+    KeyRange of(Values values) {
+        Bytes first = Bytes.of(values.get(key));
+        Optional<String> last = values.get(end);
+        boolean byPrefix = values.get(prefix);
+        boolean open = values.get(fromKey);
         Contradiction.refuseBoth(byPrefix, "--prefix", open, "--from-key");
         if (last.isPresent() && (byPrefix || open)) {
             throw OperatorException.of(

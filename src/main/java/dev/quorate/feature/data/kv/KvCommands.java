@@ -74,43 +74,45 @@ public final class KvCommands implements CommandGroup {
                         .runs(compaction::run));
     }
 
-    private void put(Invocation line) {
-        PutRequest request = PutArguments.request(line, () -> PutArguments.input(line));
-        Optional<Long> ttl = PutArguments.timeToLive(line);
+    private void put(Invocation invocation) {
+        PutRequest request = PutArguments.request(invocation, () -> PutArguments.input(invocation));
+        Optional<Long> ttl = PutArguments.timeToLive(invocation);
         if (ttl.isPresent()) {
-            request = request.withLease(lease(ttl.get(), line));
+            request = request.withLease(lease(ttl.get(), invocation));
         }
         PutResponse response = connections.client().keys().put(request);
-        line.print(new PutView(journal.recorded(response, request), line.hex()));
-        PutArguments.remark(line).ifPresent(line::note);
-        offers.afterPut(line, request.key());
+        invocation.print(new PutView(journal.recorded(response, request), invocation.hex()));
+        PutArguments.remark(invocation).ifPresent(invocation::note);
+        offers.afterPut(invocation, request.key());
     }
 
-    private long lease(long ttl, Invocation line) {
+    private long lease(long ttl, Invocation invocation) {
         Leases.Granted granted = connections.client().leases().grant(ttl, 0);
-        line.note(String.format("granted lease %016x with a TTL of %d s for the key", granted.id(), granted.ttl()));
+        invocation.note(
+                String.format("granted lease %016x with a TTL of %d s for the key", granted.id(), granted.ttl()));
         return granted.id();
     }
 
-    private void delete(Invocation line) {
-        if (DeleteArguments.rangeUnsaid(line)) {
-            line.note(DeleteArguments.RANGE_NOTE);
+    private void delete(Invocation invocation) {
+        if (DeleteArguments.rangeUnsaid(invocation)) {
+            invocation.note(DeleteArguments.RANGE_NOTE);
         }
-        DeleteRequest request = DeleteArguments.request(line);
-        if (line.dryRun()) {
-            line.print(new DeletionView(Deletion.of(connections.client().keys(), request.range()), line.hex()));
+        DeleteRequest request = DeleteArguments.request(invocation);
+        if (invocation.dryRun()) {
+            invocation.print(
+                    new DeletionView(Deletion.of(connections.client().keys(), request.range()), invocation.hex()));
             return;
         }
-        deletions.before(line, request.range());
+        deletions.before(invocation, request.range());
         DeleteResponse response = connections.client().keys().delete(request);
-        line.print(new DeleteView(journal.recorded(response, request), line.hex()));
-        offers.afterDelete(line, request.range(), response);
+        invocation.print(new DeleteView(journal.recorded(response, request), invocation.hex()));
+        offers.afterDelete(invocation, request.range(), response);
     }
 
-    private void transact(Invocation line) throws InterruptedException {
-        TxnRequest request = TxnArguments.request(line);
-        divergence.before(line, request);
+    private void transact(Invocation invocation) throws InterruptedException {
+        TxnRequest request = TxnArguments.request(invocation);
+        divergence.before(invocation, request);
         TxnResponse response = connections.client().keys().transact(request);
-        line.print(new TxnView(journal.recorded(response, request), line.hex()));
+        invocation.print(new TxnView(journal.recorded(response, request), invocation.hex()));
     }
 }

@@ -65,29 +65,29 @@ final class PutArguments {
                 .readsInput();
     }
 
-    /** @param input supplies the value if {@code line} has none */
-    static PutRequest request(Values line, Supplier<Bytes> input) {
-        Contradiction.refuseBoth(line.given(TTL), "--ttl", line.given(LEASE), "--lease");
-        Contradiction.refuseBoth(line.given(TTL), "--ttl", line.get(IGNORE_LEASE), "--ignore-lease");
+    /** @param input supplies the value if {@code values} has none */
+    static PutRequest request(Values values, Supplier<Bytes> input) {
+        Contradiction.refuseBoth(values.given(TTL), "--ttl", values.given(LEASE), "--lease");
+        Contradiction.refuseBoth(values.given(TTL), "--ttl", values.get(IGNORE_LEASE), "--ignore-lease");
         return new PutRequest(
-                Bytes.of(line.get(KEY)),
-                value(line, input),
-                line.get(LEASE),
-                line.get(PREVIOUS),
-                line.get(IGNORE_VALUE),
-                line.get(IGNORE_LEASE));
+                Bytes.of(values.get(KEY)),
+                value(values, input),
+                values.get(LEASE),
+                values.get(PREVIOUS),
+                values.get(IGNORE_VALUE),
+                values.get(IGNORE_LEASE));
     }
 
     /** The value of {@code --ttl} in seconds, if it is given. */
-    static Optional<Long> timeToLive(Values line) {
-        return line.given(TTL) ? Optional.of(line.get(TTL)) : Optional.empty();
+    static Optional<Long> timeToLive(Values values) {
+        return values.given(TTL) ? Optional.of(values.get(TTL)) : Optional.empty();
     }
 
-    private static Bytes value(Values line, Supplier<Bytes> input) {
-        Optional<String> word = line.get(VALUE);
-        Contradiction.refuseBoth(line.given(FILE), "--from-file", word.isPresent(), "a value");
-        Contradiction.refuseBoth(line.given(FILE), "--from-file", line.get(IGNORE_VALUE), "--ignore-value");
-        if (line.get(IGNORE_VALUE)) {
+    private static Bytes value(Values values, Supplier<Bytes> input) {
+        Optional<String> word = values.get(VALUE);
+        Contradiction.refuseBoth(values.given(FILE), "--from-file", word.isPresent(), "a value");
+        Contradiction.refuseBoth(values.given(FILE), "--from-file", values.get(IGNORE_VALUE), "--ignore-value");
+        if (values.get(IGNORE_VALUE)) {
             if (word.isPresent()) {
                 throw OperatorException.of(
                         ExitCode.BAD_ARGUMENTS,
@@ -96,31 +96,37 @@ final class PutArguments {
             }
             return Bytes.EMPTY;
         }
-        return file(line)
+        return file(values)
                 .map(ValueFile::read)
                 .map(Bytes::wrap)
                 .or(() -> word.map(Bytes::of))
                 .orElseGet(() -> notEmpty(input.get()));
     }
 
-    private static Optional<Path> file(Values line) {
-        return line.get(FILE).map(Path::of).or(() -> line.get(VALUE).flatMap(word -> ValueFile.named(word, line)));
+    private static Optional<Path> file(Values values) {
+        return values.get(FILE)
+                .map(Path::of)
+                .or(() -> values.get(VALUE).flatMap(word -> ValueFile.named(word, values)));
     }
 
     /** A note for a value that is stored as it is, though it looks as if JSON, a file or a secret was meant. */
-    static Optional<String> remark(Invocation line) {
-        if (line.get(VALUE).filter(value -> hasLostQuotes(value, line)).isPresent()) {
+    static Optional<String> remark(Invocation invocation) {
+        if (invocation
+                .get(VALUE)
+                .filter(value -> hasLostQuotes(value, invocation))
+                .isPresent()) {
             return Optional.of(
                     "warning: the double quotes were removed, so the stored value is not valid JSON; to keep them,"
                             + " put the whole value in single quotes: put KEY '{\"name\":1}'");
         }
-        if (line.endsWithBareWord()
-                && line.get(VALUE).filter(Secrecy::isReference).isPresent()) {
+        if (invocation.endsWithBareWord()
+                && invocation.get(VALUE).filter(Secrecy::isReference).isPresent()) {
             return Optional.of("the text was stored literally, because only passwords and tokens can be references; to"
                     + " store a secret value, specify --from-file");
         }
-        return line.get(VALUE)
-                .filter(word -> word.startsWith("@") && file(line).isEmpty())
+        return invocation
+                .get(VALUE)
+                .filter(word -> word.startsWith("@") && file(invocation).isEmpty())
                 .map(word -> word.substring(1))
                 .filter(name -> NamedFile.isRegular(name))
                 .map(name -> "the text was stored literally; to store the contents of the file, specify --from-file "
@@ -128,19 +134,20 @@ final class PutArguments {
     }
 
     /** A shell has removed the quotes before Quorate sees them, so there the form of the value must decide. */
-    private static boolean hasLostQuotes(String value, Invocation line) {
-        return line.lastWordAsTyped()
+    private static boolean hasLostQuotes(String value, Invocation invocation) {
+        return invocation
+                .lastWordAsTyped()
                 .map(typed -> !typed.equals(value) && JsonValue.of(typed).isPresent())
-                .orElseGet(() ->
-                        line.interactive() && UNQUOTED_OBJECT.matcher(value).matches());
+                .orElseGet(() -> invocation.interactive()
+                        && UNQUOTED_OBJECT.matcher(value).matches());
     }
 
     /** Reads the value from standard input. A person is told so, because the command seems to hang otherwise. */
-    static Bytes input(Invocation line) {
-        if (line.interactive() && line.document().isEmpty()) {
-            line.note("Type the value, then press Ctrl-D on an empty line. To cancel, press Ctrl-C.");
+    static Bytes input(Invocation invocation) {
+        if (invocation.interactive() && invocation.document().isEmpty()) {
+            invocation.note("Type the value, then press Ctrl-D on an empty line. To cancel, press Ctrl-C.");
         }
-        return all(line.input());
+        return all(invocation.input());
     }
 
     private static Bytes notEmpty(Bytes value) {

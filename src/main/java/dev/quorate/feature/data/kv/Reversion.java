@@ -72,42 +72,44 @@ record Reversion(Connections connections, UndoJournal journal, Supplier<ClusterP
     }
 
     /** Requires either {@code --last} or {@code --undo-file} alone, or a key with a revision or a time. */
-    private static void requireWhole(Values line) {
-        boolean point = line.given(REVISION) || line.given(ClusterPast.AT);
-        boolean named = line.get(KEY).isPresent() && point;
-        boolean anyNamed = line.get(KEY).isPresent() || point || line.get(PREFIX);
-        Contradiction.refuseBoth(line.given(REVISION), "--rev", line.given(ClusterPast.AT), "--at");
-        Contradiction.refuseBoth(line.get(LAST), "--last", line.given(FILE), "--undo-file");
-        if (line.get(LAST) || line.given(FILE) ? anyNamed : !named) {
+    private static void requireWhole(Values values) {
+        boolean point = values.given(REVISION) || values.given(ClusterPast.AT);
+        boolean named = values.get(KEY).isPresent() && point;
+        boolean anyNamed = values.get(KEY).isPresent() || point || values.get(PREFIX);
+        Contradiction.refuseBoth(values.given(REVISION), "--rev", values.given(ClusterPast.AT), "--at");
+        Contradiction.refuseBoth(values.get(LAST), "--last", values.given(FILE), "--undo-file");
+        if (values.get(LAST) || values.given(FILE) ? anyNamed : !named) {
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS,
                     "kv revert requires a key with --rev or --at, or else only --last or --undo-file",
                     "to see the revisions of a key, run kv history KEY");
         }
-        line.get(REVISION).ifPresent(RevisionPair::requireRevision);
+        values.get(REVISION).ifPresent(RevisionPair::requireRevision);
     }
 
-    void run(Invocation line) throws InterruptedException {
-        requireWhole(line);
+    void run(Invocation invocation) throws InterruptedException {
+        requireWhole(invocation);
         Keys keys = connections.client().keys();
         KeyRestore restore = new KeyRestore(connections, journal);
-        if (line.get(KEY).isEmpty()) {
-            restore.run(line, line.get(LAST) ? lastWrites(line, keys) : List.of(fromFile(line, keys)));
+        if (invocation.get(KEY).isEmpty()) {
+            restore.run(
+                    invocation,
+                    invocation.get(LAST) ? lastWrites(invocation, keys) : List.of(fromFile(invocation, keys)));
             return;
         }
-        Bytes key = Bytes.of(line.get(KEY).get());
-        try (PastKeys earlier = earlier(line, keys, key)) {
-            KeyRange range = meansPrefix(line, keys, key, earlier) ? KeyRange.prefix(key) : KeyRange.single(key);
-            restore.run(line, List.of(KeyChanges.fromNow(keys, range, () -> earlier.read(range))));
+        Bytes key = Bytes.of(invocation.get(KEY).get());
+        try (PastKeys earlier = earlier(invocation, keys, key)) {
+            KeyRange range = meansPrefix(invocation, keys, key, earlier) ? KeyRange.prefix(key) : KeyRange.single(key);
+            restore.run(invocation, List.of(KeyChanges.fromNow(keys, range, () -> earlier.read(range))));
         }
     }
 
     /** A file of another cluster is not refused, because a restore gives the same cluster a new ID. */
-    private KeyChanges.Source fromFile(Invocation line, Keys keys) {
-        UndoFile file = new UndoFile(Path.of(line.get(FILE).orElseThrow()));
+    private KeyChanges.Source fromFile(Invocation invocation, Keys keys) {
+        UndoFile file = new UndoFile(Path.of(invocation.get(FILE).orElseThrow()));
         long cluster = clusterId();
-        if (file.cluster() != cluster && !line.dryRun()) {
-            new Confirmation(line)
+        if (file.cluster() != cluster && !invocation.dryRun()) {
+            new Confirmation(invocation)
                     .of(new Risk.Loss(
                             "the undo file is from cluster %x, but this is cluster %x"
                                     .formatted(file.cluster(), cluster),
@@ -120,16 +122,16 @@ record Reversion(Connections connections, UndoJournal journal, Supplier<ClusterP
         return connections.client().membership().list(false).header().clusterId();
     }
 
-    private PastKeys earlier(Invocation line, Keys keys, Bytes key) throws InterruptedException {
-        Optional<PointInTime> time = line.get(ClusterPast.AT);
+    private PastKeys earlier(Invocation invocation, Keys keys, Bytes key) throws InterruptedException {
+        Optional<PointInTime> time = invocation.get(ClusterPast.AT);
         return time.isPresent()
                 ? past.get()
                         .at(
                                 time.get(),
                                 keys,
-                                line.get(PREFIX) ? KeyRange.prefix(key) : KeyRange.single(key),
-                                line::note)
-                : PastKeys.inCluster(keys, line.get(REVISION).orElseThrow());
+                                invocation.get(PREFIX) ? KeyRange.prefix(key) : KeyRange.single(key),
+                                invocation::note)
+                : PastKeys.inCluster(keys, invocation.get(REVISION).orElseThrow());
     }
 
     /**
@@ -137,17 +139,17 @@ record Reversion(Connections connections, UndoJournal journal, Supplier<ClusterP
      *
      * @throws OperatorException if nobody would be asked
      */
-    private static boolean meansPrefix(Invocation line, Keys keys, Bytes key, PastKeys earlier) {
-        if (line.get(PREFIX)
+    private static boolean meansPrefix(Invocation invocation, Keys keys, Bytes key, PastKeys earlier) {
+        if (invocation.get(PREFIX)
                 || hasKeys(keys, KeyRange.single(key), earlier)
                 || !hasKeys(keys, KeyRange.prefix(key), earlier)) {
-            return line.get(PREFIX);
+            return invocation.get(PREFIX);
         }
         String found = Quoting.of(key.unsafeArray()) + " is not a key, but other keys have this prefix";
-        if (!line.interactive() || line.assumeYes()) {
+        if (!invocation.interactive() || invocation.assumeYes()) {
             throw OperatorException.of(ExitCode.MISSING, found, "add --prefix to revert those keys");
         }
-        line.note(found + ": using --prefix");
+        invocation.note(found + ": using --prefix");
         return true;
     }
 
@@ -161,7 +163,7 @@ record Reversion(Connections connections, UndoJournal journal, Supplier<ClusterP
         }
     }
 
-    private List<KeyChanges.Source> lastWrites(Invocation line, Keys keys) {
+    private List<KeyChanges.Source> lastWrites(Invocation invocation, Keys keys) {
         long cluster = clusterId();
         List<UndoJournal.Write> writes = journal.last(cluster);
         if (writes.isEmpty()) {
@@ -170,8 +172,8 @@ record Reversion(Connections connections, UndoJournal journal, Supplier<ClusterP
                     "there is no record of a write to this cluster from this machine",
                     "run kv history KEY to see the revisions of a key, then kv revert KEY --rev N to restore one");
         }
-        if (line.interactive()) {
-            line.note("Undoing the last write from this machine (revision %d). Run the command again to redo it."
+        if (invocation.interactive()) {
+            invocation.note("Undoing the last write from this machine (revision %d). Run the command again to redo it."
                     .formatted(writes.getLast().revision()));
         }
         UndoFile file = journal.deleted(cluster, writes.getFirst().revision());

@@ -69,12 +69,12 @@ final class TxnArguments {
                     """)
                 .flags(INTERACTIVE, COMPARE, THEN, ELSE)
                 .readsInput()
-                .reparses(line -> true)
+                .reparses(values -> true)
                 .inScripts(line -> written(line));
     }
 
-    static TxnRequest request(Invocation line) {
-        return written(line).orElseGet(() -> typed(line));
+    static TxnRequest request(Invocation invocation) {
+        return written(invocation).orElseGet(() -> typed(invocation));
     }
 
     /**
@@ -101,18 +101,18 @@ final class TxnArguments {
         });
     }
 
-    private static boolean isOnLine(Values line) {
-        return line.given(COMPARE) || line.given(THEN) || line.given(ELSE);
+    private static boolean isOnLine(Values values) {
+        return values.given(COMPARE) || values.given(THEN) || values.given(ELSE);
     }
 
-    private static void say(String name, Invocation line) {
-        new PrintStream(line.output(), true, StandardCharsets.UTF_8).println(name);
+    private static void say(String name, Invocation invocation) {
+        new PrintStream(invocation.output(), true, StandardCharsets.UTF_8).println(name);
     }
 
-    private static TxnRequest typed(Invocation line) {
-        Consumer<String> title = line.get(INTERACTIVE) ? name -> say(name, line) : name -> {};
+    private static TxnRequest typed(Invocation invocation) {
+        Consumer<String> title = invocation.get(INTERACTIVE) ? name -> say(name, invocation) : name -> {};
         try {
-            return new TxnInput(new TxnRequests(line, false), line::readLine, title).read();
+            return new TxnInput(new TxnRequests(invocation, false), invocation::readLine, title).read();
         } catch (EndOfInputException e) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,

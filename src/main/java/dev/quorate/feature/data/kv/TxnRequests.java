@@ -18,9 +18,9 @@ import java.util.List;
  */
 record TxnRequests(CheckedCommand line, boolean strict) {
 
-    private static final CommandSpec PUT = PutArguments.declaration().runs(line -> {});
-    private static final CommandSpec GET = GetArguments.declaration().runs(line -> {});
-    private static final CommandSpec DELETE = DeleteArguments.declaration().runs(line -> {});
+    private static final CommandSpec PUT = PutArguments.declaration().runs(invocation -> {});
+    private static final CommandSpec GET = GetArguments.declaration().runs(invocation -> {});
+    private static final CommandSpec DELETE = DeleteArguments.declaration().runs(invocation -> {});
 
     Operation of(String text) {
         List<String> words = RequestWords.split(text);

@@ -34,10 +34,10 @@ final class UndoOffers {
         this.journal = journal;
     }
 
-    void afterPut(Invocation line, Bytes key) {
-        if (atTerminal(line) && !shownForPut.get() && hadAValue(key)) {
+    void afterPut(Invocation invocation, Bytes key) {
+        if (atTerminal(invocation) && !shownForPut.get() && hadAValue(key)) {
             shownForPut.set(true);
-            line.note("replaced the previous value; to undo this, run kv revert --last; to see the old value,"
+            invocation.note("replaced the previous value; to undo this, run kv revert --last; to see the old value,"
                     + " run kv history " + Quoting.of(key.unsafeArray()));
         }
     }
@@ -55,16 +55,17 @@ final class UndoOffers {
         }
     }
 
-    void afterDelete(Invocation line, KeyRange range, DeleteResponse response) {
-        boolean usual = response.deleted() >= MANY && (atTerminal(line) || line.interactive());
+    void afterDelete(Invocation invocation, KeyRange range, DeleteResponse response) {
+        boolean usual = response.deleted() >= MANY && (atTerminal(invocation) || invocation.interactive());
         if (response.deleted() > 0
-                && (line.given(DeleteArguments.UNDO_FILE) ? line.get(DeleteArguments.UNDO_FILE) : usual)) {
-            line.note("deleted the keys, and now writing an undo file; to undo the deletion, run kv revert --last");
-            line.note(keep(range, response.header()));
+                && (invocation.given(DeleteArguments.UNDO_FILE) ? invocation.get(DeleteArguments.UNDO_FILE) : usual)) {
+            invocation.note(
+                    "deleted the keys, and now writing an undo file; to undo the deletion, run kv revert --last");
+            invocation.note(keep(range, response.header()));
         } else if (response.deleted() > 0
-                && atTerminal(line)
+                && atTerminal(invocation)
                 && (!shownForDelete.getAndSet(true) || response.deleted() > 1)) {
-            line.note("deleted %d %s; to undo this, run kv revert --last"
+            invocation.note("deleted %d %s; to undo this, run kv revert --last"
                     .formatted(response.deleted(), response.deleted() == 1 ? "key" : "keys"));
         }
     }
@@ -82,7 +83,7 @@ final class UndoOffers {
         }
     }
 
-    private static boolean atTerminal(Invocation line) {
-        return line.format() == OutputFormat.AUTO;
+    private static boolean atTerminal(Invocation invocation) {
+        return invocation.format() == OutputFormat.AUTO;
     }
 }

@@ -29,11 +29,11 @@ record KeptAliveView(KeptAlive renewed) implements View {
     }
 
     /** Prints a renewal; false once the lease is gone. */
-    static boolean printed(KeptAlive renewed, Invocation line) {
+    static boolean printed(KeptAlive renewed, Invocation invocation) {
         if (renewed.ttl() <= 0) {
             return false;
         }
-        line.print(new KeptAliveView(renewed));
+        invocation.print(new KeptAliveView(renewed));
         return true;
     }
 

@@ -63,42 +63,42 @@ public record LeaseCommands(Connections connections, boolean asEtcdctl) implemen
                         .runs(this::keepAlive));
     }
 
-    private void grant(Invocation line) {
-        line.print(new GrantedView(leases().grant(line.get(TTL), 0)));
+    private void grant(Invocation invocation) {
+        invocation.print(new GrantedView(leases().grant(invocation.get(TTL), 0)));
     }
 
-    private void revoke(Invocation line) {
-        long id = line.get(ID);
-        line.print(new RevokedView(id, leases().revoke(id)));
+    private void revoke(Invocation invocation) {
+        long id = invocation.get(ID);
+        invocation.print(new RevokedView(id, leases().revoke(id)));
     }
 
-    private void timeToLive(Invocation line) {
-        boolean keys = line.get(KEYS);
-        line.print(new TimeToLiveView(leases().timeToLive(line.get(ID), keys), keys));
+    private void timeToLive(Invocation invocation) {
+        boolean keys = invocation.get(KEYS);
+        invocation.print(new TimeToLiveView(leases().timeToLive(invocation.get(ID), keys), keys));
     }
 
-    private void list(Invocation line) throws InterruptedException {
+    private void list(Invocation invocation) throws InterruptedException {
         Leases.LeaseList all = leases().list();
-        if (line.format() != OutputFormat.AUTO || asEtcdctl) {
-            line.print(new LeaseListView(all));
+        if (invocation.format() != OutputFormat.AUTO || asEtcdctl) {
+            invocation.print(new LeaseListView(all));
         } else if (all.ids().size() <= LeaseDetailsView.MOST_LEASES) {
-            line.print(LeaseDetailsView.read(leases(), all));
+            invocation.print(LeaseDetailsView.read(leases(), all));
         } else {
-            line.print(new LeaseListView(all));
-            line.note(
+            invocation.print(new LeaseListView(all));
+            invocation.note(
                     "there are too many leases to show their TTLs and keys; for one lease, run lease timetolive ID --keys");
         }
     }
 
-    private void keepAlive(Invocation line) throws InterruptedException {
-        long id = line.get(ID);
-        if (line.get(ONCE)) {
-            line.print(KeptAliveView.ofLiving(leases().keepAliveOnce(id)));
+    private void keepAlive(Invocation invocation) throws InterruptedException {
+        long id = invocation.get(ID);
+        if (invocation.get(ONCE)) {
+            invocation.print(KeptAliveView.ofLiving(leases().keepAliveOnce(id)));
             return;
         }
-        leases().keepAlive(id, renewed -> KeptAliveView.printed(renewed, line));
-        if (line.format() == OutputFormat.SIMPLE || line.format() == OutputFormat.AUTO) {
-            line.print(new ExpiredView(id));
+        leases().keepAlive(id, renewed -> KeptAliveView.printed(renewed, invocation));
+        if (invocation.format() == OutputFormat.SIMPLE || invocation.format() == OutputFormat.AUTO) {
+            invocation.print(new ExpiredView(id));
         }
     }
 

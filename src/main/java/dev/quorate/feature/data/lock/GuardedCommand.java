@@ -12,7 +12,7 @@ import java.util.Map;
  *
  * @param asEtcdctl whether the command outlasts a signal and its failure is worded as by etcdctl
  */
-record GuardedCommand(List<String> words, Invocation line, boolean asEtcdctl) {
+record GuardedCommand(List<String> words, Invocation invocation, boolean asEtcdctl) {
 
     /**
      * Runs the command, and releases the lock when it ends, even if processes it started in the background still run.
@@ -21,11 +21,11 @@ record GuardedCommand(List<String> words, Invocation line, boolean asEtcdctl) {
      * @throws OperatorException with the exit status of the command if it failed, or if the lock was lost in the meantime
      */
     void run(QueuePosition place, RangeResponse held, LeaseSession session) throws InterruptedException {
-        session.onLoss(() -> line.note("Warning: the lock has been lost, but the command is still running"));
+        session.onLoss(() -> invocation.note("Warning: the lock has been lost, but the command is still running"));
         long revision = place.first() ? place.takenAt() : held.header().revision();
         Map<String, String> variables =
                 Map.of("ETCD_LOCK_KEY", place.key().word(), "ETCD_LOCK_REV", Long.toString(revision));
-        try (Subprocess process = Subprocess.start(words, variables, line.output())) {
+        try (Subprocess process = Subprocess.start(words, variables, invocation.output())) {
             int status = await(process);
             place.close();
             if (status != 0) {

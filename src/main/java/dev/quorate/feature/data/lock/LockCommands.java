@@ -68,48 +68,49 @@ public record LockCommands(Connections connections, boolean asEtcdctl) implement
                         .runs(this::elect));
     }
 
-    private static Effect effect(Values line) {
-        return line.get(LISTEN) ? Effect.READS : Effect.WRITES;
+    private static Effect effect(Values values) {
+        return values.get(LISTEN) ? Effect.READS : Effect.WRITES;
     }
 
-    private void lock(Invocation line) throws InterruptedException {
+    private void lock(Invocation invocation) throws InterruptedException {
         EtcdClient client = connections.client();
-        long ttl = line.get(TTL) > 0 ? line.get(TTL) : DEFAULT_TTL;
-        List<String> command = line.get(COMMAND);
+        long ttl = invocation.get(TTL) > 0 ? invocation.get(TTL) : DEFAULT_TTL;
+        List<String> command = invocation.get(COMMAND);
         try (LeaseSession session = LeaseSession.open(client.leases(), ttl);
-                QueuePosition place = QueuePosition.take(new Queue(line.get(LOCK)), client, session, "")) {
-            RangeResponse held = place.awaitTurn(line);
+                QueuePosition place = QueuePosition.take(new Queue(invocation.get(LOCK)), client, session, "")) {
+            RangeResponse held = place.awaitTurn(invocation);
             if (command.isEmpty()) {
-                line.print(RangeView.of(held, line.hex()));
+                invocation.print(RangeView.of(held, invocation.hex()));
                 session.holdUntilInterrupted();
                 return;
             }
-            new GuardedCommand(command, line, asEtcdctl).run(place, held, session);
+            new GuardedCommand(command, invocation, asEtcdctl).run(place, held, session);
         }
     }
 
-    private void elect(Invocation line) throws InterruptedException {
+    private void elect(Invocation invocation) throws InterruptedException {
         EtcdClient client = connections.client();
-        var queue = new Queue(line.get(ELECTION));
-        Optional<String> proposal = proposal(line);
+        var queue = new Queue(invocation.get(ELECTION));
+        Optional<String> proposal = proposal(invocation);
         if (proposal.isEmpty()) {
-            new ElectionObserver(queue, client, leader -> line.print(new LeaderView(leader, line.hex()))).run();
+            new ElectionObserver(queue, client, leader -> invocation.print(new LeaderView(leader, invocation.hex())))
+                    .run();
             return;
         }
         try (LeaseSession session = LeaseSession.open(client.leases(), DEFAULT_TTL);
                 QueuePosition place = QueuePosition.take(queue, client, session, proposal.get())) {
-            line.print(RangeView.of(place.awaitTurn(line), line.hex()));
+            invocation.print(RangeView.of(place.awaitTurn(invocation), invocation.hex()));
             session.holdUntilInterrupted();
         }
     }
 
-    private static Optional<String> proposal(Values line) {
-        Optional<String> proposal = line.get(PROPOSAL);
-        if (proposal.isPresent() && line.get(LISTEN)) {
+    private static Optional<String> proposal(Values values) {
+        Optional<String> proposal = values.get(PROPOSAL);
+        if (proposal.isPresent() && values.get(LISTEN)) {
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS, "proposal given but -l is set", "specify only one of them");
         }
-        if (proposal.isEmpty() && !line.get(LISTEN)) {
+        if (proposal.isEmpty() && !values.get(LISTEN)) {
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS,
                     "no proposal argument but -l not set",

@@ -60,10 +60,10 @@ final class QueuePosition implements AutoCloseable {
      * @return the key of this position at that time
      * @throws dev.quorate.base.failure.OperatorException if the session was lost in the meantime
      */
-    RangeResponse awaitTurn(Invocation line) throws InterruptedException {
+    RangeResponse awaitTurn(Invocation invocation) throws InterruptedException {
         if (!first()) {
-            if (line.interactive()) {
-                line.note(queue.name() + " is held by another client; waiting (press Ctrl-C to cancel)");
+            if (invocation.interactive()) {
+                invocation.note(queue.name() + " is held by another client; waiting (press Ctrl-C to cancel)");
             }
             queue.awaitEmptyBefore(takenAt(), client, session);
         }

@@ -78,49 +78,53 @@ final class MirrorArguments {
                         PASSWORD);
     }
 
-    static MirrorRequest request(Values line) {
-        String prefix = line.get(PREFIX);
-        String destination = line.get(DESTINATION_PREFIX);
-        if (line.get(NO_DESTINATION_PREFIX) && !destination.isEmpty()) {
+    static MirrorRequest request(Values values) {
+        String prefix = values.get(PREFIX);
+        String destination = values.get(DESTINATION_PREFIX);
+        if (values.get(NO_DESTINATION_PREFIX) && !destination.isEmpty()) {
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS,
                     "--dest-prefix and --no-dest-prefix cannot be used together",
                     "specify only one of them; --no-dest-prefix sets an empty destination prefix");
         }
-        if (line.get(TRANSACTION_SIZE) < 1) {
+        if (values.get(TRANSACTION_SIZE) < 1) {
             throw OperatorException.of(
-                    ExitCode.BAD_ARGUMENTS, "--max-txn-ops must be 1 or more, not " + line.get(TRANSACTION_SIZE));
+                    ExitCode.BAD_ARGUMENTS, "--max-txn-ops must be 1 or more, not " + values.get(TRANSACTION_SIZE));
         }
-        boolean kept = destination.isEmpty() && !line.get(NO_DESTINATION_PREFIX);
+        boolean kept = destination.isEmpty() && !values.get(NO_DESTINATION_PREFIX);
         return new MirrorRequest(
                 Bytes.of(prefix),
                 Bytes.of(kept ? prefix : destination),
-                line.get(REVISION),
-                line.get(TRANSACTION_SIZE));
+                values.get(REVISION),
+                values.get(TRANSACTION_SIZE));
     }
 
     /** The settings for the connection to the destination. Asks for the password if there is a user but no password. */
-    static EtcdSettings destination(Invocation line, EtcdSettings source) {
-        if (line.get(CERTIFICATE).isEmpty() != line.get(KEY).isEmpty()) {
+    static EtcdSettings destination(Invocation invocation, EtcdSettings source) {
+        if (invocation.get(CERTIFICATE).isEmpty() != invocation.get(KEY).isEmpty()) {
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS,
                     "--dest-cert and --dest-key must be used together",
                     "specify both flags or neither");
         }
         EtcdSettings.Tls tls = new EtcdSettings.Tls(
-                path(line.get(AUTHORITY)),
-                path(line.get(CERTIFICATE)),
-                path(line.get(KEY)),
+                path(invocation.get(AUTHORITY)),
+                path(invocation.get(CERTIFICATE)),
+                path(invocation.get(KEY)),
                 false,
-                !line.get(INSECURE_TRANSPORT));
+                !invocation.get(INSECURE_TRANSPORT));
         return new EtcdSettings(
-                endpoints(line.get(DESTINATION)), tls, credentials(line), source.timeouts(), source.keepAlive());
+                endpoints(invocation.get(DESTINATION)),
+                tls,
+                credentials(invocation),
+                source.timeouts(),
+                source.keepAlive());
     }
 
     /** The command changes the destination, not the cluster of the session. */
-    static ChangeTarget target(Values line) {
+    static ChangeTarget target(Values values) {
         return new ChangeTarget.Reached(
-                endpoints(line.get(DESTINATION)).stream().map(Endpoint::text).toList());
+                endpoints(values.get(DESTINATION)).stream().map(Endpoint::text).toList());
     }
 
     private static List<Endpoint> endpoints(String list) {
@@ -138,18 +142,19 @@ final class MirrorArguments {
         return Optional.of(word).filter(text -> !text.isEmpty()).map(Path::of);
     }
 
-    private static Optional<EtcdSettings.Identity> credentials(Invocation line) {
-        String user = line.get(DESTINATION_USER);
+    private static Optional<EtcdSettings.Identity> credentials(Invocation invocation) {
+        String user = invocation.get(DESTINATION_USER);
         if (user.isEmpty()) {
             return Optional.empty();
         }
-        if (!line.get(PASSWORD).isEmpty()) {
-            return Optional.of(new EtcdSettings.Credentials(user, line.get(PASSWORD)));
+        if (!invocation.get(PASSWORD).isEmpty()) {
+            return Optional.of(new EtcdSettings.Credentials(user, invocation.get(PASSWORD)));
         }
         int colon = user.indexOf(':');
         if (colon >= 0) {
             return Optional.of(new EtcdSettings.Credentials(user.substring(0, colon), user.substring(colon + 1)));
         }
-        return Optional.of(new EtcdSettings.Credentials(user, new String(line.readSecret("Destination Password: "))));
+        return Optional.of(
+                new EtcdSettings.Credentials(user, new String(invocation.readSecret("Destination Password: "))));
     }
 }

@@ -31,24 +31,25 @@ public record MirrorCommands(Sessions sessions, Connections connections, EtcdCli
                 .runs(this::mirror));
     }
 
-    private void mirror(Invocation line) throws InterruptedException {
-        MirrorRequest request = MirrorArguments.request(line);
+    private void mirror(Invocation invocation) throws InterruptedException {
+        MirrorRequest request = MirrorArguments.request(invocation);
         EtcdSettings settings =
-                MirrorArguments.destination(line, sessions.current().etcd());
+                MirrorArguments.destination(invocation, sessions.current().etcd());
         EtcdClient source = connections.client();
         try (EtcdClient client = clients.connect(settings)) {
             new SelfCheck(request, source, client).requireAnotherCluster();
-            if (line.dryRun()) {
-                line.note("would mirror to " + settings.endpoints());
+            if (invocation.dryRun()) {
+                invocation.note("would mirror to " + settings.endpoints());
                 return;
             }
-            copy(line, request, source, client);
+            copy(invocation, request, source, client);
         }
     }
 
-    private static void copy(Invocation line, MirrorRequest request, EtcdClient source, EtcdClient target)
+    private static void copy(Invocation invocation, MirrorRequest request, EtcdClient source, EtcdClient target)
             throws InterruptedException {
-        Destination destination = new Destination(target, Sleeper.real(), line::note);
-        new Mirror(request, source, destination, count -> line.print(new CountView(count)), line::note).run();
+        Destination destination = new Destination(target, Sleeper.real(), invocation::note);
+        new Mirror(request, source, destination, count -> invocation.print(new CountView(count)), invocation::note)
+                .run();
     }
 }

@@ -9,15 +9,15 @@ import dev.quorate.kernel.output.OutputFormat;
 import java.util.function.Consumer;
 
 /** Runs one watch. After a gap it continues for an operator, who sees the message, but fails for a program, as etcdctl does. */
-record SingleWatch(Invocation line, Watches watches, WatchArguments watch) {
+record SingleWatch(Invocation invocation, Watches watches, WatchArguments watch) {
 
     /** Returns when the server has canceled the watch. */
     void run() throws InterruptedException {
         var coverage = new WatchCoverage(watch.request());
-        var printer = new WatchPrinter(line);
+        var printer = new WatchPrinter(invocation);
         try (ProgressMeter meter = ProgressMeter.start()) {
             Consumer<WatchResponse> listener = response -> {
-                coverage.add(response).ifPresent(line::note);
+                coverage.add(response).ifPresent(invocation::note);
                 meter.report(coverage.summary());
                 if (!continues(coverage)) {
                     printer.accept(response, watch.command());
@@ -26,15 +26,16 @@ record SingleWatch(Invocation line, Watches watches, WatchArguments watch) {
             await(watch.request(), listener);
             while (continues(coverage)) {
                 long revision = coverage.resumption().orElseThrow();
-                line.note("the watch continues at revision " + revision + "; run get KEY to see the current values");
+                invocation.note(
+                        "the watch continues at revision " + revision + "; run get KEY to see the current values");
                 await(watch.request().withStartRevision(revision), listener);
             }
         }
     }
 
     private boolean continues(WatchCoverage coverage) {
-        boolean readByOperator = line.interactive()
-                && line.format() == (line.redirectedAtPrompt() ? OutputFormat.SIMPLE : OutputFormat.AUTO);
+        boolean readByOperator = invocation.interactive()
+                && invocation.format() == (invocation.redirectedAtPrompt() ? OutputFormat.SIMPLE : OutputFormat.AUTO);
         return readByOperator
                 && watch.command().isEmpty()
                 && coverage.resumption().isPresent();

@@ -49,28 +49,28 @@ record WatchArguments(List<String> keys, WatchRequest request, List<String> comm
     }
 
     /** Watching only reads, but a command that runs for each event may change something. */
-    private static Effect effect(Values line) {
-        return line.wordsAfterDashes().isEmpty() ? Effect.READS : Effect.WRITES;
+    private static Effect effect(Values values) {
+        return values.wordsAfterDashes().isEmpty() ? Effect.READS : Effect.WRITES;
     }
 
-    static boolean interactive(Values line) {
-        return line.get(INTERACTIVE);
+    static boolean interactive(Values values) {
+        return values.get(INTERACTIVE);
     }
 
-    /** @param environment can have the keys instead of {@code line} */
-    static WatchArguments of(Values line, Map<String, String> environment) {
-        if (line.endsWithDashes()) {
+    /** @param environment can have the keys instead of {@code values} */
+    static WatchArguments of(Values values, Map<String, String> environment) {
+        if (values.endsWithDashes()) {
             throw refused("there is no command after --", "add a command, or omit --");
         }
-        List<String> command = line.wordsAfterDashes();
-        List<String> words = line.get(WORDS);
+        List<String> command = values.wordsAfterDashes();
+        List<String> words = values.get(WORDS);
         List<String> keys = words.subList(0, words.size() - command.size());
         List<String> named = named(environment);
         if (!named.isEmpty() && !keys.isEmpty()) {
             throw refused("a key is specified both in the command and in " + KEY_VARIABLE, "specify only one of them");
         }
         List<String> meant = named.isEmpty() ? keys : named;
-        return new WatchArguments(meant, request(meant, line), command);
+        return new WatchArguments(meant, request(meant, values), command);
     }
 
     private static List<String> named(Map<String, String> environment) {
@@ -90,9 +90,9 @@ record WatchArguments(List<String> keys, WatchRequest request, List<String> comm
         return named;
     }
 
-    private static WatchRequest request(List<String> keys, Values line) {
+    private static WatchRequest request(List<String> keys, Values values) {
         return new WatchRequest(
-                range(keys, line.get(PREFIX)), line.get(REVISION), line.get(PREVIOUS), line.get(PROGRESS));
+                range(keys, values.get(PREFIX)), values.get(REVISION), values.get(PREVIOUS), values.get(PROGRESS));
     }
 
     private static KeyRange range(List<String> keys, boolean prefix) {

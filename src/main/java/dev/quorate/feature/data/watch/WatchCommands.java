@@ -35,18 +35,18 @@ public final class WatchCommands implements CommandGroup {
                 .runs(this::watch));
     }
 
-    private void watch(Invocation line) throws InterruptedException {
-        if (!JobScope.isActive() && !line.dryRun()) {
-            ConsoleFlags.refuseBackground(line);
+    private void watch(Invocation invocation) throws InterruptedException {
+        if (!JobScope.isActive() && !invocation.dryRun()) {
+            ConsoleFlags.refuseBackground(invocation);
         }
         Watches watches = connections.client().watches();
-        if (WatchArguments.interactive(line)) {
-            try (var console = new WatchConsole(line, environment, watches)) {
+        if (WatchArguments.interactive(invocation)) {
+            try (var console = new WatchConsole(invocation, environment, watches)) {
                 console.run();
             }
             return;
         }
-        new SingleWatch(line, watches, WatchArguments.of(line, environment)).run();
+        new SingleWatch(invocation, watches, WatchArguments.of(invocation, environment)).run();
         throw OperatorException.of(ExitCode.INTERRUPTED, "watch is canceled by the server");
     }
 }

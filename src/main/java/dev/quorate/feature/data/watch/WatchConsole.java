@@ -18,30 +18,31 @@ import java.util.Map;
  */
 final class WatchConsole implements AutoCloseable {
 
-    private static final CommandSpec WATCH = WatchArguments.declaration().runs(line -> {});
+    private static final CommandSpec WATCH = WatchArguments.declaration().runs(invocation -> {});
     private static final String HELP = "type watch KEY, progress or cancel ID";
 
-    private final Invocation line;
+    private final Invocation invocation;
     private final Map<String, String> environment;
     private final Watches watches;
     private final WatchPrinter printer;
     private final Map<String, Watch> running = new LinkedHashMap<>();
     private int started;
 
-    WatchConsole(Invocation line, Map<String, String> environment, Watches watches) {
-        this.line = line;
+    WatchConsole(Invocation invocation, Map<String, String> environment, Watches watches) {
+        this.invocation = invocation;
         this.environment = environment;
         this.watches = watches;
-        this.printer = new WatchPrinter(line);
+        this.printer = new WatchPrinter(invocation);
     }
 
     void run() {
         while (true) {
-            String text = line.readLine("watch> ");
+            String text = invocation.readLine("watch> ");
             try {
                 obey(RequestWords.split(text));
             } catch (OperatorException e) {
-                line.note("invalid command \"" + text + "\": " + e.failure().what());
+                invocation.note(
+                        "invalid command \"" + text + "\": " + e.failure().what());
             }
         }
     }
@@ -56,15 +57,15 @@ final class WatchConsole implements AutoCloseable {
     }
 
     private void watch(List<String> words) {
-        Values values = line.bind(List.of(WATCH), words);
+        Values values = invocation.bind(List.of(WATCH), words);
         WatchArguments watch = WatchArguments.of(values, environment);
         String id = Integer.toString(++started);
         var coverage = new WatchCoverage(watch.request());
         running.put(id, watches.open(watch.request(), response -> {
-            coverage.add(response).ifPresent(line::note);
+            coverage.add(response).ifPresent(invocation::note);
             printer.accept(response, watch.command());
         }));
-        line.note("watch " + id + " is watching " + String.join(" ", watch.keys()));
+        invocation.note("watch " + id + " is watching " + String.join(" ", watch.keys()));
     }
 
     private void cancel(List<String> words) {

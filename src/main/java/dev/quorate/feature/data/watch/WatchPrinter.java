@@ -13,10 +13,10 @@ import java.util.Map;
 /** Prints the responses of one or more watches, one at a time, and runs the command for each event. */
 final class WatchPrinter {
 
-    private final Invocation line;
+    private final Invocation invocation;
 
-    WatchPrinter(Invocation line) {
-        this.line = line;
+    WatchPrinter(Invocation invocation) {
+        this.invocation = invocation;
     }
 
     /** @param command to run for each event; may be empty */
@@ -25,19 +25,19 @@ final class WatchPrinter {
             return;
         }
         if (response.canceled()) {
-            line.note("watch was canceled (" + reason(response) + ")");
+            invocation.note("watch was canceled (" + reason(response) + ")");
         }
         if (tellsProgress(response)) {
-            line.print(new ProgressView(response.header().revision()));
+            invocation.print(new ProgressView(response.header().revision()));
         }
-        line.print(new WatchView(response, line.hex(), Compat.AUTO));
+        invocation.print(new WatchView(response, invocation.hex(), Compat.AUTO));
         if (!command.isEmpty()) {
             run(command, response);
         }
     }
 
     private void run(List<String> command, WatchResponse response) {
-        var eventCommand = new EventCommand(command, line);
+        var eventCommand = new EventCommand(command, invocation);
         for (WatchEvent event : response.events()) {
             eventCommand.run(event, response.header().revision());
         }
@@ -65,16 +65,16 @@ final class WatchPrinter {
     private static final class EventCommand {
 
         private final List<String> words;
-        private final Invocation line;
+        private final Invocation invocation;
 
-        EventCommand(List<String> words, Invocation line) {
+        EventCommand(List<String> words, Invocation invocation) {
             this.words = words;
-            this.line = line;
+            this.invocation = invocation;
         }
 
         /** @throws OperatorException if it cannot be run or fails */
         void run(WatchEvent event, long revision) {
-            try (Subprocess process = Subprocess.start(words, variables(event, revision), line.output())) {
+            try (Subprocess process = Subprocess.start(words, variables(event, revision), invocation.output())) {
                 int status = process.await();
                 if (status != 0) {
                     throw new OperatorException(Subprocess.failure(words, "exit status " + status));

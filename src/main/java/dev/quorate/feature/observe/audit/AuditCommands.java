@@ -57,15 +57,16 @@ record AuditCommands(StateDirectory home, Clock clock) implements CommandGroup {
                         .runs(this::verify));
     }
 
-    private void show(Invocation line) {
-        Instant since = line.get(SINCE).map(clock.instant()::minus).orElse(Instant.MIN);
-        AuditQuery query = new AuditQuery(line.get(ANY_CLUSTER), since, line.get(AuditFlags.ALL), line.get(LIMIT));
-        line.print(new AuditView(query.on(file(line), line::note)));
+    private void show(Invocation invocation) {
+        Instant since = invocation.get(SINCE).map(clock.instant()::minus).orElse(Instant.MIN);
+        AuditQuery query = new AuditQuery(
+                invocation.get(ANY_CLUSTER), since, invocation.get(AuditFlags.ALL), invocation.get(LIMIT));
+        invocation.print(new AuditView(query.on(file(invocation), invocation::note)));
     }
 
-    private void verify(Invocation line) {
-        AuditFile file = file(line);
-        ChainReport report = file.verify(line.get(HASH));
+    private void verify(Invocation invocation) {
+        AuditFile file = file(invocation);
+        ChainReport report = file.verify(invocation.get(HASH));
         if (!report.problems().isEmpty()) {
             throw OperatorException.of(
                     ExitCode.ERROR,
@@ -73,11 +74,11 @@ record AuditCommands(StateDirectory home, Clock clock) implements CommandGroup {
                     "keep the log as evidence; to start a new one, move it to another directory together with"
                             + " its .head file and numbered files");
         }
-        line.print(new ChainView(report));
+        invocation.print(new ChainView(report));
     }
 
-    private AuditFile file(Invocation line) {
-        return new AuditFile(line.get(AuditFlags.FILE).orElseGet(home::audit));
+    private AuditFile file(Invocation invocation) {
+        return new AuditFile(invocation.get(AuditFlags.FILE).orElseGet(home::audit));
     }
 
     private static String hash(String word) throws BadValueException {

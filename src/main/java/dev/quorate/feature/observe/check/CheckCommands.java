@@ -76,39 +76,41 @@ public final class CheckCommands implements CommandGroup {
                 .onProtected(OnProtected.NEVER);
     }
 
-    private void performance(Invocation line) throws Exception {
-        LoadChecks.Request request = request(line, line.get(PERFORMANCE_PREFIX));
-        if (!line.dryRun()) {
-            report(checks(line, request).performance(duration), line);
+    private void performance(Invocation invocation) throws Exception {
+        LoadChecks.Request request = request(invocation, invocation.get(PERFORMANCE_PREFIX));
+        if (!invocation.dryRun()) {
+            report(checks(invocation, request).performance(duration), invocation);
         }
     }
 
-    private void dataScale(Invocation line) throws Exception {
-        LoadChecks.Request request = request(line, line.get(DATA_SCALE_PREFIX));
-        if (!line.dryRun()) {
-            report(checks(line, request).dataScale(), line);
+    private void dataScale(Invocation invocation) throws Exception {
+        LoadChecks.Request request = request(invocation, invocation.get(DATA_SCALE_PREFIX));
+        if (!invocation.dryRun()) {
+            report(checks(invocation, request).dataScale(), invocation);
         }
     }
 
-    private static LoadChecks.Request request(Invocation line, String prefix) {
+    private static LoadChecks.Request request(Invocation invocation, String prefix) {
         return new LoadChecks.Request(
-                Load.of(line.get(LOAD)), Bytes.of(prefix), line.get(COMPACT), line.get(DEFRAGMENT));
+                Load.of(invocation.get(LOAD)), Bytes.of(prefix), invocation.get(COMPACT), invocation.get(DEFRAGMENT));
     }
 
-    private LoadChecks checks(Invocation line, LoadChecks.Request request) throws Exception {
+    private LoadChecks checks(Invocation invocation, LoadChecks.Request request) throws Exception {
         LoadChecks.Listener listener = new LoadChecks.Listener(
-                sentence -> line.print(new StepView(sentence)), line::note, written -> progress(line, written));
+                sentence -> invocation.print(new StepView(sentence)),
+                invocation::note,
+                written -> progress(invocation, written));
         return new LoadChecks(client.get(), request, listener);
     }
 
-    private static void progress(Invocation line, int written) {
-        if (line.interactive()) {
-            line.note(written + " keys written so far");
+    private static void progress(Invocation invocation, int written) {
+        if (invocation.interactive()) {
+            invocation.note(written + " keys written so far");
         }
     }
 
-    private static void report(CheckResult verdict, Invocation line) {
-        line.print(new CheckResultView(verdict));
+    private static void report(CheckResult verdict, Invocation invocation) {
+        invocation.print(new CheckResultView(verdict));
         if (!verdict.passed()) {
             throw OperatorException.of(
                     ExitCode.ERROR,

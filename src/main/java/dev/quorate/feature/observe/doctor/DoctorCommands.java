@@ -56,23 +56,23 @@ public final class DoctorCommands implements CommandGroup {
                 .runs(this::examine));
     }
 
-    private void examine(Invocation line) throws InterruptedException {
-        Assessment diagnosed = diagnosis.of(!line.get(NO_HOSTS));
-        if (line.format() == OutputFormat.PROMETHEUS) {
-            line.print(view(line, diagnosed));
+    private void examine(Invocation invocation) throws InterruptedException {
+        Assessment diagnosed = diagnosis.of(!invocation.get(NO_HOSTS));
+        if (invocation.format() == OutputFormat.PROMETHEUS) {
+            invocation.print(view(invocation, diagnosed));
             return;
         }
         diagnosis.requireAnswer(diagnosed);
-        DoctorView view = view(line, diagnosed);
-        line.print(view);
-        CheckSummary.of(view.report()).forEach(line::note);
+        DoctorView view = view(invocation, diagnosed);
+        invocation.print(view);
+        CheckSummary.of(view.report()).forEach(invocation::note);
         view.findings().requireNoBlocker();
     }
 
-    private DoctorView view(Invocation line, Assessment diagnosed) throws InterruptedException {
-        ExaminedCluster cluster = examination.of(diagnosed, line.get(PERIOD), !line.get(NO_HOSTS));
+    private DoctorView view(Invocation invocation, Assessment diagnosed) throws InterruptedException {
+        ExaminedCluster cluster = examination.of(diagnosed, invocation.get(PERIOD), !invocation.get(NO_HOSTS));
         DoctorReport report = new DoctorReport(
-                diagnosed.diagnosis(), DoctorChecks.run(diagnosed, cluster), Set.copyOf(line.get(MUTE)));
+                diagnosed.diagnosis(), DoctorChecks.run(diagnosed, cluster), Set.copyOf(invocation.get(MUTE)));
         return new DoctorView(report, new DoctorMetrics(examination.clusterName(), cluster, report));
     }
 }

@@ -30,18 +30,18 @@ public record StatusCommands(ClusterStatus status, RecordWarnings records) imple
                         .runs(this::show));
     }
 
-    private void show(Invocation line) throws InterruptedException {
+    private void show(Invocation invocation) throws InterruptedException {
         Instant asked = records.clock().instant();
         StatusReport report = status.look();
-        line.print(report.view());
-        status.warning().ifPresent(line::note);
-        report.problems().forEach(line::note);
-        records.unfinishedRecovery().ifPresent(line::note);
+        invocation.print(report.view());
+        status.warning().ifPresent(invocation::note);
+        report.problems().forEach(invocation::note);
+        records.unfinishedRecovery().ifPresent(invocation::note);
         if (report instanceof MembersReport found) {
-            status.nonMembers(found.state()).forEach(line::note);
+            status.nonMembers(found.state()).forEach(invocation::note);
             records.retired(found.state())
                     .or(() -> lostWrites(found.state(), asked))
-                    .ifPresent(line::note);
+                    .ifPresent(invocation::note);
         }
         report.requireWorking();
     }

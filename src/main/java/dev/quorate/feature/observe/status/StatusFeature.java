@@ -28,10 +28,10 @@ public record StatusFeature(SharedServices shared, BiFunction<String, Long, Opti
     }
 
     /** Prints the status of the cluster that later lines will use. */
-    public void print(Invocation line) throws Exception {
+    public void print(Invocation invocation) throws Exception {
         StatusReport report = status().lookFromNowOn();
-        line.print(report.view());
-        report.problems().forEach(line::note);
+        invocation.print(report.view());
+        report.problems().forEach(invocation::note);
     }
 
     private ClusterStatus status() {

@@ -43,18 +43,18 @@ record TopCommands(ClusterMonitors monitors) implements CommandGroup {
                 .runs(this::top));
     }
 
-    private void top(Invocation line) throws InterruptedException {
-        try (ClusterMonitor monitor = monitors.start(line.get(INTERVAL))) {
-            Optional<LiveScreen> screen = isLive(line) ? line.openScreen() : Optional.empty();
+    private void top(Invocation invocation) throws InterruptedException {
+        try (ClusterMonitor monitor = monitors.start(invocation.get(INTERVAL))) {
+            Optional<LiveScreen> screen = isLive(invocation) ? invocation.openScreen() : Optional.empty();
             if (screen.isPresent()) {
                 monitors.live(monitor).run(screen.get());
             } else {
-                monitors.batch(monitor).run(line.get(COUNT), line::print);
+                monitors.batch(monitor).run(invocation.get(COUNT), invocation::print);
             }
         }
     }
 
-    private static boolean isLive(Invocation line) {
-        return !line.get(BATCH) && line.get(COUNT).isEmpty() && line.format() == OutputFormat.AUTO;
+    private static boolean isLive(Invocation invocation) {
+        return !invocation.get(BATCH) && invocation.get(COUNT).isEmpty() && invocation.format() == OutputFormat.AUTO;
     }
 }

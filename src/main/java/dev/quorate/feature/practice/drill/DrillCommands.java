@@ -70,7 +70,7 @@ record DrillCommands(ClusterChoice choice, Supplier<DrillRunner> drills, Functio
                 CommandSpec.named("drill list", "Lists the disasters that you can practise")
                         .group("Practice")
                         .details("Works without a cluster.\n\n  drill list")
-                        .runs(line -> line.print(new DrillListView())),
+                        .runs(invocation -> invocation.print(new DrillListView())),
                 onHosts(
                                 "drill start",
                                 "Breaks a cluster on purpose so that you can practise the repair",
@@ -87,7 +87,8 @@ record DrillCommands(ClusterChoice choice, Supplier<DrillRunner> drills, Functio
                 onHosts("drill end", "Ends a drill and undoes any remaining damage", Effect.DISRUPTS)
                         .details(END)
                         .arguments(ClusterChoice.NAME)
-                        .runs(line -> drills.get().end(line, choice.cluster(line), tools.apply(line))));
+                        .runs(invocation ->
+                                drills.get().end(invocation, choice.cluster(invocation), tools.apply(invocation))));
     }
 
     private CommandSpec.Builder command(String words, String summary, Effect effect) {
@@ -103,38 +104,38 @@ record DrillCommands(ClusterChoice choice, Supplier<DrillRunner> drills, Functio
         return command(words, summary, effect).flags(SudoFlags.FILE, SudoFlags.ENVIRONMENT, PlanHash.APPROVE);
     }
 
-    private void start(Invocation line) throws Exception {
-        KnownCluster cluster = choice.cluster(line);
-        DrillRecord record = drills.get().start(line, cluster, line.get(DRILL), tools.apply(line));
-        if (!line.dryRun()) {
-            line.note("the drill has started: "
+    private void start(Invocation invocation) throws Exception {
+        KnownCluster cluster = choice.cluster(invocation);
+        DrillRecord record = drills.get().start(invocation, cluster, invocation.get(DRILL), tools.apply(invocation));
+        if (!invocation.dryRun()) {
+            invocation.note("the drill has started: "
                     + (record.secret()
                             ? "find out what is wrong, and repair it"
                             : record.drill().text()));
-            record.drill().disaster().hint(cluster.spec(), record).ifPresent(line::note);
-            line.note(("start with 'recover%1$s'; after the repair, run 'drill check%1$s'; to stop without"
+            record.drill().disaster().hint(cluster.spec(), record).ifPresent(invocation::note);
+            invocation.note(("start with 'recover%1$s'; after the repair, run 'drill check%1$s'; to stop without"
                             + " repairing, run 'drill end%1$s'")
-                    .formatted(scope(line)));
+                    .formatted(scope(invocation)));
         }
     }
 
-    private void check(Invocation line) throws InterruptedException {
-        PassphraseSource passphrases = tools.apply(line).passphrases();
-        Duration wait = line.get(WAIT).orElse(Duration.ZERO);
-        var outcome = drills.get().check(() -> choice.cluster(line), passphrases, wait, line.dryRun());
-        line.print(outcome);
+    private void check(Invocation invocation) throws InterruptedException {
+        PassphraseSource passphrases = tools.apply(invocation).passphrases();
+        Duration wait = invocation.get(WAIT).orElse(Duration.ZERO);
+        var outcome = drills.get().check(() -> choice.cluster(invocation), passphrases, wait, invocation.dryRun());
+        invocation.print(outcome);
         String drill = "the drill " + outcome.name();
         if (!outcome.passed()) {
             throw OperatorException.of(
                     ExitCode.ERROR,
                     drill + " has not been passed yet",
                     "to see what to do, run 'recover%1$s'; to stop without repairing, run 'drill end%1$s'"
-                            .formatted(scope(line)));
+                            .formatted(scope(invocation)));
         }
-        line.note("you have passed " + drill + "; to clean up, run drill end" + scope(line));
+        invocation.note("you have passed " + drill + "; to clean up, run drill end" + scope(invocation));
     }
 
-    private static String scope(Invocation line) {
-        return line.get(ClusterChoice.NAME).map(name -> " " + name).orElse("");
+    private static String scope(Invocation invocation) {
+        return invocation.get(ClusterChoice.NAME).map(name -> " " + name).orElse("");
     }
 }

@@ -24,7 +24,7 @@ public record DrillFeature(
         return List.of(new DrillCommands(
                 new ClusterChoice(shared.home(), shared.sessions()),
                 () -> new DrillRunner(shared.operationsOnLostHosts(), shared.clients(), shared.clock()),
-                line -> new DrillTools(
-                        snapshots, withVersion, shared.passphrases().once(line))));
+                invocation -> new DrillTools(
+                        snapshots, withVersion, shared.passphrases().once(invocation))));
     }
 }

@@ -26,11 +26,11 @@ final class DrillRules {
     }
 
     /** {@code --yes} is typed out of habit, and does not say which cluster was meant. */
-    static void requireNamed(Invocation line, KnownCluster cluster, Drill drill) {
-        if (line.assumeYes()
-                && !line.dryRun()
+    static void requireNamed(Invocation invocation, KnownCluster cluster, Drill drill) {
+        if (invocation.assumeYes()
+                && !invocation.dryRun()
                 && !isSandbox(cluster)
-                && line.get(ClusterChoice.NAME).isEmpty()) {
+                && invocation.get(ClusterChoice.NAME).isEmpty()) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
                     "a drill breaks %s, so you must specify the name of the cluster together with --yes"

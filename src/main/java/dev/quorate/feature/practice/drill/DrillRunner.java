@@ -44,26 +44,29 @@ record DrillRunner(OperationRunner operations, EtcdClientFactory clients, Clock 
     private static final Duration CHECK_EVERY = Duration.ofMillis(500);
 
     /** @param drill empty for a random one */
-    DrillRecord start(Invocation line, KnownCluster cluster, Optional<Drill> drill, DrillTools tools) throws Exception {
-        return drill.isPresent() ? startNamed(line, cluster, drill.get(), tools) : startSecret(line, cluster, tools);
+    DrillRecord start(Invocation invocation, KnownCluster cluster, Optional<Drill> drill, DrillTools tools)
+            throws Exception {
+        return drill.isPresent()
+                ? startNamed(invocation, cluster, drill.get(), tools)
+                : startSecret(invocation, cluster, tools);
     }
 
-    private DrillRecord startNamed(Invocation line, KnownCluster cluster, Drill drill, DrillTools tools)
+    private DrillRecord startNamed(Invocation invocation, KnownCluster cluster, Drill drill, DrillTools tools)
             throws Exception {
-        DrillRules.requireNamed(line, cluster, drill);
+        DrillRules.requireNamed(invocation, cluster, drill);
         DrillRules.requireNoDrill(cluster);
         DrillRules.requireBuilt(cluster);
         String leader = checks(cluster).requireHealthy("a drill requires a healthy cluster");
         List<String> victims = drill.victims().among(List.copyOf(cluster.members(List.of())), leader);
         var record = new DrillRecord(
                 drill, false, mark(cluster), victims, cluster.document(), Optional.empty(), Optional.empty());
-        operations.run(line, cluster, new StartDrill(cluster, record, tools));
+        operations.run(invocation, cluster, new StartDrill(cluster, record, tools));
         return record;
     }
 
     /** Starts a drill that is chosen at random, without showing its steps. Other clusters are changed only after their plan is shown. */
-    private DrillRecord startSecret(Invocation line, KnownCluster cluster, DrillTools tools) throws Exception {
-        if (!DrillRules.isSandbox(cluster) || line.given(PlanHash.APPROVE)) {
+    private DrillRecord startSecret(Invocation invocation, KnownCluster cluster, DrillTools tools) throws Exception {
+        if (!DrillRules.isSandbox(cluster) || invocation.given(PlanHash.APPROVE)) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
                     "a random drill does not show its plan, so it runs only on the sandbox and without --approve",
@@ -78,11 +81,11 @@ record DrillRunner(OperationRunner operations, EtcdClientFactory clients, Clock 
         List<String> victims = drill.victims().among(List.copyOf(cluster.members(List.of())), leader);
         var record = new DrillRecord(
                 drill, true, mark(cluster), victims, cluster.document(), Optional.empty(), Optional.empty());
-        if (line.dryRun()) {
-            line.note("would save a snapshot and start a drill that is chosen at random");
+        if (invocation.dryRun()) {
+            invocation.note("would save a snapshot and start a drill that is chosen at random");
         } else {
-            line.note("saving a snapshot and breaking the sandbox; the steps are not shown");
-            operations.runSilently(line, cluster, new StartDrill(cluster, record, tools));
+            invocation.note("saving a snapshot and breaking the sandbox; the steps are not shown");
+            operations.runSilently(invocation, cluster, new StartDrill(cluster, record, tools));
         }
         return record;
     }
@@ -128,14 +131,14 @@ record DrillRunner(OperationRunner operations, EtcdClientFactory clients, Clock 
         return new DrillOutcomeView(record, results);
     }
 
-    void end(Invocation line, KnownCluster cluster, DrillTools tools) throws Exception {
+    void end(Invocation invocation, KnownCluster cluster, DrillTools tools) throws Exception {
         DrillRecord record = DrillRecord.require(cluster);
-        operations.run(line, cluster, new EndDrill(cluster, record, tools));
-        if (record.secret() && !line.dryRun()) {
-            line.note("the drill was " + record.drill().word() + ": "
+        operations.run(invocation, cluster, new EndDrill(cluster, record, tools));
+        if (record.secret() && !invocation.dryRun()) {
+            invocation.note("the drill was " + record.drill().word() + ": "
                     + record.drill().text());
         }
-        if (!line.dryRun() && !cluster.isNew()) {
+        if (!invocation.dryRun() && !cluster.isNew()) {
             checks(cluster).requireHealthy("the drill has ended, but the cluster is not fully repaired");
         }
     }

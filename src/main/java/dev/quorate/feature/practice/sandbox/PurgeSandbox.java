@@ -30,7 +30,7 @@ record PurgeSandbox(Runnable forget) implements ClusterOperation {
     }
 
     @Override
-    public void done(Invocation line, KnownCluster cluster, PlanReport report) {
+    public void done(Invocation invocation, KnownCluster cluster, PlanReport report) {
         forget.run();
     }
 

@@ -73,7 +73,7 @@ public record SandboxCommands(
                 .group("Practice")
                 .longRunning()
                 .effect(effect)
-                .changes(line -> new ChangeTarget.Named(Sandbox.NAME));
+                .changes(values -> new ChangeTarget.Named(Sandbox.NAME));
     }
 
     private CommandSpec disturbance(String word, String summary, Disturbance disturbance) {
@@ -85,39 +85,40 @@ public record SandboxCommands(
         return command(word, summary, effect)
                 .example("sandbox " + word + " etcd2")
                 .arguments(MEMBER)
-                .runs(line -> {
+                .runs(invocation -> {
                     KnownCluster cluster = sandbox.get().required();
-                    NodeSpec member = cluster.member(line.get(MEMBER));
-                    if (!line.dryRun() && sandbox.get().isIncomplete(cluster.spec())) {
-                        run(line, cluster, new CompleteSandbox("sandbox " + word));
+                    NodeSpec member = cluster.member(invocation.get(MEMBER));
+                    if (!invocation.dryRun() && sandbox.get().isIncomplete(cluster.spec())) {
+                        run(invocation, cluster, new CompleteSandbox("sandbox " + word));
                     }
-                    run(line, cluster, new MemberChange("sandbox " + word, List.of(member), change));
-                    line.note(sandbox.get().votes(cluster.spec()));
+                    run(invocation, cluster, new MemberChange("sandbox " + word, List.of(member), change));
+                    invocation.note(sandbox.get().votes(cluster.spec()));
                 });
     }
 
-    private void up(Invocation line) throws Exception {
-        SandboxRequest request = new SandboxRequest(line.get(MEMBERS), line.get(ETCD_VERSION));
-        Checks.of(new MemberCountCheck()).pass(request, line::note);
-        sandbox.get().download(request).ifPresent(line::note);
-        run(line, sandbox.get().wanted(request, !line.dryRun()), new SandboxUp(this::arrive));
+    private void up(Invocation invocation) throws Exception {
+        SandboxRequest request = new SandboxRequest(invocation.get(MEMBERS), invocation.get(ETCD_VERSION));
+        Checks.of(new MemberCountCheck()).pass(request, invocation::note);
+        sandbox.get().download(request).ifPresent(invocation::note);
+        run(invocation, sandbox.get().wanted(request, !invocation.dryRun()), new SandboxUp(this::arrive));
     }
 
-    private void arrive(Invocation line, KnownCluster cluster) throws InterruptedException {
+    private void arrive(Invocation invocation, KnownCluster cluster) throws InterruptedException {
         contexts.get()
                 .use(Sandbox.NAME, operations.get().connection(cluster))
-                .ifPresent(before -> line.note(
+                .ifPresent(before -> invocation.note(
                         "switched from " + before + " to " + Sandbox.NAME + "; to switch back, run use " + before));
-        status(line);
-        line.note("The sandbox is ready. To store and read a key, run 'put greeting hello' and then 'get greeting'.");
-        line.note("To practise a recovery, run 'drill list' and choose a drill.");
+        status(invocation);
+        invocation.note(
+                "The sandbox is ready. To store and read a key, run 'put greeting hello' and then 'get greeting'.");
+        invocation.note("To practise a recovery, run 'drill list' and choose a drill.");
     }
 
-    private void down(Invocation line) throws Exception {
+    private void down(Invocation invocation) throws Exception {
         KnownCluster cluster = sandbox.get().required();
-        if (!line.get(PURGE)) {
+        if (!invocation.get(PURGE)) {
             run(
-                    line,
+                    invocation,
                     cluster,
                     new MemberChange(
                             "sandbox down",
@@ -125,18 +126,18 @@ public record SandboxCommands(
                             (node, _) -> StopMember.regardlessOfQuorum(node)));
             return;
         }
-        run(line, cluster, new PurgeSandbox(() -> contexts.get().forget(Sandbox.NAME)));
+        run(invocation, cluster, new PurgeSandbox(() -> contexts.get().forget(Sandbox.NAME)));
     }
 
-    private void run(Invocation line, KnownCluster cluster, ClusterOperation operation) throws Exception {
-        if (!line.dryRun()) {
-            sandbox.get().keep(cluster).ifPresent(line::note);
+    private void run(Invocation invocation, KnownCluster cluster, ClusterOperation operation) throws Exception {
+        if (!invocation.dryRun()) {
+            sandbox.get().keep(cluster).ifPresent(invocation::note);
         }
-        operations.get().run(line, cluster, operation);
+        operations.get().run(invocation, cluster, operation);
     }
 
-    private void status(Invocation line) throws InterruptedException {
-        line.print(new SandboxStatusView(
+    private void status(Invocation invocation) throws InterruptedException {
+        invocation.print(new SandboxStatusView(
                 sandbox.get().status(sandbox.get().required().spec())));
     }
 }

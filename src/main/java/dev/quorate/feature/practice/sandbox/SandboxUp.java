@@ -70,7 +70,7 @@ record SandboxUp(ClusterUp up) implements ClusterOperation {
     }
 
     @Override
-    public void done(Invocation line, KnownCluster cluster, PlanReport report) throws Exception {
-        up.done(line, cluster, report);
+    public void done(Invocation invocation, KnownCluster cluster, PlanReport report) throws Exception {
+        up.done(invocation, cluster, report);
     }
 }

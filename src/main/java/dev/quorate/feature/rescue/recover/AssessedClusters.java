@@ -40,22 +40,23 @@ final class AssessedClusters {
         this.choice = new ClusterChoice(shared.home(), sessions);
     }
 
-    <T> T with(Invocation line, Work<T> work) throws Exception {
-        Optional<Session> failed =
-                namesCluster(line) || hasCluster(sessions.standing()) ? Optional.empty() : sessions.failedConnection();
+    <T> T with(Invocation invocation, Work<T> work) throws Exception {
+        Optional<Session> failed = namesCluster(invocation) || hasCluster(sessions.standing())
+                ? Optional.empty()
+                : sessions.failedConnection();
         if (failed.isPresent()) {
-            line.note(("checking %s, because the last connect to it failed; to check another cluster, specify its"
+            invocation.note(("checking %s, because the last connect to it failed; to check another cluster, specify its"
                             + " name or select it with use")
                     .formatted(failed.get().endpointList()));
             Session session = shared.resolver()
                     .overlay(failed.get(), sessions.current().layers().line());
             return sessions.under(
                     session,
-                    () -> connected(Optional.empty(), () -> unknown(false).with(line), work));
+                    () -> connected(Optional.empty(), () -> unknown(false).with(invocation), work));
         }
-        return line.get(UnknownCluster.HOSTS).isEmpty()
-                ? connected(known(line), () -> unknown(false).with(line), work)
-                : work.on(onHosts(line));
+        return invocation.get(UnknownCluster.HOSTS).isEmpty()
+                ? connected(known(invocation), () -> unknown(false).with(invocation), work)
+                : work.on(onHosts(invocation));
     }
 
     /** Whether the operator has chosen a cluster, which the prompt then shows. */
@@ -63,11 +64,11 @@ final class AssessedClusters {
         return session.layers().base().isPresent() || session.layers().set().has(SettingName.ENDPOINTS);
     }
 
-    private boolean namesCluster(Invocation line) {
+    private boolean namesCluster(Invocation invocation) {
         Session session = sessions.current();
-        return line.get(ClusterChoice.NAME).isPresent()
-                || line.get(ClusterChoice.FILE).isPresent()
-                || !line.get(UnknownCluster.HOSTS).isEmpty()
+        return invocation.get(ClusterChoice.NAME).isPresent()
+                || invocation.get(ClusterChoice.FILE).isPresent()
+                || !invocation.get(UnknownCluster.HOSTS).isEmpty()
                 || session.layers().line().has(SettingName.ENDPOINTS)
                 || !session.layers().base().equals(sessions.standing().layers().base());
     }
@@ -79,16 +80,16 @@ final class AssessedClusters {
         return connected(hasFile ? Optional.of(choice.current()) : Optional.empty(), () -> unknown(false), work);
     }
 
-    private AssessedCluster onHosts(Invocation line) throws InterruptedException {
-        if (line.get(ClusterChoice.NAME).isPresent()
-                || line.get(ClusterChoice.FILE).isPresent()) {
+    private AssessedCluster onHosts(Invocation invocation) throws InterruptedException {
+        if (invocation.get(ClusterChoice.NAME).isPresent()
+                || invocation.get(ClusterChoice.FILE).isPresent()) {
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS,
                     "--hosts is only for a cluster without a cluster file",
                     "specify either the cluster or --hosts");
         }
-        UnknownCluster unknown = unknown(true).with(line);
-        KnownCluster found = unknown.find(line, shared.clusterHosts(), shared.home());
+        UnknownCluster unknown = unknown(true).with(invocation);
+        KnownCluster found = unknown.find(invocation, shared.clusterHosts(), shared.home());
         return new AssessedCluster(
                 unknown.name(),
                 "",
@@ -161,12 +162,12 @@ final class AssessedClusters {
     }
 
     /** Empty if the line means endpoints, not a cluster with a file. */
-    private Optional<KnownCluster> known(Invocation line) {
-        if (choice.meansEndpoints(line)
-                || (!ClusterChoice.isNamed(line) && choice.fileInUse().isEmpty())) {
+    private Optional<KnownCluster> known(Invocation invocation) {
+        if (choice.meansEndpoints(invocation)
+                || (!ClusterChoice.isNamed(invocation) && choice.fileInUse().isEmpty())) {
             return Optional.empty();
         }
-        return Optional.of(choice.cluster(line));
+        return Optional.of(choice.cluster(invocation));
     }
 
     private boolean isInUse(KnownCluster cluster) {

@@ -67,29 +67,29 @@ record RecoverCommands(AssessedClusters clusters, Assessments assessments, Evide
 
     private CommandSpec.Builder command(String words, String summary) {
         return CommandSpec.named(words, summary)
-                .explainedBy(line -> clusters.with(line, assessments.collector()::of))
+                .explainedBy(invocation -> clusters.with(invocation, assessments.collector()::of))
                 .group("Recovery")
                 .arguments(ClusterChoice.NAME)
                 .flags(ClusterChoice.FILE, UnknownCluster.HOSTS, UnknownCluster.SSH_USER, UnknownCluster.UNIT)
                 .flags(SudoFlags.FILE, SudoFlags.ENVIRONMENT);
     }
 
-    private void assess(Invocation line) throws Exception {
-        Assessment assessment = clusters.with(line, cluster -> assessments.of(cluster, line.get(SNAPSHOT)));
-        line.print(new AssessmentView(assessment));
+    private void assess(Invocation invocation) throws Exception {
+        Assessment assessment = clusters.with(invocation, cluster -> assessments.of(cluster, invocation.get(SNAPSHOT)));
+        invocation.print(new AssessmentView(assessment));
         if (!assessment.diagnosis().healthy()) {
             throw OperatorException.of(ExitCode.ERROR, assessment.evidence().cluster() + " is not healthy");
         }
     }
 
-    private void collect(Invocation line) throws Exception {
-        Path file = clusters.with(line, cluster -> {
-            Path target = line.get(TO).orElseGet(() -> named(cluster)).toAbsolutePath();
+    private void collect(Invocation invocation) throws Exception {
+        Path file = clusters.with(invocation, cluster -> {
+            Path target = invocation.get(TO).orElseGet(() -> named(cluster)).toAbsolutePath();
             EvidenceArchive.requireNew(target);
             archive.save(cluster, assessments.of(cluster), target);
             return target;
         });
-        line.print(new CollectedView(file));
+        invocation.print(new CollectedView(file));
     }
 
     private Path named(AssessedCluster cluster) {

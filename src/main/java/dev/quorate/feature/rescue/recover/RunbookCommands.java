@@ -34,16 +34,16 @@ final class RunbookCommands implements CommandGroup {
                 .runs(this::show));
     }
 
-    private void show(Invocation line) {
-        Optional<String> name = line.get(NAME);
+    private void show(Invocation invocation) {
+        Optional<String> name = invocation.get(NAME);
         if (name.isEmpty()) {
-            line.print(new RunbookListView(Runbook.all()));
+            invocation.print(new RunbookListView(Runbook.all()));
             return;
         }
-        line.print(new RunbookView(Runbook.named(name.get()).orElseGet(() -> nearest(line, name.get()))));
+        invocation.print(new RunbookView(Runbook.named(name.get()).orElseGet(() -> nearest(invocation, name.get()))));
     }
 
-    private static Runbook nearest(Invocation line, String name) {
+    private static Runbook nearest(Invocation invocation, String name) {
         Runbook nearest = Nearest.to(
                         name, Runbook.all().stream().map(Runbook::name).toList())
                 .flatMap(Runbook::named)
@@ -53,7 +53,7 @@ final class RunbookCommands implements CommandGroup {
                         Runbook.all().stream()
                                 .map(Runbook::name)
                                 .collect(Collectors.joining(", ", "choose one of: ", ""))));
-        line.note("unknown runbook \"" + name + "\"; showing the closest match, " + nearest.name());
+        invocation.note("unknown runbook \"" + name + "\"; showing the closest match, " + nearest.name());
         return nearest;
     }
 }

@@ -47,19 +47,20 @@ public record TimelineCommands(StateDirectory home, Sessions sessions, Clock clo
                 .runs(this::timeline));
     }
 
-    private void timeline(Invocation line) {
-        String cluster = line.get(ONE_CLUSTER).orElseGet(this::clusterInUse);
-        Instant since = clock.instant().minus(line.get(PERIOD));
-        AuditQuery query = new AuditQuery(Optional.of(cluster), since, line.get(AuditFlags.ALL), LONGEST_TIMELINE);
-        List<AuditEntry> entries = query.on(file(line), line::note);
+    private void timeline(Invocation invocation) {
+        String cluster = invocation.get(ONE_CLUSTER).orElseGet(this::clusterInUse);
+        Instant since = clock.instant().minus(invocation.get(PERIOD));
+        AuditQuery query =
+                new AuditQuery(Optional.of(cluster), since, invocation.get(AuditFlags.ALL), LONGEST_TIMELINE);
+        List<AuditEntry> entries = query.on(file(invocation), invocation::note);
         if (entries.isEmpty()) {
             throw OperatorException.of(
                     ExitCode.ERROR,
                     "nothing was recorded for %s in the last %s"
-                            .formatted(cluster, DurationText.text(line.get(PERIOD))),
+                            .formatted(cluster, DurationText.text(invocation.get(PERIOD))),
                     "go further back with --since, or list the entries of all clusters with: audit show");
         }
-        line.print(new TimelineView(cluster, entries));
+        invocation.print(new TimelineView(cluster, entries));
     }
 
     private String clusterInUse() {
@@ -69,7 +70,7 @@ public record TimelineCommands(StateDirectory home, Sessions sessions, Clock clo
                 .orElseGet(() -> sessions.current().shownName());
     }
 
-    private AuditFile file(Invocation line) {
-        return new AuditFile(line.get(AuditFlags.FILE).orElseGet(home::audit));
+    private AuditFile file(Invocation invocation) {
+        return new AuditFile(invocation.get(AuditFlags.FILE).orElseGet(home::audit));
     }
 }

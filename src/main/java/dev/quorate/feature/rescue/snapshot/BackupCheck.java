@@ -16,56 +16,56 @@ import java.util.stream.Stream;
 /** Checks a snapshot file or a continuous backup. */
 record BackupCheck(ContinuousBackups backups, Supplier<RestoreDrill> drill, Clock clock) {
 
-    void verify(Invocation line, String word) throws InterruptedException {
+    void verify(Invocation invocation, String word) throws InterruptedException {
         if (!backups.isPlace(word)) {
             try (OpenedSnapshot snapshot = backups.locations().open(word)) {
-                line.print(new VerifiedView(
+                invocation.print(new VerifiedView(
                         word, snapshot.file().checkedDigest(), snapshot.file().inspect()));
             }
             return;
         }
         try (BackupDestination place = backups.open(word)) {
-            verify(line, place);
+            verify(invocation, place);
         }
     }
 
-    private static void verify(Invocation line, BackupDestination place) throws InterruptedException {
+    private static void verify(Invocation invocation, BackupDestination place) throws InterruptedException {
         DestinationSurvey survey = place.verify();
-        line.print(new SpansView(survey));
-        survey.checkReport().forEach(line::note);
+        invocation.print(new SpansView(survey));
+        survey.checkReport().forEach(invocation::note);
         survey.requireWhole();
     }
 
     /** Without a chosen point, every file of a destination must be whole. */
-    void drill(Invocation line, String word) throws InterruptedException {
+    void drill(Invocation invocation, String word) throws InterruptedException {
         if (!backups.isPlace(word)) {
-            PointFlags.requireNone(line, word);
+            PointFlags.requireNone(invocation, word);
             try (OpenedSnapshot snapshot = backups.locations().open(word)) {
-                drill(line, snapshot.file());
+                drill(invocation, snapshot.file());
             }
             return;
         }
         try (BackupDestination place = backups.open(word)) {
-            if (!line.given(PointFlags.AT) && !line.given(PointFlags.REVISION)) {
+            if (!invocation.given(PointFlags.AT) && !invocation.given(PointFlags.REVISION)) {
                 DestinationSurvey survey = place.verify();
                 new SpansView(new DestinationSurvey(survey.spans(), List.of()))
                         .lines(place.location())
-                        .forEach(line::note);
-                survey.checkReport().forEach(line::note);
+                        .forEach(invocation::note);
+                survey.checkReport().forEach(invocation::note);
                 survey.requireWhole();
             }
-            RestorePoint point = PointFlags.point(line, place, clock);
+            RestorePoint point = PointFlags.point(invocation, place, clock);
             BackupDestination.Rebuilt rebuilt = place.snapshot(point);
             Stream.concat(point.warnings().stream(), rebuilt.warnings().stream())
-                    .forEach(text -> line.note("warning: " + text));
-            line.note("rebuilt a snapshot of " + point.text());
-            drill(line, rebuilt.file());
+                    .forEach(text -> invocation.note("warning: " + text));
+            invocation.note("rebuilt a snapshot of " + point.text());
+            drill(invocation, rebuilt.file());
         }
     }
 
-    private void drill(Invocation line, SnapshotFile file) throws InterruptedException {
-        RestoreDrillView result = drill.get().run(file, line::note);
-        line.print(result);
+    private void drill(Invocation invocation, SnapshotFile file) throws InterruptedException {
+        RestoreDrillView result = drill.get().run(file, invocation::note);
+        invocation.print(result);
         result.requirePassed();
     }
 }

@@ -45,8 +45,8 @@ record DirectoryExport(SharedServices shared) {
             "the WAL directory of a data directory, if it is separate, or an archive of it");
 
     /** Whether {@code snapshot copy} is asked to read data directories. */
-    static boolean isRequested(Invocation line, List<String> sources) {
-        return line.given(WAL) || sources.size() > 1 || isData(sources.getFirst(), line::note);
+    static boolean isRequested(Invocation invocation, List<String> sources) {
+        return invocation.given(WAL) || sources.size() > 1 || isData(sources.getFirst(), invocation::note);
     }
 
     /** A directory that has snapshots means the newest of them, as long as it ends with a slash. */
@@ -70,43 +70,45 @@ record DirectoryExport(SharedServices shared) {
     }
 
     /** @param sources data directories and archives of them, and snapshots that their logs may continue */
-    void run(Invocation line, List<String> sources, SnapshotLocations.Target target) throws InterruptedException {
-        PointFlags.requireNone(line, sources.getFirst());
+    void run(Invocation invocation, List<String> sources, SnapshotLocations.Target target) throws InterruptedException {
+        PointFlags.requireNone(invocation, sources.getFirst());
         try (WorkDirectory work = WorkDirectory.in(shared.home())) {
             List<DataCopy> copies = new ArrayList<>();
             List<SnapshotLocations.Found> snapshots = new ArrayList<>();
             for (String word : sources.stream().distinct().toList()) {
-                if (isData(word, line::note)) {
+                if (isData(word, invocation::note)) {
                     copies.addAll(open(Path.of(word), work));
                 } else {
-                    snapshots.add(snapshot(word, line));
+                    snapshots.add(snapshot(word, invocation));
                 }
             }
-            List<DataCopy> logs =
-                    line.get(WAL).stream().map(word -> log(Path.of(word), work)).toList();
+            List<DataCopy> logs = invocation.get(WAL).stream()
+                    .map(word -> log(Path.of(word), work))
+                    .toList();
             List<DataCopy> all = Stream.concat(copies.stream(), logs.stream()).toList();
             requireUsable(copies, all, target);
 
             Map<Path, Instant> before = DataCopy.modified(all);
             var ranked = RankedCopies.of(
-                    new CopyReader(shared.thisMachine(), line::note).read(copies, logs),
+                    new CopyReader(shared.thisMachine(), invocation::note).read(copies, logs),
                     BaseSnapshots.of(shared.home(), snapshots));
-            ranked.ranking().forEach(line::note);
-            if (line.dryRun()) {
-                line.note(ranked.loss());
-                line.note("would make a snapshot from " + ranked.best().name());
+            ranked.ranking().forEach(invocation::note);
+            if (invocation.dryRun()) {
+                invocation.note(ranked.loss());
+                invocation.note("would make a snapshot from " + ranked.best().name());
                 return;
             }
-            VerifiedSnapshot made = make(line, ranked, work, () -> requireUnchanged(before, DataCopy.modified(all)));
-            store(line, ranked, made, target);
+            VerifiedSnapshot made =
+                    make(invocation, ranked, work, () -> requireUnchanged(before, DataCopy.modified(all)));
+            store(invocation, ranked, made, target);
         }
     }
 
-    private SnapshotLocations.Found snapshot(String word, Invocation line) throws InterruptedException {
+    private SnapshotLocations.Found snapshot(String word, Invocation invocation) throws InterruptedException {
         if (Files.isDirectory(Path.of(word)) && !word.endsWith("/")) {
             throw noData(Path.of(word));
         }
-        return shared.backups().locations().snapshot(word, line::note);
+        return shared.backups().locations().snapshot(word, invocation::note);
     }
 
     private static List<DataCopy> open(Path path, WorkDirectory work) {
@@ -165,10 +167,10 @@ record DirectoryExport(SharedServices shared) {
     }
 
     /** Files that change while they are read also cause other failures, which would mislead. */
-    private VerifiedSnapshot make(Invocation line, RankedCopies ranked, WorkDirectory work, Runnable check)
+    private VerifiedSnapshot make(Invocation invocation, RankedCopies ranked, WorkDirectory work, Runnable check)
             throws InterruptedException {
-        var tools = new LocalSalvageTools(shared.thisMachine(), shared.binaries(), ranked.version(), line::note);
-        line.note("making a snapshot from %s (etcd %s)"
+        var tools = new LocalSalvageTools(shared.thisMachine(), shared.binaries(), ranked.version(), invocation::note);
+        invocation.note("making a snapshot from %s (etcd %s)"
                 .formatted(ranked.best().name(), tools.version().minorVersion()));
         try {
             return new LogReplay(ranked.best(), work.path().resolve("replay"), tools)
@@ -190,7 +192,8 @@ record DirectoryExport(SharedServices shared) {
                 });
     }
 
-    private void store(Invocation line, RankedCopies ranked, VerifiedSnapshot made, SnapshotLocations.Target target)
+    private void store(
+            Invocation invocation, RankedCopies ranked, VerifiedSnapshot made, SnapshotLocations.Target target)
             throws InterruptedException {
         long revision = new SnapshotFile(made.file()).currentRevision();
         SalvageSource best = ranked.best();
@@ -203,9 +206,9 @@ record DirectoryExport(SharedServices shared) {
                         new SnapshotLocations.Found(new LocalStorage(made.file().resolveSibling("")), snapshot),
                         new SnapshotLocations.Target(
                                 target.storage(), target.name().or(() -> Optional.of("salvaged-" + revision + ".db"))));
-        LogReplay.regained(best.data(), made.file()).ifPresent(line::note);
-        line.note(ranked.loss());
-        ranked.laterSnapshots(revision).forEach(line::note);
-        line.print(new StoredSnapshotsView(List.of(copy)));
+        LogReplay.regained(best.data(), made.file()).ifPresent(invocation::note);
+        invocation.note(ranked.loss());
+        ranked.laterSnapshots(revision).forEach(invocation::note);
+        invocation.print(new StoredSnapshotsView(List.of(copy)));
     }
 }

@@ -25,8 +25,8 @@ record InstalledBackupAgents(ClusterHosts hosts, KnownCluster cluster, Continuou
     }
 
     /** Remembers the destinations of the backup agents that {@code change} installs, and forgets those of the ones that it removes. */
-    void around(Invocation line, Installation change) throws Exception {
-        if (line.dryRun()) {
+    void around(Invocation invocation, Installation change) throws Exception {
+        if (invocation.dryRun()) {
             change.run();
             return;
         }
@@ -37,7 +37,7 @@ record InstalledBackupAgents(ClusterHosts hosts, KnownCluster cluster, Continuou
             known().remove(place -> before.contains(place) && !after.contains(place));
         }
         for (BackupProgress backup : progress(after)) {
-            line.note(
+            invocation.note(
                     backup.position().isPresent()
                             ? backup.text()
                             : "warning: " + backup.text()

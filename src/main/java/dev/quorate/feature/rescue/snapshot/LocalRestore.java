@@ -10,24 +10,25 @@ import java.util.function.Supplier;
 /** Runs {@code snapshot restore}, from a file or from a point of a continuous backup. */
 record LocalRestore(Supplier<SnapshotRestorer> restorer, Supplier<ClusterPast> past) {
 
-    void run(Invocation line, String word) throws InterruptedException {
-        RestoreRequest request = RestoreArguments.request(line, word);
+    void run(Invocation invocation, String word) throws InterruptedException {
+        RestoreRequest request = RestoreArguments.request(invocation, word);
         if (!past.get().backups().isPlace(word)) {
-            PointFlags.requireNone(line, word);
+            PointFlags.requireNone(invocation, word);
         }
         restorer.get().requireFree(request);
-        try (SnapshotPast snapshot =
-                past.get().inSnapshots().of(word, line.get(PointFlags.AT), line.get(PointFlags.REVISION), line::note)) {
+        try (SnapshotPast snapshot = past.get()
+                .inSnapshots()
+                .of(word, invocation.get(PointFlags.AT), invocation.get(PointFlags.REVISION), invocation::note)) {
             SnapshotRestorer.Prepared restore = restorer.get()
                     .prepare(
                             request.withFile(snapshot.file().path()),
                             snapshot.file().shown());
-            if (line.dryRun()) {
-                line.note("would restore " + restore.described());
+            if (invocation.dryRun()) {
+                invocation.note("would restore " + restore.described());
                 return;
             }
             restorer.get().run(restore);
-            line.note("restored " + restore.described());
+            invocation.note("restored " + restore.described());
         }
     }
 }

@@ -27,12 +27,12 @@ import java.util.List;
 record PointExport(ContinuousBackups backups, SnapshotCopier copier, Clock clock) {
 
     /** Whether {@code snapshot copy} is asked for a point, and not for a stored file.  */
-    boolean isRequested(Invocation line, String source) throws InterruptedException {
+    boolean isRequested(Invocation invocation, String source) throws InterruptedException {
         if (!backups.isPlace(source)) {
-            PointFlags.requireNone(line, source);
+            PointFlags.requireNone(invocation, source);
             return false;
         }
-        if (line.given(PointFlags.AT) || line.given(PointFlags.REVISION)) {
+        if (invocation.given(PointFlags.AT) || invocation.given(PointFlags.REVISION)) {
             return true;
         }
 
@@ -55,27 +55,28 @@ record PointExport(ContinuousBackups backups, SnapshotCopier copier, Clock clock
                         && snapshot.saved().isAfter(end));
     }
 
-    void run(Invocation line, String source, SnapshotLocations.Target target) throws InterruptedException {
+    void run(Invocation invocation, String source, SnapshotLocations.Target target) throws InterruptedException {
         try (BackupDestination place = backups.open(source);
                 WorkDirectory work = WorkDirectory.in(backups.home())) {
-            RestorePoint point = PointFlags.point(line, place, clock);
-            point.warnings().forEach(warning -> line.note("warning: " + warning));
+            RestorePoint point = PointFlags.point(invocation, place, clock);
+            point.warnings().forEach(warning -> invocation.note("warning: " + warning));
             String name = target.name().orElse(point.fileName());
             String route = "%s, from %s to %s"
                     .formatted(point.text(), place.location(), target.storage().location(name));
-            if (line.dryRun()) {
-                line.note("would copy " + route);
+            if (invocation.dryRun()) {
+                invocation.note("would copy " + route);
                 return;
             }
-            line.note("copying " + route);
+            invocation.note("copying " + route);
             BackupDestination.Rebuilt rebuilt = place.snapshot(point);
-            rebuilt.warnings().forEach(warning -> line.note("warning: " + warning + "; an older snapshot is used"));
+            rebuilt.warnings()
+                    .forEach(warning -> invocation.note("warning: " + warning + "; an older snapshot is used"));
             StoredSnapshot snapshot =
                     withManifest(rebuilt.file(), point, work.path().resolve(point.fileName()));
             if (snapshot.manifest().filter(SnapshotManifest::authentication).isPresent()) {
-                line.note("users, passwords and roles are those of " + PointInTime.text(rebuilt.base()));
+                invocation.note("users, passwords and roles are those of " + PointInTime.text(rebuilt.base()));
             }
-            line.print(new StoredSnapshotsView(List.of(
+            invocation.print(new StoredSnapshotsView(List.of(
                     copier.copy(new SnapshotLocations.Found(new LocalStorage(work.path()), snapshot), target))));
         }
     }

@@ -81,28 +81,28 @@ final class RestoreArguments {
     }
 
     /** @throws OperatorException if the flags contradict each other */
-    static RestoreRequest request(Values line, String file) {
-        long bump = line.get(BUMP_REVISION);
+    static RestoreRequest request(Values values, String file) {
+        long bump = values.get(BUMP_REVISION);
         if (bump < 0) {
             throw OperatorException.of(ExitCode.BAD_ARGUMENTS, "--bump-revision cannot be negative: " + bump);
         }
-        if (bump > 0 != line.get(MARK_COMPACTED)) {
+        if (bump > 0 != values.get(MARK_COMPACTED)) {
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS,
                     "--mark-compacted required if --bump-revision > 0",
                     "use both flags, so that clients do not mistake new revisions for old ones");
         }
         RestoreRequest.Member member = new RestoreRequest.Member(
-                line.get(NAME), line.get(PEER_URLS), line.get(INITIAL_CLUSTER), line.get(TOKEN));
-        String data = line.get(DATA_DIRECTORY).isEmpty() ? member.name() + ".etcd" : line.get(DATA_DIRECTORY);
-        Optional<Path> wal = Optional.of(line.get(WAL_DIRECTORY))
+                values.get(NAME), values.get(PEER_URLS), values.get(INITIAL_CLUSTER), values.get(TOKEN));
+        String data = values.get(DATA_DIRECTORY).isEmpty() ? member.name() + ".etcd" : values.get(DATA_DIRECTORY);
+        Optional<Path> wal = Optional.of(values.get(WAL_DIRECTORY))
                 .filter(text -> !text.isEmpty())
                 .map(Path::of);
         return new RestoreRequest(
                 Path.of(file),
                 new RestoreRequest.Directories(Path.of(data), wal),
                 member,
-                line.get(SKIP_HASH_CHECK),
-                new RestoreRequest.Tuning(bump, line.get(MEMORY_MAP)));
+                values.get(SKIP_HASH_CHECK),
+                new RestoreRequest.Tuning(bump, values.get(MEMORY_MAP)));
     }
 }

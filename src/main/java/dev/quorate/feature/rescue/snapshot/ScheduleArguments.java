@@ -76,11 +76,11 @@ final class ScheduleArguments {
     }
 
     /** @param members those that the line names */
-    static BackupAgentChange follower(Values line, KnownCluster cluster, List<String> members, StateDirectory home) {
+    static BackupAgentChange follower(Values values, KnownCluster cluster, List<String> members, StateDirectory home) {
         refuseIf(members.size() > 1, "a continuous backup runs on only one host", "specify --member only once");
-        refuseIf(line.given(KEEP_UPLOADED), "--keep-uploaded does not apply to --continuous", "use --keep instead");
+        refuseIf(values.given(KEEP_UPLOADED), "--keep-uploaded does not apply to --continuous", "use --keep instead");
         refuseIf(
-                line.given(UPLOAD) && line.given(DIRECTORY),
+                values.given(UPLOAD) && values.given(DIRECTORY),
                 "a continuous backup has only one destination",
                 "specify either --upload or --directory");
         String member = members.isEmpty()
@@ -88,8 +88,8 @@ final class ScheduleArguments {
                 : cluster.member(members.getFirst()).name();
         return new BackupAgentChange(
                 member,
-                new BackupAgentService(schedule(line, cluster.spec().name(), false)),
-                line.get(PACKAGE).map(QuoratePackage::archive).orElseGet(QuoratePackage::running),
+                new BackupAgentService(schedule(values, cluster.spec().name(), false)),
+                values.get(PACKAGE).map(QuoratePackage::archive).orElseGet(QuoratePackage::running),
                 home);
     }
 
@@ -100,25 +100,25 @@ final class ScheduleArguments {
     }
 
     /** @throws OperatorException if a file cannot be read */
-    static SnapshotSchedule schedule(Values line, String cluster, boolean everyMember) {
+    static SnapshotSchedule schedule(Values values, String cluster, boolean everyMember) {
         refuseIf(
-                line.get(KEEP_UPLOADED).isPresent() && line.get(UPLOAD).isEmpty(),
+                values.get(KEEP_UPLOADED).isPresent() && values.get(UPLOAD).isEmpty(),
                 "--keep-uploaded requires --upload",
                 "add --upload rclone:REMOTE:PATH");
         refuseIf(
-                line.given(PACKAGE) && !line.get(CONTINUOUS),
+                values.given(PACKAGE) && !values.get(CONTINUOUS),
                 "--package requires --continuous",
                 "add --continuous, or omit --package");
         Path usual = ScheduleLayout.defaultDirectory(cluster);
         return new SnapshotSchedule(
-                line.get(EVERY),
-                line.get(DIRECTORY).orElse(line.get(CONTINUOUS) ? usual.resolve("continuous") : usual),
-                line.get(KEEP),
-                line.get(SnapshotDirectoryCommands.WITHIN),
-                new SnapshotSchedule.Upload(line.get(UPLOAD).orElse(""), line.get(KEEP_UPLOADED)),
+                values.get(EVERY),
+                values.get(DIRECTORY).orElse(values.get(CONTINUOUS) ? usual.resolve("continuous") : usual),
+                values.get(KEEP),
+                values.get(SnapshotDirectoryCommands.WITHIN),
+                new SnapshotSchedule.Upload(values.get(UPLOAD).orElse(""), values.get(KEEP_UPLOADED)),
                 everyMember,
-                ScheduleReader.logins(line.get(LOGIN), line.get(RCLONE)),
-                line.get(SnapshotCommands.COMPRESS));
+                ScheduleReader.logins(values.get(LOGIN), values.get(RCLONE)),
+                values.get(SnapshotCommands.COMPRESS));
     }
 
     private static Duration interval(String word) throws BadValueException {
@@ -144,7 +144,7 @@ final class ScheduleArguments {
     }
 
     /** The files that the settings come from. */
-    static InstalledServices.Sources sources(Values line) {
-        return new InstalledServices.Sources(line.get(LOGIN), line.get(RCLONE), line.get(PACKAGE));
+    static InstalledServices.Sources sources(Values values) {
+        return new InstalledServices.Sources(values.get(LOGIN), values.get(RCLONE), values.get(PACKAGE));
     }
 }

@@ -94,61 +94,64 @@ record ScheduleCommands(
                 .flags(ClusterChoice.FILE, SudoFlags.FILE, SudoFlags.ENVIRONMENT);
     }
 
-    private void install(Invocation line) throws Exception {
-        KnownCluster cluster = cluster(line);
-        if (line.get(ScheduleArguments.CONTINUOUS)) {
-            installAgent(line, cluster);
+    private void install(Invocation invocation) throws Exception {
+        KnownCluster cluster = cluster(invocation);
+        if (invocation.get(ScheduleArguments.CONTINUOUS)) {
+            installAgent(invocation, cluster);
             return;
         }
-        boolean everyMember = line.get(MEMBERS).isEmpty();
+        boolean everyMember = invocation.get(MEMBERS).isEmpty();
         change(
-                line,
+                invocation,
                 cluster,
-                Optional.of(ScheduleArguments.schedule(line, cluster.spec().name(), everyMember)));
+                Optional.of(
+                        ScheduleArguments.schedule(invocation, cluster.spec().name(), everyMember)));
     }
 
-    private void installAgent(Invocation line, KnownCluster cluster) throws Exception {
-        BackupAgentChange agent = ScheduleArguments.follower(line, cluster, line.get(MEMBERS), backups.home());
-        followers(cluster).around(line, () -> operations.get().run(line, cluster, agent));
-        if (!line.dryRun()) {
+    private void installAgent(Invocation invocation, KnownCluster cluster) throws Exception {
+        BackupAgentChange agent =
+                ScheduleArguments.follower(invocation, cluster, invocation.get(MEMBERS), backups.home());
+        followers(cluster).around(invocation, () -> operations.get().run(invocation, cluster, agent));
+        if (!invocation.dryRun()) {
             new InstalledServices(cluster.home())
                     .record(
                             InstalledServices.Kind.AGENT,
                             Set.of(agent.member()),
                             agent.service().settings().values(),
-                            ScheduleArguments.sources(line));
+                            ScheduleArguments.sources(invocation));
         }
     }
 
-    private void remove(Invocation line) throws Exception {
-        KnownCluster cluster = cluster(line);
-        followers(cluster).around(line, () -> change(line, cluster, Optional.empty()));
+    private void remove(Invocation invocation) throws Exception {
+        KnownCluster cluster = cluster(invocation);
+        followers(cluster).around(invocation, () -> change(invocation, cluster, Optional.empty()));
     }
 
     private InstalledBackupAgents followers(KnownCluster cluster) {
         return new InstalledBackupAgents(hosts.get(), cluster, backups, clock);
     }
 
-    private void change(Invocation line, KnownCluster cluster, Optional<SnapshotSchedule> schedule) throws Exception {
-        schedule.flatMap(_ -> ScheduleChange.warning(cluster.spec())).ifPresent(line::note);
-        Set<String> members = cluster.members(line.get(MEMBERS));
-        operations.get().run(line, cluster, new ScheduleChange(members, schedule));
-        if (line.dryRun()) {
+    private void change(Invocation invocation, KnownCluster cluster, Optional<SnapshotSchedule> schedule)
+            throws Exception {
+        schedule.flatMap(_ -> ScheduleChange.warning(cluster.spec())).ifPresent(invocation::note);
+        Set<String> members = cluster.members(invocation.get(MEMBERS));
+        operations.get().run(invocation, cluster, new ScheduleChange(members, schedule));
+        if (invocation.dryRun()) {
             return;
         }
         var installed = new InstalledServices(cluster.home());
         schedule.ifPresentOrElse(
                 wanted -> installed.record(
-                        InstalledServices.Kind.TIMER, members, wanted.values(), ScheduleArguments.sources(line)),
+                        InstalledServices.Kind.TIMER, members, wanted.values(), ScheduleArguments.sources(invocation)),
                 () -> installed.forget(members));
         askAndRecord(cluster);
     }
 
-    private void status(Invocation line) throws InterruptedException {
-        KnownCluster cluster = cluster(line);
+    private void status(Invocation invocation) throws InterruptedException {
+        KnownCluster cluster = cluster(invocation);
         SchedulesView view =
                 new SchedulesView(askAndRecord(cluster), followers(cluster).progress());
-        line.print(view);
+        invocation.print(view);
         view.requireWorking();
     }
 
@@ -158,8 +161,8 @@ record ScheduleCommands(
         return replies;
     }
 
-    private KnownCluster cluster(Invocation line) {
-        KnownCluster cluster = choice.cluster(line);
+    private KnownCluster cluster(Invocation invocation) {
+        KnownCluster cluster = choice.cluster(invocation);
         if (!MemberRuntime.of(cluster.spec()).hasSshHosts()) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,

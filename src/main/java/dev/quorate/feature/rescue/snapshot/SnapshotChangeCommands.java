@@ -71,36 +71,36 @@ public record SnapshotChangeCommands(
                         .runs(this::putBack));
     }
 
-    private void diff(Invocation line) {
-        KeyRange range = KeyRange.prefix(Bytes.of(line.get(ONLY)));
-        try (OpenedSnapshot first = directory.open(line.get(SnapshotCommands.FILE));
+    private void diff(Invocation invocation) {
+        KeyRange range = KeyRange.prefix(Bytes.of(invocation.get(ONLY)));
+        try (OpenedSnapshot first = directory.open(invocation.get(SnapshotCommands.FILE));
                 SnapshotKeys keys = SnapshotKeys.open(first.file(), range)) {
-            Optional<String> other = line.get(OTHER);
+            Optional<String> other = invocation.get(OTHER);
             if (other.isEmpty()) {
-                print(line, keys, KeyChanges.at(connections.client().keys(), range, 0));
+                print(invocation, keys, KeyChanges.at(connections.client().keys(), range, 0));
                 return;
             }
             try (OpenedSnapshot second = directory.open(other.get());
                     SnapshotKeys later = SnapshotKeys.open(second.file(), range)) {
-                print(line, keys, later.pages());
+                print(invocation, keys, later.pages());
             }
         }
     }
 
-    private static void print(Invocation line, SnapshotKeys before, RangePages after) {
+    private static void print(Invocation invocation, SnapshotKeys before, RangePages after) {
         try (KeyChanges changes = new KeyChanges(before.pages(), after)) {
-            line.print(new KeyChangesView(changes, line.hex()));
+            invocation.print(new KeyChangesView(changes, invocation.hex()));
         }
     }
 
-    private void putBack(Invocation line) throws InterruptedException {
-        try (SnapshotPast snapshot = SnapshotContentCommands.chosen(line, past.get())) {
+    private void putBack(Invocation invocation) throws InterruptedException {
+        try (SnapshotPast snapshot = SnapshotContentCommands.chosen(invocation, past.get())) {
             snapshot.file().requireUnchanged();
-            putBack(line, snapshot, SnapshotContentCommands.range(line));
+            putBack(invocation, snapshot, SnapshotContentCommands.range(invocation));
         }
     }
 
-    private void putBack(Invocation line, SnapshotPast snapshot, KeyRange range) {
+    private void putBack(Invocation invocation, SnapshotPast snapshot, KeyRange range) {
         try (SnapshotKeys keys = snapshot.keys(range)) {
             if (keys.names().isEmpty()) {
                 String name = snapshot.name();
@@ -110,7 +110,7 @@ public record SnapshotChangeCommands(
                         "to list its keys, run: snapshot ls " + name);
             }
             KeyChanges.Source changes = KeyChanges.fromNow(connections.client().keys(), range, keys::pages);
-            restore.run(line, List.of(changes.withoutDeletions()));
+            restore.run(invocation, List.of(changes.withoutDeletions()));
         }
     }
 }

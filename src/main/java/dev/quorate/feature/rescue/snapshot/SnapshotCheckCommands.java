@@ -39,11 +39,12 @@ record SnapshotCheckCommands(SnapshotDirectory directory, BackupCheck check) imp
                                 """)
                         .arguments(SnapshotCommands.FILE_OR_PLACE)
                         .flags(PointFlags.AT, PointFlags.REVISION)
-                        .runsUnlessDryRun(line -> check.drill(line, line.get(SnapshotCommands.FILE_OR_PLACE))));
+                        .runsUnlessDryRun(
+                                invocation -> check.drill(invocation, invocation.get(SnapshotCommands.FILE_OR_PLACE))));
     }
 
-    private void hash(Invocation line) {
-        line.print(new HistoryHashView(
-                directory.read(line.get(SnapshotCommands.FILE), file -> file.historyHash(line.get(REVISION)))));
+    private void hash(Invocation invocation) {
+        invocation.print(new HistoryHashView(directory.read(
+                invocation.get(SnapshotCommands.FILE), file -> file.historyHash(invocation.get(REVISION)))));
     }
 }

@@ -59,7 +59,8 @@ public final class SnapshotCommands implements CommandGroup {
                             """)
                         .arguments(TARGET)
                         .flags(COMPRESS)
-                        .runs(line -> writer.save(line, directory.target(line.get(TARGET)), line.get(COMPRESS))),
+                        .runs(invocation -> writer.save(
+                                invocation, directory.target(invocation.get(TARGET)), invocation.get(COMPRESS))),
                 command("snapshot status", "Shows the hash, revision, key count and size of a snapshot")
                         .details("""
                                 Works like etcdutl snapshot status. No cluster is required.
@@ -67,8 +68,8 @@ public final class SnapshotCommands implements CommandGroup {
                                   snapshot status backup.db -w table
                                 """)
                         .arguments(FILE)
-                        .runs(line -> line.print(new SnapshotStatusView(directory
-                                .read(line.get(FILE), SnapshotFile::inspect)
+                        .runs(invocation -> invocation.print(new SnapshotStatusView(directory
+                                .read(invocation.get(FILE), SnapshotFile::inspect)
                                 .status()))),
                 command("snapshot verify", "Checks that a snapshot is complete and undamaged")
                         .details("""
@@ -78,7 +79,7 @@ public final class SnapshotCommands implements CommandGroup {
                                   snapshot verify backup.db
                                 """)
                         .arguments(FILE_OR_PLACE)
-                        .runs(line -> check.verify(line, line.get(FILE_OR_PLACE))),
+                        .runs(invocation -> check.verify(invocation, invocation.get(FILE_OR_PLACE))),
                 restoreCommand());
     }
 
@@ -89,7 +90,7 @@ public final class SnapshotCommands implements CommandGroup {
                 .effect(Effect.WRITES)
                 .onProtected(OnProtected.RUNS)
                 .arguments(FILE_OR_PLACE)
-                .runs(line -> restore.run(line, line.get(FILE_OR_PLACE)));
+                .runs(invocation -> restore.run(invocation, invocation.get(FILE_OR_PLACE)));
     }
 
     static CommandSpec.Builder command(String words, String summary) {

@@ -42,8 +42,8 @@ public record SnapshotContentCommands(SnapshotDirectory directory, Supplier<Clus
                                   snapshot inspect backup.db
                                 """)
                         .arguments(SnapshotCommands.FILE)
-                        .runs(line -> line.print(new SnapshotContentsView(
-                                directory.read(line.get(SnapshotCommands.FILE), SnapshotContents::of)))),
+                        .runs(invocation -> invocation.print(new SnapshotContentsView(
+                                directory.read(invocation.get(SnapshotCommands.FILE), SnapshotContents::of)))),
                 SnapshotCommands.command("snapshot ls", "Lists the keys in a snapshot")
                         .details("""
                                 No cluster is required.
@@ -70,29 +70,33 @@ public record SnapshotContentCommands(SnapshotDirectory directory, Supplier<Clus
                         .runs(this::get));
     }
 
-    static SnapshotPast chosen(Invocation line, ClusterPast past) throws InterruptedException {
+    static SnapshotPast chosen(Invocation invocation, ClusterPast past) throws InterruptedException {
         return past.inSnapshots()
-                .of(line.get(SnapshotCommands.FILE_OR_PLACE), line.get(ClusterPast.AT), line.get(REVISION), line::note);
+                .of(
+                        invocation.get(SnapshotCommands.FILE_OR_PLACE),
+                        invocation.get(ClusterPast.AT),
+                        invocation.get(REVISION),
+                        invocation::note);
     }
 
-    static KeyRange range(Invocation line) {
-        Bytes key = Bytes.of(line.get(KEY));
-        return line.get(PREFIX) ? KeyRange.prefix(key) : KeyRange.single(key);
+    static KeyRange range(Invocation invocation) {
+        Bytes key = Bytes.of(invocation.get(KEY));
+        return invocation.get(PREFIX) ? KeyRange.prefix(key) : KeyRange.single(key);
     }
 
-    private void list(Invocation line) throws InterruptedException {
-        KeyRange range = KeyRange.prefix(Bytes.of(line.get(BEGINNING).orElse("")));
-        try (SnapshotPast snapshot = chosen(line, past.get());
+    private void list(Invocation invocation) throws InterruptedException {
+        KeyRange range = KeyRange.prefix(Bytes.of(invocation.get(BEGINNING).orElse("")));
+        try (SnapshotPast snapshot = chosen(invocation, past.get());
                 SnapshotKeys keys = snapshot.keys(range)) {
-            line.print(new SnapshotKeysView(keys.revision(), keys.names(), line.hex()));
+            invocation.print(new SnapshotKeysView(keys.revision(), keys.names(), invocation.hex()));
         }
     }
 
-    private void get(Invocation line) throws InterruptedException {
-        RangeView.Lines lines = line.get(VALUE_ONLY) ? RangeView.Lines.VALUES : RangeView.Lines.KEYS_AND_VALUES;
-        try (SnapshotPast snapshot = chosen(line, past.get());
-                SnapshotKeys keys = snapshot.keys(range(line))) {
-            line.print(new RangeView(keys.pages(), lines, line.hex()));
+    private void get(Invocation invocation) throws InterruptedException {
+        RangeView.Lines lines = invocation.get(VALUE_ONLY) ? RangeView.Lines.VALUES : RangeView.Lines.KEYS_AND_VALUES;
+        try (SnapshotPast snapshot = chosen(invocation, past.get());
+                SnapshotKeys keys = snapshot.keys(range(invocation))) {
+            invocation.print(new RangeView(keys.pages(), lines, invocation.hex()));
         }
     }
 }

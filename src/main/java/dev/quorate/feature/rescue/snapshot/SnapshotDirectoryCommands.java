@@ -123,7 +123,7 @@ public final class SnapshotDirectoryCommands implements CommandGroup {
                                   snapshot list rclone:s3:backups/prod
                                 """)
                 .arguments(LISTED)
-                .runs(line -> listing.print(line, line.get(LISTED)));
+                .runs(invocation -> listing.print(invocation, invocation.get(LISTED)));
     }
 
     private static CommandSpec.Builder command(String words, String summary) {
@@ -132,47 +132,47 @@ public final class SnapshotDirectoryCommands implements CommandGroup {
                 .flags(SudoFlags.FILE, SudoFlags.ENVIRONMENT);
     }
 
-    private void copyFileOrPoint(Invocation line) throws InterruptedException {
-        List<String> sources = new ArrayList<>(List.of(line.get(SOURCE)));
-        line.get(DESTINATION).ifPresent(sources::add);
-        sources.addAll(line.get(MORE));
+    private void copyFileOrPoint(Invocation invocation) throws InterruptedException {
+        List<String> sources = new ArrayList<>(List.of(invocation.get(SOURCE)));
+        invocation.get(DESTINATION).ifPresent(sources::add);
+        sources.addAll(invocation.get(MORE));
         SnapshotLocations.Target target =
                 locations.target(sources.size() > 1 ? Optional.of(sources.removeLast()) : Optional.empty());
 
-        if (DirectoryExport.isRequested(line, sources)) {
-            directories.run(line, sources, target);
-        } else if (points.isRequested(line, line.get(SOURCE))) {
-            points.run(line, line.get(SOURCE), target);
+        if (DirectoryExport.isRequested(invocation, sources)) {
+            directories.run(invocation, sources, target);
+        } else if (points.isRequested(invocation, invocation.get(SOURCE))) {
+            points.run(invocation, invocation.get(SOURCE), target);
         } else {
-            copy(line, locations.snapshot(line.get(SOURCE), line::note), target);
+            copy(invocation, locations.snapshot(invocation.get(SOURCE), invocation::note), target);
         }
     }
 
-    private void copy(Invocation line, SnapshotLocations.Found source, SnapshotLocations.Target target)
+    private void copy(Invocation invocation, SnapshotLocations.Found source, SnapshotLocations.Target target)
             throws InterruptedException {
         String route = source.location() + " to "
                 + target.storage()
                         .location(target.name().orElse(source.snapshot().name()));
-        if (line.dryRun()) {
-            line.note("would copy " + route);
+        if (invocation.dryRun()) {
+            invocation.note("would copy " + route);
             return;
         }
-        line.note("copying " + route);
-        line.print(new StoredSnapshotsView(List.of(copier.copy(source, target))));
+        invocation.note("copying " + route);
+        invocation.print(new StoredSnapshotsView(List.of(copier.copy(source, target))));
     }
 
-    private void prune(Invocation line) throws InterruptedException {
-        SnapshotStorage storage = locations.directory(line.get(DIRECTORY));
+    private void prune(Invocation invocation) throws InterruptedException {
+        SnapshotStorage storage = locations.directory(invocation.get(DIRECTORY));
         Retention retention =
-                new Retention(Math.toIntExact(Math.clamp(line.get(KEEP), 1, 1_000_000)), line.get(WITHIN));
+                new Retention(Math.toIntExact(Math.clamp(invocation.get(KEEP), 1, 1_000_000)), invocation.get(WITHIN));
         Pruning pruning = Pruning.of(storage, storage.newestFirst(), retention, clock.instant());
-        if (pruning.isEmpty() || line.dryRun()) {
-            line.note(pruning.isEmpty() ? "nothing to delete" : "would delete " + pruning.text());
+        if (pruning.isEmpty() || invocation.dryRun()) {
+            invocation.note(pruning.isEmpty() ? "nothing to delete" : "would delete " + pruning.text());
             return;
         }
-        new Confirmation(line).of(new Risk.Disruption("will delete " + pruning.text()));
+        new Confirmation(invocation).of(new Risk.Disruption("will delete " + pruning.text()));
         copier.verifyNewest(storage, pruning.snapshots());
         pruning.apply();
-        line.print(new StoredSnapshotsView(SnapshotLocations.Found.all(storage, pruning.snapshots())));
+        invocation.print(new StoredSnapshotsView(SnapshotLocations.Found.all(storage, pruning.snapshots())));
     }
 }

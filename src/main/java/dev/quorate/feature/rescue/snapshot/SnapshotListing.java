@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 record SnapshotListing(ContinuousBackups backups) {
 
     /** Without {@code directory}, also the scheduled snapshots and the continuous backups of the cluster in use. */
-    void print(Invocation line, Optional<String> directory) throws InterruptedException {
+    void print(Invocation invocation, Optional<String> directory) throws InterruptedException {
         SnapshotStorage storage = backups.locations().directory(directory);
         List<SnapshotLocations.Found> snapshots =
                 new ArrayList<>(SnapshotLocations.Found.all(storage, storage.newestFirst()));
@@ -42,15 +42,15 @@ record SnapshotListing(ContinuousBackups backups) {
         }
         if (directory.isEmpty()) {
             ScheduledSnapshots scheduled = backups.locations().scheduled();
-            scheduled.problems().forEach(problem -> line.note("warning: " + problem));
+            scheduled.problems().forEach(problem -> invocation.note("warning: " + problem));
             snapshots.addAll(scheduled.found());
             snapshots.sort(Comparator.comparing(SnapshotLocations.Found::snapshot, StoredSnapshot.NEWEST_FIRST));
             for (String known : backups.known().all()) {
                 caption.addAll(known.equals(storage.location("")) ? List.of() : spansOf(known));
             }
         }
-        line.print(new StoredSnapshotsView(
-                entries(line, storage, snapshots), spans, caption, line.format() == OutputFormat.AUTO));
+        invocation.print(new StoredSnapshotsView(
+                entries(invocation, storage, snapshots), spans, caption, invocation.format() == OutputFormat.AUTO));
     }
 
     /** The periods are found by the names of the files. A truncated snapshot has its name, but no longer matches its manifest. */
@@ -71,7 +71,7 @@ record SnapshotListing(ContinuousBackups backups) {
 
     /** A snapshot outside {@code listed} gets its whole location as its name. */
     private List<StoredSnapshotsView.Entry> entries(
-            Invocation line, SnapshotStorage listed, List<SnapshotLocations.Found> snapshots)
+            Invocation invocation, SnapshotStorage listed, List<SnapshotLocations.Found> snapshots)
             throws InterruptedException {
         List<StoredSnapshot> all =
                 snapshots.stream().map(SnapshotLocations.Found::snapshot).toList();
@@ -79,7 +79,7 @@ record SnapshotListing(ContinuousBackups backups) {
         List<DataLoss> losses = DataLoss.among(all).stream()
                 .filter(loss -> loss.empties(loss.after(), record))
                 .toList();
-        losses.forEach(loss -> line.note("warning: " + loss.text() + "; the last snapshot before this loss is "
+        losses.forEach(loss -> invocation.note("warning: " + loss.text() + "; the last snapshot before this loss is "
                 + loss.before().name()));
         Set<String> names =
                 all.stream().allMatch(snapshot -> snapshot.manifest().isPresent()) ? Set.of() : listed.names();

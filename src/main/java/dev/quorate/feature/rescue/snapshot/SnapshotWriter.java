@@ -17,29 +17,29 @@ import java.util.List;
 record SnapshotWriter(SnapshotSaver saver, ManifestWriter manifests, StateDirectory home) {
 
     /** @param named gets the suffix of a compressed file if it lacks it */
-    void save(Invocation line, Path named, boolean compress) throws InterruptedException {
+    void save(Invocation invocation, Path named, boolean compress) throws InterruptedException {
         boolean suffixed =
                 !compress || named.toString().endsWith(SnapshotCompression.SUFFIX) || Files.isDirectory(named);
         Path file = suffixed ? named : Path.of(named + SnapshotCompression.SUFFIX);
-        if (line.dryRun()) {
-            line.note("would save a snapshot to " + file);
+        if (invocation.dryRun()) {
+            invocation.note("would save a snapshot to " + file);
         } else if (compress) {
-            saveCompressed(line, file);
+            saveCompressed(invocation, file);
         } else {
-            Saved saved = saver.save(file, line::note, line::note);
-            line.print(new SavedView(file.toString(), saved));
-            manifests.write(file, saved, line::note);
+            Saved saved = saver.save(file, invocation::note, invocation::note);
+            invocation.print(new SavedView(file.toString(), saved));
+            manifests.write(file, saved, invocation::note);
         }
     }
 
-    private void saveCompressed(Invocation line, Path file) throws InterruptedException {
+    private void saveCompressed(Invocation invocation, Path file) throws InterruptedException {
         PartFile.beside(file).close(); // Fails before the download if the file cannot be written.
         try (WorkDirectory work = WorkDirectory.in(home)) {
             Path plain = work.path().resolve("snapshot.db");
-            Saved saved = saver.save(plain, line::note, line::note);
-            manifests.write(plain, saved, line::note);
+            Saved saved = saver.save(plain, invocation::note, invocation::note);
+            manifests.write(plain, saved, invocation::note);
             SnapshotCompression.compress(plain, file);
-            line.print(new SavedView(file.toString(), saved));
+            invocation.print(new SavedView(file.toString(), saved));
         }
     }
 

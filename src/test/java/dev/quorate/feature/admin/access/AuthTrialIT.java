@@ -46,16 +46,18 @@ class AuthTrialIT {
     void keepsAuthenticationOnlyIfTheLoginWorksAndTheOperatorConfirms(String version) throws Exception {
         start(EtcdCluster.of(version));
 
-        assertUndone("test login failed", line -> line.atTerminal().typing("yes", "wrong", "yes"));
-        assertUndone("test login failed", line -> line.atTerminal().typing("yes", "", "yes"));
-        assertUndone("test login failed", line -> line, "--verify-login");
-        assertUndone("you did not confirm", line -> line.atTerminal().typing("yes", "secret", "no"));
-        assertUndone("you did not confirm", line -> line.atTerminal().typing("yes", "secret"));
+        assertUndone("test login failed", invocation -> invocation.atTerminal().typing("yes", "wrong", "yes"));
+        assertUndone("test login failed", invocation -> invocation.atTerminal().typing("yes", "", "yes"));
+        assertUndone("test login failed", invocation -> invocation, "--verify-login");
+        assertUndone(
+                "you did not confirm", invocation -> invocation.atTerminal().typing("yes", "secret", "no"));
+        assertUndone(
+                "you did not confirm", invocation -> invocation.atTerminal().typing("yes", "secret"));
         assertUndone(
                 "you did not confirm",
-                line -> line.atTerminal().typing("yes", "secret").thenSilent(),
+                invocation -> invocation.atTerminal().typing("yes", "secret").thenSilent(),
                 "--confirm-within=100ms");
-        enable(line -> line.atTerminal().typing("yes", "secret", "yes"));
+        enable(invocation -> invocation.atTerminal().typing("yes", "secret", "yes"));
 
         assertThatThrownBy(this::users).isInstanceOf(OperatorException.class);
         settings = settings.withCredentials(new Credentials("root", "secret"));
@@ -66,8 +68,8 @@ class AuthTrialIT {
     void acceptsRootsCertificateAndNeverDisablesWhatWasEnabledBefore() throws Exception {
         start(EtcdCluster.of(EtcdBinaries.V3_5).mutualTls());
 
-        enable(line -> line.atTerminal().typing("yes", "", "yes"));
-        enable(line -> line.atTerminal().typing("yes", "wrong", "no"));
+        enable(invocation -> invocation.atTerminal().typing("yes", "", "yes"));
+        enable(invocation -> invocation.atTerminal().typing("yes", "wrong", "no"));
 
         try (EtcdClient client = CLIENTS.connect(settings)) {
             assertThat(client.access().status().enabled()).isTrue();

@@ -16,7 +16,7 @@ class PermittedKeysTest {
     private static final CommandSpec GRANT = CommandSpec.named("grant", "Grants")
             .arguments(KEYS.key(), KEYS.end())
             .flags(KEYS.prefix(), KEYS.fromKey())
-            .runs(line -> {});
+            .runs(invocation -> {});
 
     @ParameterizedTest
     @CsvSource(

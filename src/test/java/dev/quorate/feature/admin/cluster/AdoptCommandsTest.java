@@ -40,7 +40,7 @@ class AdoptCommandsTest {
     @Test
     void writesTheFileOfTheClusterItIsConnectedTo() throws Exception {
         cluster.answering(URL, 1, 1, 7);
-        FakeInvocation line = run("cluster", "adopt", "old", "--host", "etcd1=jump-1", "--ssh-user", "ann");
+        FakeInvocation invocation = run("cluster", "adopt", "old", "--host", "etcd1=jump-1", "--ssh-user", "ann");
 
         ClusterSpec spec = ClusterFile.load(home.resolve("clusters/old/cluster.yaml"));
         assertThat(spec.members()).extracting(NodeSpec::sshHost).containsExactly("jump-1");
@@ -50,7 +50,7 @@ class AdoptCommandsTest {
         assertThat(opened.getFirst().ssh().user()).contains("ann");
         assertThat(home.resolve("clusters/old/journal/applied.yaml"))
                 .hasSameTextualContentAs(home.resolve("clusters/old/cluster.yaml"));
-        assertThat(line.notes()).contains("next: run 'cluster lint old', then 'cluster drift old'");
+        assertThat(invocation.notes()).contains("next: run 'cluster lint old', then 'cluster drift old'");
     }
 
     @Test
@@ -66,7 +66,7 @@ class AdoptCommandsTest {
         SessionResolver resolver = new SessionResolver(Map.of("ETCDCTL_ENDPOINTS", URL), new ContextStore(quorateHome));
         Sessions sessions = new Sessions(resolver.forOneLine());
         Connections connections = new Connections(sessions, settings -> cluster);
-        FakeInvocation line = new FakeInvocation(
+        FakeInvocation invocation = new FakeInvocation(
                 Lines.bind(
                         new AdoptCommands(
                                 quorateHome,
@@ -77,8 +77,8 @@ class AdoptCommandsTest {
                                 _ -> List.of()),
                         words),
                 OutputFormat.SIMPLE);
-        line.command().handler().run(line);
-        return line;
+        invocation.command().handler().run(invocation);
+        return invocation;
     }
 
     private ClusterHosts.Hosts open(ClusterSpec spec) {

@@ -81,8 +81,8 @@ final class ClusterConsole {
         return run(prepare(words));
     }
 
-    FakeInvocation run(FakeInvocation line) throws Exception {
-        line.command().handler().run(line);
-        return line;
+    FakeInvocation run(FakeInvocation invocation) throws Exception {
+        invocation.command().handler().run(invocation);
+        return invocation;
     }
 }

@@ -64,13 +64,13 @@ class ClusterExchangeCommandsTest {
 
     @Test
     void importsATableFromStandardInput() throws Exception {
-        FakeInvocation line = console.prepare("cluster", "import", "prod", "-")
+        FakeInvocation invocation = console.prepare("cluster", "import", "prod", "-")
                 .typing("etcd1 10.0.0.1", "what is this?", "etcd2 10.0.0.2");
 
-        console.run(line);
+        console.run(invocation);
 
         assertThat(ClusterFile.load(console.file("prod")).members()).hasSize(2);
-        assertThat(line.notes().getFirst())
+        assertThat(invocation.notes().getFirst())
                 .isEqualTo("line 2 does not have the form \"NAME ADDRESS [HOST]\": what is this?");
     }
 
@@ -87,9 +87,10 @@ class ClusterExchangeCommandsTest {
                 "[etcd];etcd1 ansible_host=10.0.0.256;etcd2 ansible_host=10.0.0.2"
             })
     void importsNothingIfAMemberWouldBeMissing(String rows) {
-        FakeInvocation line = console.prepare("cluster", "import", "prod", "-").typing(rows.split(";"));
+        FakeInvocation invocation =
+                console.prepare("cluster", "import", "prod", "-").typing(rows.split(";"));
 
-        assertThatThrownBy(() -> console.run(line))
+        assertThatThrownBy(() -> console.run(invocation))
                 .hasMessageContaining("nothing was imported")
                 .hasMessageMatching("(?s).*are unusable:\\n  .*(etcd|line 2).*");
         assertThat(console.file("prod")).doesNotExist();
@@ -115,12 +116,12 @@ class ClusterExchangeCommandsTest {
         String[] garbage = "prose ".repeat(40).split(" ");
         garbage[0] = "etcd1 10.0.0.1";
         garbage[1] = "long ".repeat(100);
-        FakeInvocation line = console.prepare("cluster", "import", "prod", "-", "--as", "table")
+        FakeInvocation invocation = console.prepare("cluster", "import", "prod", "-", "--as", "table")
                 .typing(garbage);
 
-        console.run(line);
+        console.run(invocation);
 
-        assertThat(line.notes()).contains("and 29 more that were skipped").allMatch(note -> note.length() < 200);
+        assertThat(invocation.notes()).contains("and 29 more that were skipped").allMatch(note -> note.length() < 200);
     }
 
     @Test
@@ -148,17 +149,17 @@ class ClusterExchangeCommandsTest {
             initial-advertise-peer-urls: https://10.0.0.1:2380
             initial-cluster: etcd1=https://10.0.0.1:2380,etcd2=https://10.0.0.2:2380
             """);
-        FakeInvocation line = console.prepare(
+        FakeInvocation invocation = console.prepare(
                 "cluster", "import", "prod", file.toString(), "--ssh-user", "ann", "--etcd-version", "3.5.16");
 
-        console.run(line);
+        console.run(invocation);
 
         ClusterSpec spec = ClusterFile.load(console.file("prod"));
         assertThat(spec.members()).containsExactly(NodeSpec.of("etcd1", "10.0.0.1"), NodeSpec.of("etcd2", "10.0.0.2"));
         assertThat(spec.token()).isEqualTo(ClusterConsole.TOKEN);
         assertThat(spec.ssh().user()).contains("ann");
         assertThat(spec.etcd().version()).hasToString("3.5.16");
-        assertThat(line.notes())
+        assertThat(invocation.notes())
                 .contains(
                         "etcd1 has no initial-cluster-token, so it uses etcd's default token, which many other"
                                 + " clusters also use",

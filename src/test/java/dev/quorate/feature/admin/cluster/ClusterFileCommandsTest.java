@@ -37,7 +37,7 @@ class ClusterFileCommandsTest {
 
     @Test
     void initWritesAFileOfFlagsThatOnlyItsOwnerReads() throws Exception {
-        FakeInvocation line = console.run(
+        FakeInvocation invocation = console.run(
                 "cluster",
                 "init",
                 "prod",
@@ -63,12 +63,12 @@ class ClusterFileCommandsTest {
         assertThat(spec.ssh().user()).contains("ann");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(console.file("prod"))))
                 .isEqualTo("rw-------");
-        assertThat(line.notes().getFirst()).isEqualTo("wrote " + console.file("prod"));
+        assertThat(invocation.notes().getFirst()).isEqualTo("wrote " + console.file("prod"));
     }
 
     @Test
     void initAsksAPersonForNameAndMembers() throws Exception {
-        FakeInvocation line = console.prepare("cluster", "init")
+        FakeInvocation invocation = console.prepare("cluster", "init")
                 .atTerminal()
                 .typing(
                         "",
@@ -79,12 +79,12 @@ class ClusterFileCommandsTest {
                         "etcd3,10.0.0.3",
                         "");
 
-        console.run(line);
+        console.run(invocation);
 
         assertThat(ClusterFile.load(console.file("prod")).members())
                 .extracting(NodeSpec::name)
                 .containsExactly("etcd1", "etcd2", "etcd3");
-        assertThat(line.notes())
+        assertThat(invocation.notes())
                 .contains(
                         "\"nonsense\" does not have the form \"NAME ADDRESS [HOST]\"",
                         "member etcd2 with address 10.0.0.2 was already entered; each member needs a unique name"
@@ -121,11 +121,11 @@ class ClusterFileCommandsTest {
 
     @Test
     void initPrintsWhereItIsToldTo() throws Exception {
-        FakeInvocation line = console.run("cluster", "init", "prod", "--like", "004", "--print");
+        FakeInvocation invocation = console.run("cluster", "init", "prod", "--like", "004", "--print");
         String file = console.file("prod").toString();
 
-        assertThat(line.written()).startsWith("# The cluster prod.\n").contains("form: flags");
-        assertThat(line.notes()).noneMatch(note -> note.contains(file));
+        assertThat(invocation.written()).startsWith("# The cluster prod.\n").contains("form: flags");
+        assertThat(invocation.notes()).noneMatch(note -> note.contains(file));
         assertThat(console.file("prod")).doesNotExist();
     }
 
@@ -155,11 +155,11 @@ class ClusterFileCommandsTest {
     void lintSaysWhereLikeACompilerAndFailsOnFaults() throws Exception {
         Path file =
                 Files.writeString(home.resolve("bad.yaml"), "name: x\nmembers:\n  - name: a\n    adress: 10.0.0.1\n");
-        FakeInvocation line = console.prepare("cluster", "lint", "--file", file.toString());
+        FakeInvocation invocation = console.prepare("cluster", "lint", "--file", file.toString());
 
-        assertThatThrownBy(() -> console.run(line)).hasMessage("2 findings in " + file + " must be fixed");
+        assertThatThrownBy(() -> console.run(invocation)).hasMessage("2 findings in " + file + " must be fixed");
 
-        assertThat(line.written()).isEqualTo("""
+        assertThat(invocation.written()).isEqualTo("""
             FILE:3:5: blocker: members[0].address is missing; add the address of the member, such as "address: 10.0.0.1"
             FILE:4:5: blocker: unknown setting members[0].adress; did you mean address?
             """.replace("FILE", file.toString()));
@@ -169,9 +169,9 @@ class ClusterFileCommandsTest {
     void lintIsContentWithWarnings() throws Exception {
         console.run("cluster", "init", "prod", "--like", "003");
 
-        FakeInvocation line = console.run(console.prepare(OutputFormat.JSON, "cluster", "lint", "prod"));
+        FakeInvocation invocation = console.run(console.prepare(OutputFormat.JSON, "cluster", "lint", "prod"));
 
-        assertThat(line.written()).contains("\"severity\":\"warning\",\"line\":8,\"column\":1");
+        assertThat(invocation.written()).contains("\"severity\":\"warning\",\"line\":8,\"column\":1");
     }
 
     @Test
@@ -198,9 +198,9 @@ class ClusterFileCommandsTest {
     void showsTheConfigurationOfAMemberAsItWillBeWritten() throws Exception {
         console.run("cluster", "init", "prod", "--like", "000");
 
-        FakeInvocation line = console.run("cluster", "show", "prod", "--member", "node-2");
+        FakeInvocation invocation = console.run("cluster", "show", "prod", "--member", "node-2");
 
-        assertThat(line.written().lines())
+        assertThat(invocation.written().lines())
                 .contains(
                         "ETCD_NAME=node-2",
                         "ETCD_INITIAL_CLUSTER="

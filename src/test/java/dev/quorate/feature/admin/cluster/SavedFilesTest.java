@@ -48,10 +48,10 @@ class SavedFilesTest {
 
     private FakeInvocation imported(Path source) throws Exception {
         var console = new ClusterConsole(home.resolve("home"));
-        FakeInvocation line = console.prepare("cluster", "import", "prod", source.toString(), "--force");
-        console.run(line);
+        FakeInvocation invocation = console.prepare("cluster", "import", "prod", source.toString(), "--force");
+        console.run(invocation);
         assertThat(ClusterFile.load(console.file("prod")).members()).containsExactly(NodeSpec.of("db1", "10.1.0.1"));
-        return line;
+        return invocation;
     }
 
     @ParameterizedTest
@@ -72,9 +72,11 @@ class SavedFilesTest {
 
     @Test
     void readsCommentsAfterValuesAsAShellDoesAndSaysSo() throws Exception {
-        FakeInvocation line = imported(Files.writeString(home.resolve("db.env"), VARIABLES.replace("\n", " # note\n")));
+        FakeInvocation invocation =
+                imported(Files.writeString(home.resolve("db.env"), VARIABLES.replace("\n", " # note\n")));
 
-        assertThat(line.notes()).anyMatch(note -> note.contains("read with shell syntax") && note.contains("line 1"));
+        assertThat(invocation.notes())
+                .anyMatch(note -> note.contains("read with shell syntax") && note.contains("line 1"));
     }
 
     @Test

@@ -77,10 +77,10 @@ class ContextCommandsTest {
 
     @Test
     void movesToAClusterThatAnswers() throws Exception {
-        FakeInvocation line = run("connect", "10.0.0.1:2379,10.0.0.2:2379", "10.0.0.3:2379");
+        FakeInvocation invocation = run("connect", "10.0.0.1:2379,10.0.0.2:2379", "10.0.0.3:2379");
 
         assertThat(sessions.standing().endpointList()).isEqualTo("10.0.0.1:2379,10.0.0.2:2379,10.0.0.3:2379");
-        assertThat(line.written()).isEqualTo("c1, 1 of 1 healthy, etcd 3.5.16, leader etcd1, quorum\n");
+        assertThat(invocation.written()).isEqualTo("c1, 1 of 1 healthy, etcd 3.5.16, leader etcd1, quorum\n");
         assertThat(contexts.names()).isEmpty();
     }
 
@@ -200,9 +200,9 @@ class ContextCommandsTest {
         run("use", "prod");
         run("set", "hex", "true");
 
-        FakeInvocation line = run("context", "explain");
+        FakeInvocation invocation = run("context", "explain");
 
-        assertThat(line.written())
+        assertThat(invocation.written())
                 .contains("endpoints, p:2379, context prod\n")
                 .contains("dial-timeout, 2s, default\n")
                 .contains("write-out, json, ETCDCTL_WRITE_OUT\n")
@@ -214,10 +214,10 @@ class ContextCommandsTest {
         save("prod", "p:2379");
         run("use", "prod");
 
-        FakeInvocation line = run("protect");
+        FakeInvocation invocation = run("protect");
         run("context", "save", "prod");
 
-        assertThat(line.notes()).containsExactly("prod is protected");
+        assertThat(invocation.notes()).containsExactly("prod is protected");
         assertThat(protection.of(sessions.standing())).isEqualTo(new State.Locked("prod"));
         assertThat(run("context", "show").written()).contains("protected, true\n");
     }
@@ -228,9 +228,9 @@ class ContextCommandsTest {
         run("use", "prod");
         run("protect");
 
-        FakeInvocation line = run("unlock", "15m", "INC-42:", "stale", "lock");
+        FakeInvocation invocation = run("unlock", "15m", "INC-42:", "stale", "lock");
 
-        assertThat(line.notes())
+        assertThat(invocation.notes())
                 .containsExactly("prod is unlocked until 2026-01-02T03:19:05Z, in this console or script only");
         assertThat(protection.of(sessions.standing())).isEqualTo(new State.Unlocked("prod", Duration.ofMinutes(15)));
         Protection later = new Protection(contexts, Clock.fixed(NOW.plus(Duration.ofMinutes(16)), ZoneOffset.UTC));
@@ -253,8 +253,8 @@ class ContextCommandsTest {
         assertThatThrownBy(() -> run("unprotect", "prod"))
                 .hasMessageContaining("confirmation is required, but there is no terminal");
         assertThat(contexts.isProtected("prod")).isTrue();
-        FakeInvocation line = line("unprotect", "prod").atTerminal().typing("prod");
-        line.command().handler().run(line);
+        FakeInvocation invocation = line("unprotect", "prod").atTerminal().typing("prod");
+        invocation.command().handler().run(invocation);
 
         assertThat(contexts.isProtected("prod")).isFalse();
     }
@@ -267,8 +267,9 @@ class ContextCommandsTest {
         assertThatThrownBy(() -> run("context", "delete", "prod"))
                 .hasMessageContaining("confirmation is required, but there is no terminal");
         assertThat(contexts.names()).containsExactly("prod");
-        FakeInvocation line = line("context", "delete", "prod").atTerminal().typing("prod");
-        line.command().handler().run(line);
+        FakeInvocation invocation =
+                line("context", "delete", "prod").atTerminal().typing("prod");
+        invocation.command().handler().run(invocation);
 
         assertThat(contexts.names()).isEmpty();
     }
@@ -356,9 +357,9 @@ class ContextCommandsTest {
     }
 
     private FakeInvocation run(String... words) throws Exception {
-        FakeInvocation line = line(words);
-        line.command().handler().run(line);
-        return line;
+        FakeInvocation invocation = line(words);
+        invocation.command().handler().run(invocation);
+        return invocation;
     }
 
     private FakeInvocation line(String... words) {

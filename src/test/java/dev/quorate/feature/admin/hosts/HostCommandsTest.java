@@ -38,9 +38,9 @@ class HostCommandsTest {
             members: [{name: one, address: 127.0.0.1}]
             service: {manager: process}
             """);
-        FakeInvocation line = new FakeInvocation(Lines.bind(commands(), "host", word), OutputFormat.SIMPLE);
+        FakeInvocation invocation = new FakeInvocation(Lines.bind(commands(), "host", word), OutputFormat.SIMPLE);
 
-        assertThatThrownBy(() -> line.command().handler().run(line))
+        assertThatThrownBy(() -> invocation.command().handler().run(invocation))
                 .hasMessage("one of lab is a process on this machine, not a host")
                 .extracting("failure.hint")
                 .isEqualTo("its files are in %1$s, and its log is %1$s/log".formatted(cluster.resolve("members/one")));
@@ -48,23 +48,25 @@ class HostCommandsTest {
 
     @Test
     void aRollingCommandStopsAtTheFirstHostOnWhichItFails() {
-        FakeInvocation line = on("--rolling");
+        FakeInvocation invocation = on("--rolling");
 
-        assertThatThrownBy(() ->
-                        exec(line, name -> new FakeHost(name).answering("cat f", name.equals("b") ? 3 : 0, "", "")))
+        assertThatThrownBy(() -> exec(
+                        invocation, name -> new FakeHost(name).answering("cat f", name.equals("b") ? 3 : 0, "", "")))
                 .hasMessageContaining("status 3 on b");
 
-        assertThat(line.written()).isEqualTo("=== a\n=== b (status 3)\n");
-        assertThat(line.notes()).containsExactly("running on a", "running on b", "the command was not run on c");
+        assertThat(invocation.written()).isEqualTo("=== a\n=== b (status 3)\n");
+        assertThat(invocation.notes()).containsExactly("running on a", "running on b", "the command was not run on c");
     }
 
     @Test
     void showsHowAHostDiffersFromMostOthers() throws Exception {
-        FakeInvocation line = on("--diff");
+        FakeInvocation invocation = on("--diff");
 
-        exec(line, name -> new FakeHost(name).answering("cat f", name.equals("a") ? "same\nodd\n" : "same\nusual\n"));
+        exec(
+                invocation,
+                name -> new FakeHost(name).answering("cat f", name.equals("a") ? "same\nodd\n" : "same\nusual\n"));
 
-        assertThat(line.written()).isEqualTo("=== b,c: reference\n=== a\n- usual\n+ odd\n");
+        assertThat(invocation.written()).isEqualTo("=== b,c: reference\n=== a\n- usual\n+ odd\n");
     }
 
     @Test
@@ -77,11 +79,13 @@ class HostCommandsTest {
         return new FakeInvocation(Lines.bind(commands(), "on", "a,b,c", flag, "cat", "f"), OutputFormat.SIMPLE);
     }
 
-    private static void exec(FakeInvocation line, Function<String, Host> hosts) throws InterruptedException {
-        new Exec(host -> hosts.apply(host.name()), line)
+    private static void exec(FakeInvocation invocation, Function<String, Host> hosts) throws InterruptedException {
+        new Exec(host -> hosts.apply(host.name()), invocation)
                 .run(
                         new HostCommandLine(List.of("cat", "f")),
-                        HostFlags.named(line).stream().map(SshSettings::of).toList());
+                        HostFlags.named(invocation).stream()
+                                .map(SshSettings::of)
+                                .toList());
     }
 
     private HostCommands commands() {

@@ -39,7 +39,7 @@ class JournalsIT {
     private Path home;
 
     private SshHosts connections;
-    private FakeInvocation line;
+    private FakeInvocation invocation;
 
     @BeforeAll
     static void boot() {
@@ -53,7 +53,7 @@ class JournalsIT {
                 .group("Hosts")
                 .effect(Effect.READS)
                 .runs(_ -> {});
-        line = new FakeInvocation(Lines.bind(List.of(logs), List.of("host", "logs")), OutputFormat.SIMPLE);
+        invocation = new FakeInvocation(Lines.bind(List.of(logs), List.of("host", "logs")), OutputFormat.SIMPLE);
     }
 
     @AfterEach
@@ -67,7 +67,7 @@ class JournalsIT {
                 .hasMessage("user ops is not allowed to read the journal on etcd1");
         assertThatThrownBy(() -> follow(host("etcd1", "ops")))
                 .hasMessage("user ops is not allowed to read the journal on etcd1");
-        assertThat(line.written()).isEmpty();
+        assertThat(invocation.written()).isEmpty();
     }
 
     /** journalctl opens that file and is silent about all others. */
@@ -84,22 +84,22 @@ class JournalsIT {
     void oneAmongSeveralHostsFailsTheLineAfterTheOthersAreShown() {
         assertThatThrownBy(() -> show(UNIT, host("etcd1", "root"), host("etcd2", "ops")))
                 .hasMessage("user ops is not allowed to read the journal on etcd2");
-        assertThat(line.written()).contains("etcd1").doesNotContain("etcd2");
+        assertThat(invocation.written()).contains("etcd1").doesNotContain("etcd2");
     }
 
     @Test
     void sudoShowsIt() throws Exception {
         show(UNIT, host("etcd1", "deploy").withSudo(Sudo.AUTO));
 
-        assertThat(line.written()).contains("etcd1");
-        assertThat(line.notes()).isEmpty();
+        assertThat(invocation.written()).contains("etcd1");
+        assertThat(invocation.notes()).isEmpty();
     }
 
     @Test
     void noEntriesAreSaidToBeNone() throws Exception {
         show("no-such-unit", host("etcd1", "root"));
 
-        assertThat(line.notes())
+        assertThat(invocation.notes())
                 .containsExactly("etcd1: the journal has no entries for no-such-unit, and systemd has no such unit");
     }
 
@@ -113,7 +113,7 @@ class JournalsIT {
     }
 
     private Journals journals(SshSettings... from) {
-        return new Journals(connections, line, List.of(from));
+        return new Journals(connections, invocation, List.of(from));
     }
 
     private static SshSettings host(String name, String user) {

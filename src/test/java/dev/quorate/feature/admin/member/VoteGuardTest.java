@@ -38,11 +38,11 @@ class VoteGuardTest {
 
     @Test
     void asksForTheNameOfAMemberThatIsToLeave() throws Exception {
-        FakeInvocation line = line().atTerminal().typing("etcd2");
+        FakeInvocation invocation = line().atTerminal().typing("etcd2");
 
-        guard().beforeRemoving(line, 2);
+        guard().beforeRemoving(invocation, 2);
 
-        assertThat(line.notes())
+        assertThat(invocation.notes())
                 .containsExactly(
                         "etcd2 will be permanently removed from the cluster. Afterwards, 1 of 2 voting members will be healthy (2 needed), so the cluster will have NO QUORUM.");
     }
@@ -79,48 +79,48 @@ class VoteGuardTest {
 
     @Test
     void changesNothingUnlessTheNameIsTyped() {
-        FakeInvocation line = line().atTerminal().typing("yes");
+        FakeInvocation invocation = line().atTerminal().typing("yes");
 
-        assertThatThrownBy(() -> guard().beforeRemoving(line, 2)).hasMessage("nothing was changed");
+        assertThatThrownBy(() -> guard().beforeRemoving(invocation, 2)).hasMessage("nothing was changed");
     }
 
     @Test
     void showsThatADeadMemberCanLeave() throws Exception {
-        FakeInvocation line = line().atTerminal().typing("etcd3");
+        FakeInvocation invocation = line().atTerminal().typing("etcd3");
 
-        guard().beforeRemoving(line, 3);
+        guard().beforeRemoving(invocation, 3);
 
-        assertThat(line.notes().getFirst())
+        assertThat(invocation.notes().getFirst())
                 .endsWith(
                         "2 of 2 voting members will be healthy (2 needed), so another failure would stop the cluster.");
     }
 
     @Test
     void showsThatALearnerCostsNoVote() throws Exception {
-        FakeInvocation line = line().atTerminal().typing("etcd4");
+        FakeInvocation invocation = line().atTerminal().typing("etcd4");
 
-        guard().beforeRemoving(line, 4);
+        guard().beforeRemoving(invocation, 4);
 
-        assertThat(line.notes().getFirst())
+        assertThat(invocation.notes().getFirst())
                 .endsWith(
                         "2 of 3 voting members will be healthy (2 needed), so another failure would stop the cluster.");
     }
 
     @Test
     void asksBeforeAnAddedVoterHaltsTheCluster() {
-        FakeInvocation line = line().atTerminal().typing("no");
+        FakeInvocation invocation = line().atTerminal().typing("no");
 
-        assertThatThrownBy(() -> guard().beforeAdding(line, "etcd5", false, ELSEWHERE))
+        assertThatThrownBy(() -> guard().beforeAdding(invocation, "etcd5", false, ELSEWHERE))
                 .hasMessage("nothing was changed");
-        assertThat(line.notes().getFirst())
+        assertThat(invocation.notes().getFirst())
                 .contains("2 of 4 voting members will be healthy (3 needed), so the cluster will have NO QUORUM");
     }
 
     @Test
     void letsALearnerIn() {
-        FakeInvocation line = line().atTerminal();
+        FakeInvocation invocation = line().atTerminal();
 
-        assertThatCode(() -> guard().beforeAdding(line, "etcd5", true, ELSEWHERE))
+        assertThatCode(() -> guard().beforeAdding(invocation, "etcd5", true, ELSEWHERE))
                 .doesNotThrowAnyException();
     }
 
@@ -141,20 +141,21 @@ class VoteGuardTest {
 
     @Test
     void asksForTheNameOfAMemberWhoseUrlsChange() throws Exception {
-        FakeInvocation line = line().atTerminal().typing("etcd2");
+        FakeInvocation invocation = line().atTerminal().typing("etcd2");
 
-        guard().beforeUpdating(line, 2, ELSEWHERE);
+        guard().beforeUpdating(invocation, 2, ELSEWHERE);
 
-        assertThat(line.notes())
+        assertThat(invocation.notes())
                 .containsExactly(
                         "The other members will connect to etcd2 at http://elsewhere:2380. Until it responds at that address, 1 of 3 voting members will be healthy (2 needed), so the cluster will have NO QUORUM.");
     }
 
     @Test
     void leavesUrlsAloneUnlessTheNameIsTyped() {
-        FakeInvocation line = line().atTerminal().typing("y");
+        FakeInvocation invocation = line().atTerminal().typing("y");
 
-        assertThatThrownBy(() -> guard().beforeUpdating(line, 2, ELSEWHERE)).hasMessage("nothing was changed");
+        assertThatThrownBy(() -> guard().beforeUpdating(invocation, 2, ELSEWHERE))
+                .hasMessage("nothing was changed");
     }
 
     @Test

@@ -30,7 +30,7 @@ class ConfigurationVersionTest {
     }
 
     private static String lint(PkiConsole console, Path file, String version) {
-        FakeInvocation line = console.line("pki", "lint", "--config", file.toString(), "--etcd-version", version);
-        return console.run(line).written();
+        FakeInvocation invocation = console.line("pki", "lint", "--config", file.toString(), "--etcd-version", version);
+        return console.run(invocation).written();
     }
 }

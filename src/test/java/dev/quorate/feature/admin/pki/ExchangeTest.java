@@ -241,10 +241,10 @@ class ExchangeTest {
                  "names": [{"C": "US", "L": "CA", "ST": "San Francisco"}]}
                 """);
 
-        FakeInvocation line =
+        FakeInvocation invocation =
                 console.run("pki", "issue", "client", "--profile", "client", "--from", request.toString());
 
-        assertThat(line.notes())
+        assertThat(invocation.notes())
                 .contains("hosts has an empty entry, which is skipped (cfssl would write it into the certificate)");
         assertThat(OpenSsl.field(console.file("client.crt"), "Subject"))
                 .isEqualTo("C = US, ST = San Francisco, L = CA, CN = client");
@@ -258,9 +258,9 @@ class ExchangeTest {
 
         Path file = write(
                 "a.json", "\ufeff{\"CN\": \"a\", \"hosts\": [\"a\"], \"host\": [\"b\"], \"ca\": {\"expiry\": \"1h\"}}");
-        FakeInvocation line = console.run("pki", "issue", "a", "--profile", "peer", "--from", file.toString());
+        FakeInvocation invocation = console.run("pki", "issue", "a", "--profile", "peer", "--from", file.toString());
 
-        assertThat(line.notes())
+        assertThat(invocation.notes())
                 .containsExactly(
                         "unknown field \"host\" is ignored",
                         "the settings under \"ca\" are ignored; use the flags --days and --path-length of pki init instead");

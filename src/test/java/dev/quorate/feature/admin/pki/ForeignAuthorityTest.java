@@ -107,10 +107,10 @@ class ForeignAuthorityTest {
         versionOne("old");
         assertThat(OpenSsl.text(home.resolve("old.crt"))).contains("Version: 1");
 
-        FakeInvocation line = console.run("pki", "import", file("old.crt"), file("old.key"));
+        FakeInvocation invocation = console.run("pki", "import", file("old.crt"), file("old.key"));
         console.run("pki", "issue", "--client", "root");
 
-        assertThat(line.notes())
+        assertThat(invocation.notes())
                 .anyMatch(note ->
                         note.startsWith("old.crt is an X.509 version 1 CA certificate, which cannot include CA:TRUE"));
         assertThat(console.run("pki", "list").written())
@@ -137,10 +137,10 @@ class ForeignAuthorityTest {
     void ofAnIntermediateOneTheChainIsKeptAndSentAndTheRootIsNamed() throws IOException {
         chain();
 
-        FakeInvocation line = console.run("pki", "import", file("chain.crt"), file("middle.key"));
+        FakeInvocation invocation = console.run("pki", "import", file("chain.crt"), file("middle.key"));
         console.run("pki", "issue", "--client", "root");
 
-        assertThat(line.notes()).contains("this is an intermediate CA, so clients must trust CN=top");
+        assertThat(invocation.notes()).contains("this is an intermediate CA, so clients must trust CN=top");
         assertThat(PemFiles.certificates(console.file("chain.crt"))).hasSize(2);
         assertThat(PemFiles.certificates(console.file("root.crt")))
                 .extracting(each -> each.subject().toString())

@@ -196,9 +196,9 @@ class ForeignFilesTest {
                 home.resolve("bundle.pem"),
                 Files.readString(home.resolve("bad.pem")) + Files.readString(home.resolve("ca.pem")));
 
-        FakeInvocation line = console.run("pki", "import", bundle.toString(), path("bad-key.pem"));
+        FakeInvocation invocation = console.run("pki", "import", bundle.toString(), path("bad-key.pem"));
 
-        assertThat(line.notes())
+        assertThat(invocation.notes())
                 .contains(
                         bundle + " contains 2 certificates; all of them are kept, and CN=bad is used for signing",
                         "bundle.pem has a key of only 1024 bits");

@@ -49,13 +49,13 @@ class LintTest {
 
     /** What is printed, whether all is well or not. */
     private String lint(String... flags) {
-        FakeInvocation line = lintLine(flags);
+        FakeInvocation invocation = lintLine(flags);
         try {
-            console.run(line);
+            console.run(invocation);
         } catch (dev.quorate.base.failure.OperatorException e) {
             assertThat(e).hasMessageEndingWith("must be fixed");
         }
-        return line.written();
+        return invocation.written();
     }
 
     private FakeInvocation lintLine(String... flags) {
@@ -215,11 +215,11 @@ class LintTest {
         console.run("pki", "init", "--key-type", "ec-p256");
         console.run("pki", "issue", "--key-type", "ec-p256", "--key-encoding", "pkcs8");
 
-        FakeInvocation line = lintLine("--offline");
-        console.run(line);
+        FakeInvocation invocation = lintLine("--offline");
+        console.run(invocation);
 
-        assertThat(line.written()).doesNotContain("blocker", "NO,");
-        assertThat(line.written().lines().filter(each -> each.contains(", yes")))
+        assertThat(invocation.written()).doesNotContain("blocker", "NO,");
+        assertThat(invocation.written().lines().filter(each -> each.contains(", yes")))
                 .isNotEmpty();
     }
 
@@ -294,11 +294,11 @@ class LintTest {
         console.run("pki", "init");
         PkiConsole before =
                 new PkiConsole(home, Clock.fixed(Instant.now().minus(Duration.ofMinutes(10)), ZoneOffset.UTC));
-        FakeInvocation line = before.line("pki", "lint", "--offline");
+        FakeInvocation invocation = before.line("pki", "lint", "--offline");
 
-        assertThatThrownBy(() -> before.run(line)).hasMessageEndingWith("must be fixed");
+        assertThatThrownBy(() -> before.run(invocation)).hasMessageEndingWith("must be fixed");
 
-        assertThat(line.written())
+        assertThat(invocation.written())
                 .contains("warning: the clock of this machine shows ")
                 .contains("blocker: ca is not valid until ");
     }

@@ -333,11 +333,11 @@ class PkiCommandsTest {
         console.run("pki", "init");
         console.run("pki", "issue", "--mode", "per-member", "--member", "etcd1=10.0.0.1");
         Files.setPosixFilePermissions(console.file("etcd1-peer.key"), PosixFilePermissions.fromString("rw-r--r--"));
-        FakeInvocation line = console.line("pki", "lint", "--member", "etcd1=10.0.0.1,10.0.0.9");
+        FakeInvocation invocation = console.line("pki", "lint", "--member", "etcd1=10.0.0.1,10.0.0.9");
 
-        assertThatThrownBy(() -> console.run(line)).hasMessage("2 findings must be fixed");
+        assertThatThrownBy(() -> console.run(invocation)).hasMessage("2 findings must be fixed");
 
-        assertThat(line.written())
+        assertThat(invocation.written())
                 .contains("etcd1, 10.0.0.1, name, etcd1-server, yes, etcd1-peer, yes\n")
                 .contains("etcd1, 10.0.0.9, name, etcd1-server, NO, etcd1-peer, NO\n")
                 .contains("blocker: etcd1-server does not include the name 10.0.0.9 of etcd1")
@@ -351,11 +351,11 @@ class PkiCommandsTest {
         console.run("pki", "issue", "--client", "a,b");
         Files.copy(console.file("b.key"), console.file("a.key"), java.nio.file.StandardCopyOption.REPLACE_EXISTING);
         console.run("pki", "init", "--replace", "--subject", "CN=other CA");
-        FakeInvocation line = console.line("pki", "lint");
+        FakeInvocation invocation = console.line("pki", "lint");
 
-        assertThatThrownBy(() -> console.run(line)).isInstanceOf(OperatorException.class);
+        assertThatThrownBy(() -> console.run(invocation)).isInstanceOf(OperatorException.class);
 
-        assertThat(line.written())
+        assertThat(invocation.written())
                 .contains("blocker: " + console.file("a.key")
                         + " is not the key of a; renew the certificate with a new key: pki renew --new-key a")
                 .contains("blocker: b was signed by CN=etcd CA, not by the CA");

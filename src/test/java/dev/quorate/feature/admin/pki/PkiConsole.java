@@ -51,7 +51,7 @@ final class PkiConsole {
                 new Stores(sessions, new StateDirectory(home), clock),
                 new KnownMembers(sessions, new Connections(sessions, clients)),
                 new Passphrases(Map.of("CA_PASSPHRASE", "correct horse"), new AuthorityKeyring(clock)),
-                (line, _) -> line.note("installed"),
+                (invocation, _) -> invocation.note("installed"),
                 () -> {
                     throw new AssertionError("no static pods in this test");
                 });
@@ -86,10 +86,10 @@ final class PkiConsole {
         return run(line(words));
     }
 
-    FakeInvocation run(FakeInvocation line) {
+    FakeInvocation run(FakeInvocation invocation) {
         try {
-            line.command().handler().run(line);
-            return line;
+            invocation.command().handler().run(invocation);
+            return invocation;
         } catch (RuntimeException e) {
             throw e;
         } catch (Exception e) {

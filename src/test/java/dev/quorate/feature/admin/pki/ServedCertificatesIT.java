@@ -36,13 +36,13 @@ class ServedCertificatesIT {
         }
     }
 
-    private static List<Served> rows(FakeInvocation line) {
-        return line.written().lines().map(Served::new).toList();
+    private static List<Served> rows(FakeInvocation invocation) {
+        return invocation.written().lines().map(Served::new).toList();
     }
 
-    private static void assertServes(FakeInvocation line, EtcdCluster etcd, EtcdServer member) {
+    private static void assertServes(FakeInvocation invocation, EtcdCluster etcd, EtcdServer member) {
         TestCertificates certificates = etcd.certificates();
-        assertThat(rows(line))
+        assertThat(rows(invocation))
                 .anyMatch(row -> row.is(member, "server", certificates.server(), member.authority()))
                 .anyMatch(row -> row.is(member, "peer", certificates.peer(), member.peerAuthority()));
     }
@@ -54,11 +54,11 @@ class ServedCertificatesIT {
                 EtcdCluster.of(version).members(3).mutualTls().peerTls().start()) {
             PkiConsole console = new PkiConsole(home, Clock.systemUTC(), etcd.settings(), new GrpcClients());
 
-            FakeInvocation line = console.run("pki", "list", "--served");
+            FakeInvocation invocation = console.run("pki", "list", "--served");
 
-            assertThat(rows(line)).hasSize(6);
-            etcd.servers().forEach(member -> assertServes(line, etcd, member));
-            assertThat(line.notes()).isEmpty();
+            assertThat(rows(invocation)).hasSize(6);
+            etcd.servers().forEach(member -> assertServes(invocation, etcd, member));
+            assertThat(invocation.notes()).isEmpty();
         }
     }
 
@@ -75,15 +75,15 @@ class ServedCertificatesIT {
             etcd.server(1).freeze();
             Instant begin = Instant.now();
 
-            FakeInvocation line = console.run("pki", "list", "--served");
+            FakeInvocation invocation = console.run("pki", "list", "--served");
 
             TimeBounds.measure(
                     "`pki list --served` without a quorum",
                     Duration.between(begin, Instant.now()),
                     Duration.ofSeconds(15));
-            assertThat(rows(line)).hasSize(2);
-            assertServes(line, etcd, etcd.server(2));
-            assertThat(line.notes())
+            assertThat(rows(invocation)).hasSize(2);
+            assertServes(invocation, etcd, etcd.server(2));
+            assertThat(invocation.notes())
                     .hasSize(4)
                     .anyMatch(note -> note.startsWith(
                             "cannot get a certificate from " + etcd.server(0).authority()))
@@ -102,9 +102,9 @@ class ServedCertificatesIT {
             PkiConsole console = new PkiConsole(
                     home, Clock.systemUTC(), etcd.endpoints().getFirst().text());
 
-            FakeInvocation line = console.run("pki", "list", "--served");
+            FakeInvocation invocation = console.run("pki", "list", "--served");
 
-            assertThat(line.written().lines())
+            assertThat(invocation.written().lines())
                     .singleElement()
                     .asString()
                     .contains(
@@ -112,7 +112,10 @@ class ServedCertificatesIT {
                             server.serialText(),
                             "valid",
                             etcd.server(0).authority());
-            assertThat(line.notes()).singleElement().asString().startsWith("cannot get a certificate from 127.0.0.1:");
+            assertThat(invocation.notes())
+                    .singleElement()
+                    .asString()
+                    .startsWith("cannot get a certificate from 127.0.0.1:");
         }
     }
 
@@ -125,10 +128,10 @@ class ServedCertificatesIT {
             PkiConsole console = new PkiConsole(home, Clock.systemUTC(), etcd.settings(), new GrpcClients());
             console.run("pki", "init", "--subject", authority.subject().toString());
 
-            FakeInvocation line = console.run("pki", "list", "--served");
+            FakeInvocation invocation = console.run("pki", "list", "--served");
 
-            assertThat(line.written().lines()).hasSize(2).allMatch(row -> row.contains(", of another CA, "));
-            assertThat(line.notes())
+            assertThat(invocation.written().lines()).hasSize(2).allMatch(row -> row.contains(", of another CA, "));
+            assertThat(invocation.notes())
                     .hasSize(2)
                     .allMatch(note -> note.endsWith("); its issuer is a different CA with the same name"));
 

@@ -104,8 +104,8 @@ class CompactionIT {
     }
 
     private static FakeInvocation run(KvCommands commands, String... words) throws Exception {
-        FakeInvocation line = new FakeInvocation(Lines.bind(commands, words), OutputFormat.SIMPLE);
-        line.command().handler().run(line);
-        return line;
+        FakeInvocation invocation = new FakeInvocation(Lines.bind(commands, words), OutputFormat.SIMPLE);
+        invocation.command().handler().run(invocation);
+        return invocation;
     }
 }

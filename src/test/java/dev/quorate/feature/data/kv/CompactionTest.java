@@ -17,7 +17,7 @@ class CompactionTest {
     private static final CommandSpec COMMAND = CommandSpec.named("compaction", "Compacts")
             .arguments(Compaction.REVISION)
             .flags(Compaction.KEEP, Compaction.OLDER, Compaction.PHYSICAL)
-            .runs(line -> {});
+            .runs(invocation -> {});
 
     @ParameterizedTest
     @CsvSource({

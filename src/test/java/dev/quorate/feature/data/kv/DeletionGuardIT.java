@@ -76,21 +76,21 @@ class DeletionGuardIT {
 
     @Test
     void showsWhatAPrefixTakesAndAsks() throws Exception {
-        FakeInvocation line = delete("del", "/a/", "--prefix").typing("yes");
+        FakeInvocation invocation = delete("del", "/a/", "--prefix").typing("yes");
 
-        run(line);
+        run(invocation);
 
-        assertThat(line.notes()).containsExactly("3 keys will be deleted, from \"/a/1\" to \"/a/3\"");
-        assertThat(line.written()).isEqualTo("3\n");
+        assertThat(invocation.notes()).containsExactly("3 keys will be deleted, from \"/a/1\" to \"/a/3\"");
+        assertThat(invocation.written()).isEqualTo("3\n");
     }
 
     @Test
     void aNoLeavesEverything() {
-        FakeInvocation line = delete("del", "/a/1", "/a/3", "--range").typing("no");
+        FakeInvocation invocation = delete("del", "/a/1", "/a/3", "--range").typing("no");
 
-        assertThatThrownBy(() -> run(line)).hasMessage("nothing was changed");
+        assertThatThrownBy(() -> run(invocation)).hasMessage("nothing was changed");
 
-        assertThat(line.notes()).containsExactly("2 keys will be deleted, from \"/a/1\" to \"/a/2\"");
+        assertThat(invocation.notes()).containsExactly("2 keys will be deleted, from \"/a/1\" to \"/a/2\"");
         assertThat(keys()).isEqualTo(4);
     }
 
@@ -214,11 +214,11 @@ class DeletionGuardIT {
     @Test
     void showsAKeyThatCannotBeSeenAsTheLineWritesIt() throws Exception {
         client().keys().put(PutRequest.of(Bytes.wrap(new byte[] {'/', 'a', '/', 0x1b, (byte) 0xfd}), Bytes.EMPTY));
-        FakeInvocation line = line("del", "/a/", "--prefix").asDryRun();
+        FakeInvocation invocation = line("del", "/a/", "--prefix").asDryRun();
 
-        run(line);
+        run(invocation);
 
-        assertThat(line.written()).isEqualTo("4 keys would be deleted, from $'/a/\\x1b\\xfd' to \"/a/3\"\n");
+        assertThat(invocation.written()).isEqualTo("4 keys would be deleted, from $'/a/\\x1b\\xfd' to \"/a/3\"\n");
     }
 
     private void stand(Optional<String> context, boolean readOnly) {
@@ -255,8 +255,8 @@ class DeletionGuardIT {
         return new FakeInvocation(Lines.bind(commands(), words), OutputFormat.SIMPLE);
     }
 
-    private static void run(FakeInvocation line) throws Exception {
-        line.command().handler().run(line);
+    private static void run(FakeInvocation invocation) throws Exception {
+        invocation.command().handler().run(invocation);
     }
 
     private EtcdClient client() {

@@ -33,10 +33,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Words become requests, or are refused before there is one. */
 class KvLinesTest {
 
-    private static final CommandSpec GET = GetArguments.declaration().runs(line -> {});
-    private static final CommandSpec PUT = PutArguments.declaration().runs(line -> {});
-    private static final CommandSpec DELETE = DeleteArguments.declaration().runs(line -> {});
-    private static final CommandSpec TXN = TxnArguments.declaration().runs(line -> {});
+    private static final CommandSpec GET = GetArguments.declaration().runs(invocation -> {});
+    private static final CommandSpec PUT = PutArguments.declaration().runs(invocation -> {});
+    private static final CommandSpec DELETE = DeleteArguments.declaration().runs(invocation -> {});
+    private static final CommandSpec TXN = TxnArguments.declaration().runs(invocation -> {});
 
     @Test
     void getsOneKey() {
@@ -95,10 +95,10 @@ class KvLinesTest {
 
     @Test
     void refusesBareValuesInOtherFormats() {
-        Values line = bind("get a --print-value-only");
+        Values values = bind("get a --print-value-only");
 
-        assertThat(GetArguments.lines(line, OutputFormat.SIMPLE)).isEqualTo(RangeView.Lines.VALUES);
-        assertThatThrownBy(() -> GetArguments.lines(line, OutputFormat.JSON))
+        assertThat(GetArguments.lines(values, OutputFormat.SIMPLE)).isEqualTo(RangeView.Lines.VALUES);
+        assertThatThrownBy(() -> GetArguments.lines(values, OutputFormat.JSON))
                 .hasMessage("--print-value-only works only with the simple output format");
     }
 
@@ -141,10 +141,10 @@ class KvLinesTest {
 
     @Test
     void readsATransaction() {
-        var line =
+        var invocation =
                 txn("ver(\"k\") > \"0\"", "", "put k \"a b\" --prev-kv", "get 'k' --limit 2", "", "del k --prefix", "");
 
-        TxnRequest request = TxnArguments.request(line);
+        TxnRequest request = TxnArguments.request(invocation);
 
         assertThat(request.compares())
                 .containsExactly(
@@ -170,9 +170,9 @@ class KvLinesTest {
     @ParameterizedTest
     @ValueSource(strings = {"put", "put k", "get", "watch k", "lease list", "put k v --nope", "put k \"\\q\""})
     void refusesWhatIsNoRequest(String request) {
-        var line = txn("", request, "", "");
+        var invocation = txn("", request, "", "");
 
-        assertThatThrownBy(() -> TxnArguments.request(line)).isInstanceOf(OperatorException.class);
+        assertThatThrownBy(() -> TxnArguments.request(invocation)).isInstanceOf(OperatorException.class);
     }
 
     @Test

@@ -55,9 +55,9 @@ class MirrorRequestTest {
 
     @Test
     void refusesAContradiction() {
-        Values line = bound("make-mirror there --dest-prefix=a --no-dest-prefix");
+        Values values = bound("make-mirror there --dest-prefix=a --no-dest-prefix");
 
-        assertThatThrownBy(() -> MirrorArguments.request(line)).hasMessageContaining("cannot be used together");
+        assertThatThrownBy(() -> MirrorArguments.request(values)).hasMessageContaining("cannot be used together");
     }
 
     @Test

@@ -28,8 +28,8 @@ class SingleWatchTest {
                 Lines.bind(List.of(WatchArguments.declaration().runs(_ -> {})), List.of(words)), OutputFormat.AUTO);
     }
 
-    private void run(FakeInvocation line) throws InterruptedException {
-        new SingleWatch(line, this::compactedAtForty, WatchArguments.of(line, Map.of())).run();
+    private void run(FakeInvocation invocation) throws InterruptedException {
+        new SingleWatch(invocation, this::compactedAtForty, WatchArguments.of(invocation, Map.of())).run();
     }
 
     private Watches.Watch compactedAtForty(WatchRequest request, Consumer<WatchResponse> listener) {
@@ -50,21 +50,21 @@ class SingleWatchTest {
 
     @Test
     void announcesAGapWithBothRevisionsAndContinuesForAnOperator() throws Exception {
-        FakeInvocation line = line("watch", "k").atTerminal();
+        FakeInvocation invocation = line("watch", "k").atTerminal();
 
-        run(line);
+        run(invocation);
 
-        assertThat(line.notes()).startsWith(GAP);
+        assertThat(invocation.notes()).startsWith(GAP);
         assertThat(starts).containsExactly(0L, 40L);
     }
 
     @Test
     void endsAtAGapForAProgram() throws Exception {
-        FakeInvocation line = line("watch", "k");
+        FakeInvocation invocation = line("watch", "k");
 
-        run(line);
+        run(invocation);
 
-        assertThat(line.notes()).startsWith(GAP);
+        assertThat(invocation.notes()).startsWith(GAP);
         assertThat(starts).containsExactly(0L);
     }
 

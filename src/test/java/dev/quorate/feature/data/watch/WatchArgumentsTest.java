@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class WatchArgumentsTest {
 
-    private static final CommandSpec WATCH = WatchArguments.declaration().runs(line -> {});
+    private static final CommandSpec WATCH = WatchArguments.declaration().runs(invocation -> {});
 
     @Test
     void watchesKeysRangesAndPrefixes() {

@@ -26,48 +26,48 @@ class WatchConsoleTest {
     private static final ResponseHeader HEADER = new ResponseHeader(1, 2, 9, 3);
 
     private final ScriptedWatches watches = new ScriptedWatches();
-    private final FakeInvocation line = new FakeInvocation(
+    private final FakeInvocation invocation = new FakeInvocation(
             Lines.bind(List.of(WatchArguments.declaration().runs(bound -> {})), List.of("watch", "-i")),
             OutputFormat.SIMPLE);
 
     @Test
     void runsSeveralWatchesAndWritesWhatTheySay() {
-        line.typing("watch foo", "watch 'bar' --prefix");
+        invocation.typing("watch foo", "watch 'bar' --prefix");
 
         runToTheEnd();
 
         assertThat(watches.opened).hasSize(2);
-        assertThat(line.written()).isEqualTo("PUT\nfoo\nv\nPUT\nbar\nv\n");
-        assertThat(line.notes()).containsExactly("watch 1 is watching foo", "watch 2 is watching bar");
+        assertThat(invocation.written()).isEqualTo("PUT\nfoo\nv\nPUT\nbar\nv\n");
+        assertThat(invocation.notes()).containsExactly("watch 1 is watching foo", "watch 2 is watching bar");
         assertThat(watches.closed).containsExactly("foo", "bar");
     }
 
     @Test
     void asksEveryWatchForItsProgress() {
-        line.typing("watch foo", "watch bar", "progress");
+        invocation.typing("watch foo", "watch bar", "progress");
 
         runToTheEnd();
 
-        assertThat(line.written()).endsWith("progress notify: 9\nprogress notify: 9\n");
+        assertThat(invocation.written()).endsWith("progress notify: 9\nprogress notify: 9\n");
     }
 
     @Test
     void cancelsOneWatch() {
-        line.typing("watch foo", "watch bar", "cancel 1", "progress");
+        invocation.typing("watch foo", "watch bar", "cancel 1", "progress");
 
         runToTheEnd();
 
         assertThat(watches.closed).containsExactly("foo", "bar");
-        assertThat(line.written()).endsWith("v\nprogress notify: 9\n");
+        assertThat(invocation.written()).endsWith("v\nprogress notify: 9\n");
     }
 
     @Test
     void tellsAWrongLineAndGoesOn() {
-        line.typing("wtch foo", "", "watch", "watch a b --prefix", "cancel 7", "watch foo");
+        invocation.typing("wtch foo", "", "watch", "watch a b --prefix", "cancel 7", "watch foo");
 
         runToTheEnd();
 
-        assertThat(line.notes())
+        assertThat(invocation.notes())
                 .containsExactly(
                         "invalid command \"wtch foo\": type watch KEY, progress or cancel ID",
                         "invalid command \"\": type watch KEY, progress or cancel ID",
@@ -78,7 +78,7 @@ class WatchConsoleTest {
     }
 
     private void runToTheEnd() {
-        try (var console = new WatchConsole(line, Map.of(), watches)) {
+        try (var console = new WatchConsole(invocation, Map.of(), watches)) {
             assertThatThrownBy(console::run).isInstanceOf(EndOfInputException.class);
         }
     }

@@ -71,15 +71,15 @@ class CheckIT {
 
     @Test
     void measuresWritesAndTakesItsKeysAway() throws Exception {
-        FakeInvocation line = line("check", "perf", "--auto-compact", "--auto-defrag");
+        FakeInvocation invocation = line("check", "perf", "--auto-compact", "--auto-defrag");
 
         try {
-            run(line, Duration.ofSeconds(2));
+            run(invocation, Duration.ofSeconds(2));
         } catch (OperatorException e) {
             assertThat(e).hasMessage("the cluster did not pass the check");
         }
 
-        assertThat(line.written())
+        assertThat(invocation.written())
                 .contains("Compacted with revision ")
                 .contains("Defragmented \"" + etcd.endpoints().getFirst() + "\"\n")
                 .containsPattern("Throughput (is|too low:) \\d+ writes/s\n")
@@ -89,11 +89,11 @@ class CheckIT {
 
     @Test
     void tellsTheMemoryThatKeysTake() throws Exception {
-        FakeInvocation line = line("check", "datascale", "--load=small", "--prefix=scale/");
+        FakeInvocation invocation = line("check", "datascale", "--load=small", "--prefix=scale/");
 
-        run(line, Duration.ZERO);
+        run(invocation, Duration.ZERO);
 
-        assertThat(line.written())
+        assertThat(invocation.written())
                 .startsWith("Start data scale check for work load [10000 key-value pairs, 1024 bytes per key-value,"
                         + " 50 concurrent clients].\nPASS: Approximate system memory used : ")
                 .endsWith(" MB.\n");
@@ -102,11 +102,11 @@ class CheckIT {
 
     @Test
     void takesItsKeysAwayWhenItIsInterrupted() throws Exception {
-        FakeInvocation line = line("check", "perf", "--prefix=perf/");
+        FakeInvocation invocation = line("check", "perf", "--prefix=perf/");
         List<Throwable> thrown = new ArrayList<>();
         Thread thread = Thread.ofPlatform().start(() -> {
             try {
-                run(line, Duration.ofSeconds(60));
+                run(invocation, Duration.ofSeconds(60));
             } catch (Exception e) {
                 thrown.add(e);
             }
@@ -124,9 +124,9 @@ class CheckIT {
     @ValueSource(strings = {"perf", "datascale --load=medium"})
     void aJobShowsHowMuchTimeIsLeft(String check) throws Exception {
         JobScope job = new JobScope(Clock.systemUTC(), Clock.systemUTC());
-        FakeInvocation line = line(("check " + check).split(" "));
-        Thread thread =
-                Thread.ofPlatform().start(() -> job.run(() -> catchThrowable(() -> run(line, Duration.ofMinutes(1)))));
+        FakeInvocation invocation = line(("check " + check).split(" "));
+        Thread thread = Thread.ofPlatform()
+                .start(() -> job.run(() -> catchThrowable(() -> run(invocation, Duration.ofMinutes(1)))));
 
         boolean estimated = new Polling(Sleeper.real(), Duration.ofMinutes(1), Duration.ofMillis(20))
                 .until(() -> job.progress().flatMap(JobProgress::left).isPresent());
@@ -157,14 +157,14 @@ class CheckIT {
         return new FakeInvocation(Lines.bind(commands(Duration.ZERO), words), OutputFormat.SIMPLE);
     }
 
-    private void run(FakeInvocation line, Duration duration) throws Exception {
-        String words = line.command().words();
+    private void run(FakeInvocation invocation, Duration duration) throws Exception {
+        String words = invocation.command().words();
         commands(duration).commands().stream()
                 .filter(spec -> spec.words().equals(words))
                 .findFirst()
                 .orElseThrow()
                 .handler()
-                .run(line);
+                .run(invocation);
     }
 
     private CheckCommands commands(Duration duration) {

@@ -50,9 +50,9 @@ final class SandboxConsole {
         return run(prepare(words));
     }
 
-    FakeInvocation run(FakeInvocation line) throws Exception {
-        line.command().handler().run(line);
-        return line;
+    FakeInvocation run(FakeInvocation invocation) throws Exception {
+        invocation.command().handler().run(invocation);
+        return invocation;
     }
 
     Sandbox sandbox() {

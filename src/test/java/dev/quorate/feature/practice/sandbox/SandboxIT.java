@@ -182,9 +182,9 @@ class SandboxIT {
 
     @Test
     void aDryRunChangesNothing() throws Exception {
-        FakeInvocation line = console.run(console.prepare("sandbox", "up").asDryRun());
+        FakeInvocation invocation = console.run(console.prepare("sandbox", "up").asDryRun());
 
-        assertThat(line.written()).contains("Start etcd1, etcd2 and etcd3 (stopped).");
+        assertThat(invocation.written()).contains("Start etcd1, etcd2 and etcd3 (stopped).");
         assertThat(home).isEmptyDirectory();
     }
 
@@ -195,11 +195,11 @@ class SandboxIT {
         Files.delete(directory.resolve("cluster.yaml"));
         Files.delete(directory.resolve("journal/joined"));
 
-        FakeInvocation line = console.run("sandbox", "up", "--members", "1");
+        FakeInvocation invocation = console.run("sandbox", "up", "--members", "1");
 
         assertThat(leaderKnown()).isTrue();
         Path data = directory.resolve("members/etcd1/var/lib/etcd");
-        assertThat(line.notes())
+        assertThat(invocation.notes())
                 .anyMatch(note -> note.startsWith("etcd1: " + data + " was moved to " + data + ".parked-"));
     }
 
@@ -216,9 +216,9 @@ class SandboxIT {
         beEarlier(port, true);
         assertThat(console.pids()).isEqualTo(pids);
 
-        FakeInvocation line = console.run("sandbox", "up");
+        FakeInvocation invocation = console.run("sandbox", "up");
 
-        assertThat(line.notes())
+        assertThat(invocation.notes())
                 .contains("the sandbox now has a cluster file like any other cluster: "
                         + directory.resolve("cluster.yaml"));
         assertThat(directory.resolve("members/etcd1/data/member")).isDirectory();

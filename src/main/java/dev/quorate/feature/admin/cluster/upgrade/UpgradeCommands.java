@@ -51,7 +51,7 @@ public record UpgradeCommands(
                             Examples:
                               cluster upgrade 3.6.16 prod
                               cluster upgrade 3.7 prod --dry-run""")
-                        .runs(line -> change(line, Direction.UP)),
+                        .runs(invocation -> change(invocation, Direction.UP)),
                 command(Direction.DOWN, "Downgrades a cluster to an older version of etcd, one member at a time")
                         .details("""
                             etcd can be downgraded by only one minor version at a time: from 3.7 to 3.6, and from 3.6 to 3.5. The downgrade is enabled first, and every member converts its data to the older storage format before any binary is replaced. If an upgrade is unfinished, the members are only restarted with the old version.
@@ -60,7 +60,7 @@ public record UpgradeCommands(
 
                             Example:
                               cluster downgrade 3.5.33 prod""")
-                        .runs(line -> change(line, Direction.DOWN)));
+                        .runs(invocation -> change(invocation, Direction.DOWN)));
     }
 
     private CommandSpec.Builder command(Direction direction, String summary) {
@@ -74,13 +74,16 @@ public record UpgradeCommands(
                 .flags(SudoFlags.FILE, SudoFlags.ENVIRONMENT, PlanHash.APPROVE);
     }
 
-    private void change(Invocation line, Direction direction) throws Exception {
-        EtcdVersion target = UpgradePath.version(line.get(VERSION));
+    private void change(Invocation invocation, Direction direction) throws Exception {
+        EtcdVersion target = UpgradePath.version(invocation.get(VERSION));
         ChangeOrder.Kind kind = direction == Direction.UP ? ChangeOrder.Kind.UPGRADE : ChangeOrder.Kind.DOWNGRADE;
-        run(line, choice.cluster(line), new ChangeOrder(kind, List.of(target.toString()), line.get(RollingFlags.SOAK)));
+        run(
+                invocation,
+                choice.cluster(invocation),
+                new ChangeOrder(kind, List.of(target.toString()), invocation.get(RollingFlags.SOAK)));
     }
 
-    void run(Invocation line, KnownCluster cluster, ChangeOrder order) throws Exception {
+    void run(Invocation invocation, KnownCluster cluster, ChangeOrder order) throws Exception {
         MemberOwner.require(OwnerTask.CHANGE_VERSION, cluster.spec());
         Direction direction = order.kind() == ChangeOrder.Kind.UPGRADE ? Direction.UP : Direction.DOWN;
         EtcdVersion target = UpgradePath.version(order.arguments().getFirst());
@@ -89,8 +92,8 @@ public record UpgradeCommands(
             EtcdVersion from = running.from(direction);
             requireDirection(from, target, direction);
             List<EtcdVersion> ladder = running.accepts(target) ? List.of(target) : UpgradePath.between(from, target);
-            new VersionRunner(new RollingChange(operations.get(), order), order.rules(line), direction, snapshots)
-                    .run(line, cluster, from, ladder);
+            new VersionRunner(new RollingChange(operations.get(), order), order.rules(invocation), direction, snapshots)
+                    .run(invocation, cluster, from, ladder);
         }
     }
 

@@ -25,8 +25,8 @@ public record UpgradeFeature(SharedServices shared, SnapshotTaker snapshots) imp
     }
 
     /** Continues an upgrade or a downgrade. */
-    public void resume(Invocation line, KnownCluster cluster, ChangeOrder order) throws Exception {
-        group().run(line, cluster, order);
+    public void resume(Invocation invocation, KnownCluster cluster, ChangeOrder order) throws Exception {
+        group().run(invocation, cluster, order);
     }
 
     private UpgradeCommands group() {

@@ -15,23 +15,23 @@ import java.util.stream.Collectors;
 record VersionRunner(RollingChange change, RestartRules rules, Direction direction, SnapshotTaker snapshots) {
 
     /** @param ladder the versions to change to after {@code from}, in order */
-    void run(Invocation line, KnownCluster cluster, EtcdVersion from, List<EtcdVersion> ladder) throws Exception {
+    void run(Invocation invocation, KnownCluster cluster, EtcdVersion from, List<EtcdVersion> ladder) throws Exception {
         if (ladder.size() > 1) {
-            line.note("etcd can change by only one minor version at a time, so the order is %s, then %s"
+            invocation.note("etcd can change by only one minor version at a time, so the order is %s, then %s"
                     .formatted(from, joined(ladder)));
         }
         KnownCluster current = cluster;
         EtcdVersion before = from;
         for (EtcdVersion version : ladder) {
-            if (line.dryRun() && !before.equals(from)) {
-                line.note("the plan for %s can be shown only after this plan has run".formatted(version));
+            if (invocation.dryRun() && !before.equals(from)) {
+                invocation.note("the plan for %s can be shown only after this plan has run".formatted(version));
                 return;
             }
             current = new VersionedFile(current).with(version);
             Optional<VersionStep> step = VersionSteps.known().between(before, version);
-            step.ifPresent(known -> explain(line, known));
+            step.ifPresent(known -> explain(invocation, known));
             change.run(
-                    line,
+                    invocation,
                     current,
                     new ChangeVersion(new VersionHop(version, direction), step, rules, snapshots),
                     version.equals(ladder.getLast()));
@@ -39,9 +39,9 @@ record VersionRunner(RollingChange change, RestartRules rules, Direction directi
         }
     }
 
-    private static void explain(Invocation line, VersionStep step) {
-        line.note("changes in etcd " + step.to() + ":");
-        step.changes().forEach(change -> line.note("  " + change));
+    private static void explain(Invocation invocation, VersionStep step) {
+        invocation.note("changes in etcd " + step.to() + ":");
+        step.changes().forEach(change -> invocation.note("  " + change));
     }
 
     private static String joined(List<EtcdVersion> versions) {

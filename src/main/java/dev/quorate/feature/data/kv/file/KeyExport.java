@@ -50,14 +50,14 @@ record KeyExport(Connections connections) {
                 .arguments(PREFIX, FILE);
     }
 
-    void run(Invocation line) {
-        Optional<String> file = line.get(FILE).filter(name -> !name.equals("-"));
-        file.ifPresent(name -> refuseOtherFormat(name, line));
-        var writer = new KeyFileWriter(file.flatMap(KeyFileFormat::ofName).orElseGet(() -> format(line)));
-        Bytes prefix = Bytes.of(line.get(PREFIX));
+    void run(Invocation invocation) {
+        Optional<String> file = invocation.get(FILE).filter(name -> !name.equals("-"));
+        file.ifPresent(name -> refuseOtherFormat(name, invocation));
+        var writer = new KeyFileWriter(file.flatMap(KeyFileFormat::ofName).orElseGet(() -> format(invocation)));
+        Bytes prefix = Bytes.of(invocation.get(PREFIX));
         try {
             Optional<Path> target =
-                    file.isPresent() ? Optional.of(target(line, Path.of(file.get()))) : Optional.empty();
+                    file.isPresent() ? Optional.of(target(invocation, Path.of(file.get()))) : Optional.empty();
             try (RangePages keys = connections.client().keys().pages(RangeRequest.of(KeyRange.prefix(prefix)))) {
                 if (keys.count() == 0) {
                     throw OperatorException.of(
@@ -66,25 +66,25 @@ record KeyExport(Connections connections) {
                             "run tree to see the existing prefixes");
                 }
                 if (target.isEmpty()) {
-                    writer.write(keys.keyValues(), line.output());
-                } else if (line.dryRun()) {
-                    line.note("would export " + keys(keys.count()) + " to " + file.orElseThrow());
+                    writer.write(keys.keyValues(), invocation.output());
+                } else if (invocation.dryRun()) {
+                    invocation.note("would export " + keys(keys.count()) + " to " + file.orElseThrow());
                 } else {
                     save(writer, keys, target.get());
-                    line.note("exported " + keys(writer.written()) + " to " + file.orElseThrow());
+                    invocation.note("exported " + keys(writer.written()) + " to " + file.orElseThrow());
                 }
             }
         } catch (IOException e) {
             throw KeyFileCommands.failed("cannot write " + file.orElse("to standard output"), e);
         }
         if (writer.leased() > 0) {
-            line.note("warning: leases are not exported, so " + keys(writer.leased())
+            invocation.note("warning: leases are not exported, so " + keys(writer.leased())
                     + " with a lease will not expire if imported into another cluster");
         }
     }
 
     /** Other programs would trust the extension. */
-    private static void refuseOtherFormat(String file, Invocation line) {
+    private static void refuseOtherFormat(String file, Invocation invocation) {
         Matcher extension = OTHER_FORMAT.matcher(file.toLowerCase(Locale.ROOT));
         if (!extension.find()) {
             return;
@@ -95,12 +95,12 @@ record KeyExport(Connections connections) {
                 "nothing was exported: kv export writes JSON or YAML, but the file name ends in ." + format,
                 Set.of("csv", "jsonl", "md").contains(format)
                         ? "use a name that ends in .json or .yaml, or run: get %s --prefix -w %s > %s"
-                                .formatted(Quoting.of(line.get(PREFIX)), format, Quoting.of(file))
+                                .formatted(Quoting.of(invocation.get(PREFIX)), format, Quoting.of(file))
                         : "use a name that ends in .json or .yaml");
     }
 
-    private static KeyFileFormat format(Invocation line) {
-        return switch (line.format()) {
+    private static KeyFileFormat format(Invocation invocation) {
+        return switch (invocation.format()) {
             case JSON -> KeyFileFormat.JSON;
             case YAML, AUTO, SIMPLE -> KeyFileFormat.YAML;
             case TABLE, FIELDS, CSV, MD, JSONL, PROMETHEUS, PROTOBUF ->
@@ -110,7 +110,7 @@ record KeyExport(Connections connections) {
     }
 
     /** The file to replace. If {@code file} is a symbolic link, the link is kept. */
-    private static Path target(Invocation line, Path file) throws IOException {
+    private static Path target(Invocation invocation, Path file) throws IOException {
         if (!Files.exists(file)) {
             return file;
         }
@@ -120,7 +120,7 @@ record KeyExport(Connections connections) {
                     file + " is not a regular file",
                     "specify a file name, or omit it to write to standard output");
         }
-        new Confirmation(line).of(new Risk.Disruption(file + " already exists and will be replaced"));
+        new Confirmation(invocation).of(new Risk.Disruption(file + " already exists and will be replaced"));
         return file.toRealPath();
     }
 

@@ -56,8 +56,8 @@ record KeyImport(Connections connections, UndoJournal journal, StateDirectory ho
                 .inScripts(KeyImport::requirePrefixToDelete);
     }
 
-    private static void requirePrefixToDelete(Values line) {
-        if (line.get(DELETE) && !line.given(PREFIX)) {
+    private static void requirePrefixToDelete(Values values) {
+        if (values.get(DELETE) && !values.given(PREFIX)) {
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS,
                     "--delete requires --prefix",
@@ -65,22 +65,24 @@ record KeyImport(Connections connections, UndoJournal journal, StateDirectory ho
         }
     }
 
-    void run(Invocation line) {
-        requirePrefixToDelete(line);
-        String source = line.get(FILE).equals("-") ? "standard input" : line.get(FILE);
+    void run(Invocation invocation) {
+        requirePrefixToDelete(invocation);
+        String source = invocation.get(FILE).equals("-") ? "standard input" : invocation.get(FILE);
         try (var entries = new SortedEntries(home.directory(), BYTES_IN_MEMORY)) {
-            read(line, source, entries);
+            read(invocation, source, entries);
             Optional<KeyRange> used =
-                    checkedRange(entries, source, line.get(PREFIX).map(Bytes::of));
-            if (used.isEmpty() && !line.get(DELETE)) {
-                line.note("nothing to import: " + source + " contains no keys");
+                    checkedRange(entries, source, invocation.get(PREFIX).map(Bytes::of));
+            if (used.isEmpty() && !invocation.get(DELETE)) {
+                invocation.note("nothing to import: " + source + " contains no keys");
                 return;
             }
-            KeyRange range =
-                    line.get(DELETE) ? KeyRange.prefix(Bytes.of(line.get(PREFIX).orElseThrow())) : used.orElseThrow();
+            KeyRange range = invocation.get(DELETE)
+                    ? KeyRange.prefix(Bytes.of(invocation.get(PREFIX).orElseThrow()))
+                    : used.orElseThrow();
             KeyChanges.Source all = KeyChanges.fromNow(connections.client().keys(), range, () -> pages(entries))
                     .keepingLeases();
-            new KeyRestore(connections, journal).load(line, line.get(DELETE) ? all : all.withoutDeletions());
+            new KeyRestore(connections, journal)
+                    .load(invocation, invocation.get(DELETE) ? all : all.withoutDeletions());
         } catch (IOException e) {
             throw KeyFileCommands.failed("cannot read " + source, e);
         } catch (UncheckedIOException e) {
@@ -89,9 +91,9 @@ record KeyImport(Connections connections, UndoJournal journal, StateDirectory ho
         }
     }
 
-    private static void read(Invocation line, String source, SortedEntries entries) throws IOException {
-        if (line.get(FILE).equals("-")) {
-            KeyFileReader.read(source, line.input(), entries::add);
+    private static void read(Invocation invocation, String source, SortedEntries entries) throws IOException {
+        if (invocation.get(FILE).equals("-")) {
+            KeyFileReader.read(source, invocation.input(), entries::add);
             return;
         }
         try (InputStream content = NamedFile.open(Path.of(source))) {

@@ -192,13 +192,13 @@ final class AbortRecovery implements ClusterOperation {
     }
 
     @Override
-    public void done(Invocation line, KnownCluster cluster, PlanReport report) {
+    public void done(Invocation invocation, KnownCluster cluster, PlanReport report) {
         if (outcome == Outcome.NEW_DATA) {
             cluster.recordApplied();
             RevisionRecord.write(cluster.home(), 0);
         }
-        line.note("the recovery was aborted: " + outcome.text);
-        line.note("to see what to do next, run 'recover %s'"
+        invocation.note("the recovery was aborted: " + outcome.text);
+        invocation.note("to see what to do next, run 'recover %s'"
                 .formatted(cluster.spec().name()));
     }
 

@@ -58,56 +58,57 @@ public final class CertificateRecoveryCommands implements CommandGroup {
                 .runs(this::recover));
     }
 
-    private void recover(Invocation line) throws Exception {
-        KnownCluster cluster = choice.cluster(line);
+    private void recover(Invocation invocation) throws Exception {
+        KnownCluster cluster = choice.cluster(invocation);
         new ClusterCertificates(cluster.spec()).requireUsed();
-        line.get(RecoveryCommands.WITHOUT).forEach(cluster::member);
+        invocation.get(RecoveryCommands.WITHOUT).forEach(cluster::member);
         if (MemberOwner.of(cluster.spec()).issuer() == MemberOwner.Issuer.KUBEADM) {
-            renewWithKubeadm(line, cluster);
+            renewWithKubeadm(invocation, cluster);
         } else {
-            issueHere(line, cluster);
+            issueHere(invocation, cluster);
         }
     }
 
-    private void issueHere(Invocation line, KnownCluster cluster) throws Exception {
-        boolean adds = addsAuthority(line, cluster);
+    private void issueHere(Invocation invocation, KnownCluster cluster) throws Exception {
+        boolean adds = addsAuthority(invocation, cluster);
         if (adds) {
-            shared.operations().run(line, cluster, new AddAuthority(RecoverCertificates.NAME));
+            shared.operations().run(invocation, cluster, new AddAuthority(RecoverCertificates.NAME));
         }
-        if (!adds || !line.dryRun()) {
-            repair(line, cluster, adds);
+        if (!adds || !invocation.dryRun()) {
+            repair(invocation, cluster, adds);
         }
     }
 
-    private void renewWithKubeadm(Invocation line, KnownCluster cluster) throws Exception {
-        if (line.get(NEW_CA)) {
+    private void renewWithKubeadm(Invocation invocation, KnownCluster cluster) throws Exception {
+        if (invocation.get(NEW_CA)) {
             MemberOwner.require(OwnerTask.REPLACE_CA, cluster.spec());
         }
         shared.operations()
                 .run(
-                        line,
+                        invocation,
                         cluster,
                         KubeadmRenewal.ofExpired(
                                 RecoverCertificates.NAME,
                                 new KubeadmRenewal.Repair(
-                                        line.get(RecoveryCommands.WITHOUT), StartableMembers::ifQuorum)));
+                                        invocation.get(RecoveryCommands.WITHOUT), StartableMembers::ifQuorum)));
     }
 
-    private boolean addsAuthority(Invocation line, KnownCluster cluster) {
+    private boolean addsAuthority(Invocation invocation, KnownCluster cluster) {
         boolean hasKeys = AuthorityRepair.of(cluster, shared.clock()).stream().allMatch(AuthorityRepair::signs);
-        return (line.get(NEW_CA) && !hasKeys) || AddAuthority.isUnfinished(cluster.spec(), cluster.pki(shared.clock()));
+        return (invocation.get(NEW_CA) && !hasKeys)
+                || AddAuthority.isUnfinished(cluster.spec(), cluster.pki(shared.clock()));
     }
 
-    private void repair(Invocation line, KnownCluster cluster, boolean added) throws Exception {
+    private void repair(Invocation invocation, KnownCluster cluster, boolean added) throws Exception {
         var recovery = new RecoverCertificates(
-                line.get(NEW_CA),
+                invocation.get(NEW_CA),
                 added,
-                line.get(RecoveryCommands.WITHOUT),
-                shared.passphrases().once(line),
+                invocation.get(RecoveryCommands.WITHOUT),
+                shared.passphrases().once(invocation),
                 shared.clock());
         recovery.requireSigner(cluster);
-        shared.operations().run(line, cluster, recovery);
-        if (!line.dryRun() && (cluster.home().isAdopted() || line.get(NEW_CA))) {
+        shared.operations().run(invocation, cluster, recovery);
+        if (!invocation.dryRun() && (cluster.home().isAdopted() || invocation.get(NEW_CA))) {
             shared.clusterContexts()
                     .update(cluster.spec().name(), shared.operations().connection(cluster));
         }

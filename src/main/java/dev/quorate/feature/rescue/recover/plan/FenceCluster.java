@@ -78,16 +78,16 @@ final class FenceCluster implements ClusterOperation {
     }
 
     @Override
-    public void done(Invocation line, KnownCluster cluster, PlanReport report) {
+    public void done(Invocation invocation, KnownCluster cluster, PlanReport report) {
         if (record.filter(found -> !found.leftOut().isEmpty()).isEmpty()) {
-            line.note("this machine has no record of a member of %s that a recovery excluded"
+            invocation.note("this machine has no record of a member of %s that a recovery excluded"
                     .formatted(cluster.spec().name()));
             return;
         }
         LearnedRecord.keep(cluster, record.orElseThrow());
         record.orElseThrow().outsiders().stream()
                 .filter(name -> cluster.spec().member(name).isPresent())
-                .forEach(name -> line.note("to add the member again, run 'member replace %s %s'"
+                .forEach(name -> invocation.note("to add the member again, run 'member replace %s %s'"
                         .formatted(name, cluster.spec().name())));
     }
 

@@ -89,7 +89,7 @@ record ForceInPlace(KnownCluster cluster, NodeSpec survivor, Recovery recovery) 
     }
 
     @Override
-    public void done(Invocation line, KnownCluster known, PlanReport report) {
+    public void done(Invocation invocation, KnownCluster known, PlanReport report) {
         RevisionRecord.write(known.home(), 0);
     }
 

@@ -148,7 +148,7 @@ final class ForceNewCluster implements RecoveryOperation {
     }
 
     @Override
-    public void done(Invocation line, KnownCluster known, PlanReport report) {
-        recovery.end(line, known, salvage.orElseThrow().salvaged());
+    public void done(Invocation invocation, KnownCluster known, PlanReport report) {
+        recovery.end(invocation, known, salvage.orElseThrow().salvaged());
     }
 }

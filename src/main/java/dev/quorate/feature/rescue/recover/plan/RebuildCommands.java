@@ -46,11 +46,11 @@ public record RebuildCommands(MemberChanges changes) implements CommandGroup {
                 .runs(this::rebuild));
     }
 
-    private void rebuild(Invocation line) throws Exception {
-        KnownCluster cluster = changes.choice().cluster(line);
-        NodeSpec member = cluster.member(line.get(MEMBER));
-        var replacement = new ReplaceMember(NAME, member, member, changes.options(line), changes.snapshots());
-        changes.operations().get().run(line, cluster, new RebuildMember(replacement, new ApiServers()));
-        changes.backups().get().run(line, cluster, member.name());
+    private void rebuild(Invocation invocation) throws Exception {
+        KnownCluster cluster = changes.choice().cluster(invocation);
+        NodeSpec member = cluster.member(invocation.get(MEMBER));
+        var replacement = new ReplaceMember(NAME, member, member, changes.options(invocation), changes.snapshots());
+        changes.operations().get().run(invocation, cluster, new RebuildMember(replacement, new ApiServers()));
+        changes.backups().get().run(invocation, cluster, member.name());
     }
 }

@@ -99,8 +99,8 @@ record RebuildMember(ReplaceMember replacement, ApiServers apiServers) implement
     }
 
     @Override
-    public void done(Invocation line, KnownCluster cluster, PlanReport report) {
-        line.note(("%1$s has rejoined the cluster with the data of the majority. No data was lost from the"
+    public void done(Invocation invocation, KnownCluster cluster, PlanReport report) {
+        invocation.note(("%1$s has rejoined the cluster with the data of the majority. No data was lost from the"
                         + " majority. Any writes that only %1$s had are in its old data, which was moved aside on its host.")
                 .formatted(member()));
     }

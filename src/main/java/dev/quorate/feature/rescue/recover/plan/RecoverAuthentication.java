@@ -71,7 +71,7 @@ record RecoverAuthentication(Supplier<String> password, PassphraseSource passphr
     }
 
     @Override
-    public void done(Invocation line, KnownCluster cluster, PlanReport report) {
-        line.note("no data was lost, and other users were not changed; to log in, run: set user root");
+    public void done(Invocation invocation, KnownCluster cluster, PlanReport report) {
+        invocation.note("no data was lost, and other users were not changed; to log in, run: set user root");
     }
 }

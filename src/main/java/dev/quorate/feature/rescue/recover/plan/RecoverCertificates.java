@@ -154,26 +154,26 @@ record RecoverCertificates(
     }
 
     @Override
-    public void done(Invocation line, KnownCluster cluster, PlanReport report) {
+    public void done(Invocation invocation, KnownCluster cluster, PlanReport report) {
         PkiStore store = cluster.pki(clock);
         if (new FormerAuthorities(store).exist()) {
-            line.note("no data was lost, and valid client certificates from the old CA keep working");
-            line.note("members on new hosts will get certificates from the new CA; to connect to them, clients"
+            invocation.note("no data was lost, and valid client certificates from the old CA keep working");
+            invocation.note("members on new hosts will get certificates from the new CA; to connect to them, clients"
                     + " need this file, which contains both CAs: " + store.authorityFile());
-            line.note("to stop trusting the old CA later, run: pki rotate-ca "
+            invocation.note("to stop trusting the old CA later, run: pki rotate-ca "
                     + cluster.spec().name());
         } else {
-            line.note("no data was lost, and the CA is unchanged (" + store.authorityFile()
+            invocation.note("no data was lost, and the CA is unchanged (" + store.authorityFile()
                     + "); if a client's own certificate has expired, renew it too");
         }
 
         if (report.outcomes().stream()
                 .noneMatch(outcome -> outcome.step().title().equals(AwaitHealthy.TITLE))) {
-            line.note("too few members are left for a quorum, so no member was started; next, run: recover "
+            invocation.note("too few members are left for a quorum, so no member was started; next, run: recover "
                     + cluster.spec().name());
         }
         if (new AuthorityRotation(store, clock).isOpen()) {
-            line.note("a rotation of the CA is unfinished; to continue it, run: pki rotate-ca "
+            invocation.note("a rotation of the CA is unfinished; to continue it, run: pki rotate-ca "
                     + cluster.spec().name());
         }
     }

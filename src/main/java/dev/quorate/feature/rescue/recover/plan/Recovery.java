@@ -298,26 +298,26 @@ final class Recovery {
     }
 
     /** Records that the hosts match the cluster file, and tells the operator what is left to do. */
-    void end(Invocation line, KnownCluster cluster, VerifiedSnapshot data) {
+    void end(Invocation invocation, KnownCluster cluster, VerifiedSnapshot data) {
         cluster.recordApplied();
         RevisionRecord.write(cluster.home(), revision.orElseThrow().raised(data.revision()));
-        line.note(servedBefore() ? outcomeBefore(cluster, data) : outcome(cluster, data));
-        warnings.forEach(line::note);
+        invocation.note(servedBefore() ? outcomeBefore(cluster, data) : outcome(cluster, data));
+        warnings.forEach(invocation::note);
         new ClientAdvice(data, apiServers.names(), otherApiServers.besides(apiServers, data))
                 .lines()
-                .forEach(line::note);
-        noteLeftOut(line, cluster);
+                .forEach(invocation::note);
+        noteLeftOut(invocation, cluster);
         RecoveryRecord.delete(cluster.home());
     }
 
-    void noteLeftOut(Invocation line, KnownCluster cluster) {
+    void noteLeftOut(Invocation invocation, KnownCluster cluster) {
         without.stream()
                 .sorted()
                 .map(name -> ("%1$s is not part of the new cluster; to add it again, run 'member replace %1$s %2$s'"
                                 + " (with --host to use another host)")
                         .formatted(name, cluster.spec().name()))
-                .forEach(line::note);
-        splitWarning.ifPresent(warning -> line.note("warning: " + warning));
+                .forEach(invocation::note);
+        splitWarning.ifPresent(warning -> invocation.note("warning: " + warning));
     }
 
     private String outcome(KnownCluster cluster, VerifiedSnapshot data) {

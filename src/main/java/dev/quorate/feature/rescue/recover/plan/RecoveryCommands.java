@@ -136,41 +136,41 @@ final class RecoveryCommands implements CommandGroup {
                 .flags(ClusterChoice.FILE, PassphraseFlags.FILE, PassphraseFlags.ENVIRONMENT);
     }
 
-    private void setPassword(Invocation line) throws Exception {
-        Supplier<String> password = () -> shared.passphrases().newPassword(line, RootCertificate.USER);
+    private void setPassword(Invocation invocation) throws Exception {
+        Supplier<String> password = () -> shared.passphrases().newPassword(invocation, RootCertificate.USER);
         shared.operations()
                 .run(
-                        line,
-                        choice.cluster(line),
-                        new RecoverAuthentication(password, shared.passphrases().once(line)));
+                        invocation,
+                        choice.cluster(invocation),
+                        new RecoverAuthentication(password, shared.passphrases().once(invocation)));
     }
 
-    private void restore(Invocation line) throws Exception {
-        KnownCluster cluster = onNewHosts(line);
-        Recovery recovery = recovery(line, cluster);
-        try (RestoreSource source = RestoreSource.of(shared, line, line.get(SNAPSHOT), cluster)) {
-            run(line, cluster, new RestoreCluster(cluster, source.snapshot(), recovery, source.origin()));
+    private void restore(Invocation invocation) throws Exception {
+        KnownCluster cluster = onNewHosts(invocation);
+        Recovery recovery = recovery(invocation, cluster);
+        try (RestoreSource source = RestoreSource.of(shared, invocation, invocation.get(SNAPSHOT), cluster)) {
+            run(invocation, cluster, new RestoreCluster(cluster, source.snapshot(), recovery, source.origin()));
         }
     }
 
-    private void forceNewCluster(Invocation line) throws Exception {
-        KnownCluster cluster = onNewHosts(line);
-        Optional<String> from = source(line, cluster);
-        Optional<NodeSpec> survivor = line.get(IN_PLACE).map(cluster::member);
+    private void forceNewCluster(Invocation invocation) throws Exception {
+        KnownCluster cluster = onNewHosts(invocation);
+        Optional<String> from = source(invocation, cluster);
+        Optional<NodeSpec> survivor = invocation.get(IN_PLACE).map(cluster::member);
         if (survivor.isPresent()) {
-            forceInPlace(line, cluster, survivor.get());
+            forceInPlace(invocation, cluster, survivor.get());
             return;
         }
-        run(line, cluster, new ForceNewCluster(cluster.spec().name(), recovery(line, cluster), from));
+        run(invocation, cluster, new ForceNewCluster(cluster.spec().name(), recovery(invocation, cluster), from));
     }
 
-    private static Optional<String> source(Invocation line, KnownCluster cluster) {
-        Optional<String> from = line.get(FROM).map(cluster::member).map(NodeSpec::name);
-        if (from.isPresent() && line.given(IN_PLACE)) {
+    private static Optional<String> source(Invocation invocation, KnownCluster cluster) {
+        Optional<String> from = invocation.get(FROM).map(cluster::member).map(NodeSpec::name);
+        if (from.isPresent() && invocation.given(IN_PLACE)) {
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS, "--from and --in-place cannot be used together", "use only one of them");
         }
-        if (from.filter(line.get(WITHOUT)::contains).isPresent()) {
+        if (from.filter(invocation.get(WITHOUT)::contains).isPresent()) {
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS,
                     "--without excludes " + from.get() + ", but its data is to be used",
@@ -179,19 +179,19 @@ final class RecoveryCommands implements CommandGroup {
         return from;
     }
 
-    private void forceInPlace(Invocation line, KnownCluster cluster, NodeSpec survivor) throws Exception {
-        Recovery recovery = recovery(line, cluster);
+    private void forceInPlace(Invocation invocation, KnownCluster cluster, NodeSpec survivor) throws Exception {
+        Recovery recovery = recovery(invocation, cluster);
         boolean resumed = RejoinMembers.isDue(cluster, survivor, recovery, () -> isHealthy(cluster));
         if (!resumed) {
-            shared.operations().run(line, cluster, new ForceInPlace(cluster, survivor, recovery));
-            if (line.dryRun()) {
-                line.note("afterwards, the other members join as learners");
+            shared.operations().run(invocation, cluster, new ForceInPlace(cluster, survivor, recovery));
+            if (invocation.dryRun()) {
+                invocation.note("afterwards, the other members join as learners");
                 return;
             }
         }
-        boolean approved = line.given(PlanHash.APPROVE); // the hash was that of the first plan
-        var rejoin = new RejoinMembers(survivor, recovery, resumed || (line.assumeYes() && !approved));
-        run(line, cluster, rejoin);
+        boolean approved = invocation.given(PlanHash.APPROVE); // the hash was that of the first plan
+        var rejoin = new RejoinMembers(survivor, recovery, resumed || (invocation.assumeYes() && !approved));
+        run(invocation, cluster, rejoin);
     }
 
     private boolean isHealthy(KnownCluster cluster) throws InterruptedException {
@@ -202,32 +202,32 @@ final class RecoveryCommands implements CommandGroup {
     }
 
     /** Afterwards the saved connection follows members that have new URLs. */
-    private void run(Invocation line, KnownCluster cluster, ClusterOperation recovery) throws Exception {
+    private void run(Invocation invocation, KnownCluster cluster, ClusterOperation recovery) throws Exception {
         boolean moves = cluster.hasNewAddresses() || cluster.changesTls();
-        shared.operations().run(line, cluster, recovery);
-        if (moves && !line.dryRun()) {
+        shared.operations().run(invocation, cluster, recovery);
+        if (moves && !invocation.dryRun()) {
             shared.clusterContexts()
                     .update(cluster.spec().name(), shared.operations().connection(cluster));
         }
     }
 
-    private KnownCluster onNewHosts(Invocation line) {
-        KnownCluster cluster = choice.cluster(line);
-        for (String word : line.get(HOST)) {
+    private KnownCluster onNewHosts(Invocation invocation) {
+        KnownCluster cluster = choice.cluster(invocation);
+        for (String word : invocation.get(HOST)) {
             NodeSpec member = NodeSpec.parse(word);
             cluster = cluster.with(text -> text.withAddress(member.name(), member.address()));
         }
         return cluster;
     }
 
-    private Recovery recovery(Invocation line, KnownCluster cluster) {
-        List<String> without = line.get(WITHOUT);
+    private Recovery recovery(Invocation invocation, KnownCluster cluster) {
+        List<String> without = invocation.get(WITHOUT);
         Set<String> gone = without.isEmpty() ? Set.of() : cluster.members(without);
-        PlanOptions options = PlanOptions.of(shared.passphrases().once(line))
+        PlanOptions options = PlanOptions.of(shared.passphrases().once(invocation))
                 .withPark(true)
                 .withOutage(true)
                 .asRecovery();
-        return new Recovery(options, line.get(BUMP), RandomToken.next(), gone, shared.clock());
+        return new Recovery(options, invocation.get(BUMP), RandomToken.next(), gone, shared.clock());
     }
 
     /** The upper limit leaves room for the revisions of the snapshot and for later ones. */

@@ -37,7 +37,8 @@ final class RecoveryEndCommands implements CommandGroup {
         return List.of(
                 command(FenceCluster.NAME, "Stops the members that a recovery excluded, and saves their data")
                         .details(FENCE)
-                        .runs(line -> shared.operations().run(line, choice.cluster(line), new FenceCluster())),
+                        .runs(invocation ->
+                                shared.operations().run(invocation, choice.cluster(invocation), new FenceCluster())),
                 command(AbortRecovery.NAME, "Aborts an unfinished recovery")
                         .details(ABORT)
                         .runs(this::abort));
@@ -54,16 +55,16 @@ final class RecoveryEndCommands implements CommandGroup {
                 .flags(ClusterChoice.FILE, SudoFlags.FILE, SudoFlags.ENVIRONMENT, PlanHash.APPROVE);
     }
 
-    private void abort(Invocation line) throws Exception {
-        KnownCluster cluster = choice.cluster(line);
+    private void abort(Invocation invocation) throws Exception {
+        KnownCluster cluster = choice.cluster(invocation);
         Optional<RecoveryRecord> record = RecoveryRecord.read(cluster.home());
         if (record.isPresent()) {
-            shared.operations().run(line, cluster, new AbortRecovery(record.get()));
-        } else if (Files.exists(cluster.home().recovery()) && !line.dryRun()) {
+            shared.operations().run(invocation, cluster, new AbortRecovery(record.get()));
+        } else if (Files.exists(cluster.home().recovery()) && !invocation.dryRun()) {
             RecoveryRecord.delete(cluster.home());
-            line.note("the recovery record was damaged and has been deleted; no data was moved");
+            invocation.note("the recovery record was damaged and has been deleted; no data was moved");
         } else {
-            line.note("this machine has no record of an unfinished recovery of %s"
+            invocation.note("this machine has no record of an unfinished recovery of %s"
                     .formatted(cluster.spec().name()));
         }
     }

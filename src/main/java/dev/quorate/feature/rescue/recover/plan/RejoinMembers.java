@@ -110,11 +110,11 @@ record RejoinMembers(NodeSpec survivor, Recovery recovery, boolean asks) impleme
     }
 
     @Override
-    public void done(Invocation line, KnownCluster cluster, PlanReport report) {
+    public void done(Invocation invocation, KnownCluster cluster, PlanReport report) {
         cluster.recordApplied();
-        line.note("%s, with the data of %s; writes that only the others had are lost"
+        invocation.note("%s, with the data of %s; writes that only the others had are lost"
                 .formatted(recovery.servesAgain(cluster), survivor.name()));
-        recovery.noteLeftOut(line, cluster);
+        recovery.noteLeftOut(invocation, cluster);
         RecoveryRecord.delete(cluster.home());
         RecoveryRecord.delete(journal(cluster.home(), survivor));
     }

@@ -114,8 +114,8 @@ record RestoreCluster(KnownCluster cluster, VerifiedSnapshot snapshot, Recovery 
     }
 
     @Override
-    public void done(Invocation line, KnownCluster known, PlanReport report) {
-        recovery.end(line, known, snapshot);
+    public void done(Invocation invocation, KnownCluster known, PlanReport report) {
+        recovery.end(invocation, known, snapshot);
     }
 
     @Override

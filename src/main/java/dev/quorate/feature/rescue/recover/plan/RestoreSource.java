@@ -30,29 +30,30 @@ import java.util.Optional;
 record RestoreSource(KnownCluster cluster, VerifiedSnapshot snapshot, Optional<String> origin)
         implements AutoCloseable {
 
-    static RestoreSource of(SharedServices shared, Invocation line, String word, KnownCluster cluster)
+    static RestoreSource of(SharedServices shared, Invocation invocation, String word, KnownCluster cluster)
             throws InterruptedException {
         ContinuousBackups backups = shared.backups();
         if (!backups.isPlace(word)) {
-            PointFlags.requireNone(line, word);
+            PointFlags.requireNone(invocation, word);
             try (OpenedSnapshot opened = backups.locations().open(word)) {
                 return ofFile(cluster, opened);
             }
         }
         try (BackupDestination place = backups.open(word)) {
-            RestorePoint point = PointFlags.point(line, place, shared.clock());
+            RestorePoint point = PointFlags.point(invocation, place, shared.clock());
             Path file = directory(cluster)
                     .resolve("revision-%d-%d.db"
                             .formatted(point.revision(), point.series().toEpochMilli()));
             BackupDestination.Rebuilt rebuilt = place.snapshot(point);
-            rebuilt.warnings().forEach(warning -> line.note("warning: " + warning + "; an older snapshot is used"));
+            rebuilt.warnings()
+                    .forEach(warning -> invocation.note("warning: " + warning + "; an older snapshot is used"));
             if (!isOnRecord(cluster, file) || !Files.exists(file)) {
                 keep(rebuilt.file().path(), file);
             }
             VerifiedSnapshot snapshot = VerifiedSnapshot.of(file);
             List<String> parts =
                     new ArrayList<>(List.of("the data in " + place.location() + " (" + point.text() + ")"));
-            givenUp(place, point).ifPresent(line::note);
+            givenUp(place, point).ifPresent(invocation::note);
             parts.addAll(point.warnings());
             if (!point.cluster().isEmpty()
                     && !point.cluster().equals(cluster.spec().name())) {

@@ -32,11 +32,11 @@ import java.util.function.Supplier;
 record FollowCommand(SharedServices shared, SnapshotSaving saving) {
 
     /** A directory is created only now: one that disappears later may be a disk that is no longer mounted. */
-    void follow(Invocation line, String word, Optional<String> name, BackupAgentSettings settings)
+    void follow(Invocation invocation, String word, Optional<String> name, BackupAgentSettings settings)
             throws InterruptedException {
-        Supplier<DestinationWriter> targets = targets(word, line);
-        if (line.dryRun()) {
-            line.note("would save a snapshot and all later changes to "
+        Supplier<DestinationWriter> targets = targets(word, invocation);
+        if (invocation.dryRun()) {
+            invocation.note("would save a snapshot and all later changes to "
                     + targets.get().place());
             return;
         }
@@ -59,14 +59,15 @@ record FollowCommand(SharedServices shared, SnapshotSaving saving) {
                                 new ClusterDirectory(shared.home().cluster(cluster)).identity())),
                 shared.home(),
                 new AgentClock(shared.clock()),
-                line::note);
+                invocation::note);
         new BackupAgent(targets, settings, tools, KnownDestinations.of(shared.home(), session)::add).run();
     }
 
-    void forget(Invocation line, String word) throws InterruptedException {
+    void forget(Invocation invocation, String word) throws InterruptedException {
         KnownDestinations known = shared.backups().known();
-        String place =
-                known.all().contains(word) ? word : targets(word, line).get().place();
+        String place = known.all().contains(word)
+                ? word
+                : targets(word, invocation).get().place();
         if (!known.all().contains(place)) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
@@ -76,13 +77,13 @@ record FollowCommand(SharedServices shared, SnapshotSaving saving) {
                             ? "no backup destination is known, so there is nothing to forget"
                             : "specify one of: " + String.join(", ", known.all()));
         }
-        if (!line.dryRun()) {
+        if (!invocation.dryRun()) {
             known.remove(place::equals);
         }
-        line.note(((line.dryRun() ? "would forget " : "forgot ") + place) + "; its files are kept");
+        invocation.note(((invocation.dryRun() ? "would forget " : "forgot ") + place) + "; its files are kept");
     }
 
-    private Supplier<DestinationWriter> targets(String word, Invocation line) throws InterruptedException {
+    private Supplier<DestinationWriter> targets(String word, Invocation invocation) throws InterruptedException {
         if (word.isEmpty() || word.chars().anyMatch(Character::isISOControl)) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
@@ -92,7 +93,7 @@ record FollowCommand(SharedServices shared, SnapshotSaving saving) {
         return switch (shared.backups().locations().directory(word)) {
             case LocalStorage local ->
                 () -> new DirectoryWriter(local.directory().toAbsolutePath().normalize());
-            case RcloneStorage bucket -> () -> new BucketTarget(bucket, line::note);
+            case RcloneStorage bucket -> () -> new BucketTarget(bucket, invocation::note);
             default ->
                 throw OperatorException.of(
                         ExitCode.INVALID_INPUT,

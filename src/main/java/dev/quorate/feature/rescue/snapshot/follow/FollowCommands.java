@@ -67,18 +67,20 @@ public record FollowCommands(SharedServices shared, SnapshotSaving saving) imple
                         .runs(this::follow));
     }
 
-    private void follow(Invocation line) throws InterruptedException {
+    private void follow(Invocation invocation) throws InterruptedException {
         FollowCommand following = new FollowCommand(shared, saving);
-        if (line.get(FORGET)) {
-            following.forget(line, line.get(PLACE));
+        if (invocation.get(FORGET)) {
+            following.forget(invocation, invocation.get(PLACE));
             return;
         }
         following.follow(
-                line,
-                line.get(PLACE),
-                line.get(NAME),
+                invocation,
+                invocation.get(PLACE),
+                invocation.get(NAME),
                 new BackupAgentSettings(
-                        line.get(EVERY), new Retention(line.get(KEEP), line.get(WITHIN)), line.get(COMPRESS)));
+                        invocation.get(EVERY),
+                        new Retention(invocation.get(KEEP), invocation.get(WITHIN)),
+                        invocation.get(COMPRESS)));
     }
 
     private static String name(String word) throws BadValueException {
