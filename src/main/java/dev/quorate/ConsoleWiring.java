@@ -218,7 +218,7 @@ final class ConsoleWiring {
                 new HealthProbe(shared.sessions(), shared.connections(), shared.sizes(), shared.diagnosis()::of);
         ConsoleServices services = new ConsoleServices(
                 shared.sessions(),
-                probe::look,
+                probe::probeOnce,
                 shared.protection(),
                 questions,
                 recording.get(),

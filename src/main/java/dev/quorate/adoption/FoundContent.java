@@ -23,7 +23,7 @@ public record FoundContent(NodeLayout layout) {
 
     /** The settings that etcd would have if it started now; empty if no unit starts etcd, or it has no options. */
     Optional<NodeSettings> installedSettings() throws InterruptedException {
-        MemberInspector inspector = look(layout.host());
+        MemberInspector inspector = inspect(layout.host());
         return inspector
                 .unitIfPresent(layout.spec().service().name())
                 .filter(unit -> unit.parsed().startsEtcd())
@@ -37,14 +37,14 @@ public record FoundContent(NodeLayout layout) {
 
     /** The settings of the member's process; empty if it has none. */
     public Optional<NodeSettings> runningSettings() throws InterruptedException {
-        MemberInspector inspector = look(layout.host());
+        MemberInspector inspector = inspect(layout.host());
         FoundUnit unit = MemberInspector.withProcess(
                 inspector.unit(layout.spec().service().name()), EtcdProcess.on(layout.host()));
         return inspector.runningSettings(unit).map(found -> unit.resolve(found.settings()));
     }
 
     private NodeSettings settings(FoundUnit unit) {
-        return unit.resolve(look(layout.host()).settings(unit).settings());
+        return unit.resolve(inspect(layout.host()).settings(unit).settings());
     }
 
     /** Whether etcd has the wanted settings, no matter where each of them is set. */
@@ -55,7 +55,7 @@ public record FoundContent(NodeLayout layout) {
         EtcdVersion version = layout.spec().etcd().version();
         ConfigurationForm form = layout.spec().configuration().form().rendered();
         NodeSettings found = settings(unit);
-        return !hasRemovedFlag(look(layout.host()).settings(unit))
+        return !hasRemovedFlag(inspect(layout.host()).settings(unit))
                 && found.fit(version, form)
                 && comparable(found.namedFor(version, form))
                         .equals(comparable(layout.node().settings()));
@@ -75,7 +75,7 @@ public record FoundContent(NodeLayout layout) {
                 && configures(unit);
     }
 
-    private MemberInspector look(Host host) {
+    private MemberInspector inspect(Host host) {
         return new MemberInspector(host, layout.spec().etcd().version());
     }
 

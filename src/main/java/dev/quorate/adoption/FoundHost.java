@@ -35,7 +35,7 @@ record FoundHost(
 
     static final FoundHost NONE = with(Optional.empty());
 
-    private static final ShellScript LOOK = ShellScript.file("found-host", "inspect the host");
+    private static final ShellScript INSPECT = ShellScript.file("found-host", "inspect the host");
 
     FoundHost {
         programs = List.copyOf(programs);
@@ -60,9 +60,9 @@ record FoundHost(
     }
 
     /** @param keys the keys that the configuration names */
-    static FoundHost look(Host host, String user, Path programs, List<Path> keys) throws InterruptedException {
+    static FoundHost inspect(Host host, String user, Path programs, List<Path> keys) throws InterruptedException {
         Object[] words = Stream.concat(Stream.of(user, programs), keys.stream()).toArray();
-        String said = host.run(LOOK.reads(words)).orThrow().text();
+        String said = host.run(INSPECT.reads(words)).orThrow().text();
         return of(said.lines().toList());
     }
 

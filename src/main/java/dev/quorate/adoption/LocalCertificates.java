@@ -12,12 +12,12 @@ import java.util.stream.StreamSupport;
  * Finds the local copies of certificates that a member's configuration names by their paths on its host. They are next to
  * that configuration, in a directory of the member, or in one for all members.
  *
- * @param look the files that were found
+ * @param localFiles the files that were found
  * @param file the member's file
  * @param name the member's name
  * @param others the names of the members it knows
  */
-record LocalCertificates(LocalMemberFiles look, Path file, String name, Set<String> others) {
+record LocalCertificates(LocalMemberFiles localFiles, Path file, String name, Set<String> others) {
 
     /** @param onHost the path in the configuration */
     Optional<Path> of(Path onHost) {
@@ -25,7 +25,7 @@ record LocalCertificates(LocalMemberFiles look, Path file, String name, Set<Stri
         if (Files.isRegularFile(beside)) {
             return Optional.of(beside);
         }
-        return look.certificates().stream()
+        return localFiles.certificates().stream()
                 .filter(place -> place.getFileName().equals(onHost.getFileName()))
                 .filter(place -> !isOfAnother(place))
                 .max(Comparator.comparing((Path place) -> below(place).anyMatch(name::equals))
@@ -34,7 +34,8 @@ record LocalCertificates(LocalMemberFiles look, Path file, String name, Set<Stri
     }
 
     private boolean isOfAnother(Path place) {
-        boolean besideAnother = Stream.concat(look.configurations().keySet().stream(), look.units().keySet().stream())
+        boolean besideAnother = Stream.concat(
+                        localFiles.configurations().keySet().stream(), localFiles.units().keySet().stream())
                 .map(Path::getParent)
                 .anyMatch(directory -> place.startsWith(directory) && !file.startsWith(directory));
         return besideAnother

@@ -55,7 +55,7 @@ record LocalMemberFiles(
 
     private static LocalMemberFiles of(Map<Path, String> texts) {
         DropIns dropIns = DropIns.among(texts);
-        LocalMemberFiles look = new LocalMemberFiles(
+        LocalMemberFiles localFiles = new LocalMemberFiles(
                 new LinkedHashMap<>(),
                 new LinkedHashMap<>(),
                 new LinkedHashMap<>(),
@@ -63,10 +63,10 @@ record LocalMemberFiles(
                 new LinkedHashMap<>());
         texts.forEach((path, text) -> {
             if (!DropIns.isOne(path)) {
-                look.take(path, UnitFile.isUnit(text) ? dropIns.appendedTo(path, text) : text);
+                localFiles.take(path, UnitFile.isUnit(text) ? dropIns.appendedTo(path, text) : text);
             }
         });
-        return look;
+        return localFiles;
     }
 
     private void take(Path path, String text) {

@@ -45,12 +45,12 @@ public record MemberFiles(Path source, Optional<String> text) {
 
     /** @param wanted the etcd version to run; if empty, the recommended version that fits the options of the files best */
     public Adoption adopt(String name, Optional<EtcdVersion> wanted, SshSpec ssh) {
-        LocalMemberFiles look =
+        LocalMemberFiles localFiles =
                 text.map(each -> LocalMemberFiles.of(source, each)).orElseGet(() -> LocalMemberFiles.at(source));
-        EtcdVersion version = wanted.orElseGet(() -> fitting(look));
-        new ContainedRefusal(look, version).check();
+        EtcdVersion version = wanted.orElseGet(() -> fitting(localFiles));
+        new ContainedRefusal(localFiles, version).check();
         Map<String, FoundMember> found = new LinkedHashMap<>();
-        for (WrittenMember written : WrittenMember.all(look, root(), version)) {
+        for (WrittenMember written : WrittenMember.all(localFiles, root(), version)) {
             FoundMember member = written.found();
             FoundMember twin = found.putIfAbsent(member.member().name(), member);
             if (twin != null) {
@@ -65,7 +65,7 @@ public record MemberFiles(Path source, Optional<String> text) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
                     "no file in " + source + " configures a member"
-                            + WrittenMember.firstFault(look, root(), version)
+                            + WrittenMember.firstFault(localFiles, root(), version)
                                     .map(fault -> ": " + fault)
                                     .orElse(""),
                     "provide a unit that starts etcd, a file with ETCD_ variables, or a YAML file with etcd options");
@@ -78,14 +78,14 @@ public record MemberFiles(Path source, Optional<String> text) {
      * The recommended version that has the fewest problems with the files. They do not name a version, but some options exist
      * only in some versions.
      */
-    private EtcdVersion fitting(LocalMemberFiles look) {
+    private EtcdVersion fitting(LocalMemberFiles localFiles) {
         return Advisories.known().recommended().stream()
-                .min(Comparator.comparingInt(version -> faults(look, version)))
+                .min(Comparator.comparingInt(version -> faults(localFiles, version)))
                 .orElseThrow();
     }
 
-    private int faults(LocalMemberFiles look, EtcdVersion version) {
-        return WrittenMember.all(look, root(), version).stream()
+    private int faults(LocalMemberFiles localFiles, EtcdVersion version) {
+        return WrittenMember.all(localFiles, root(), version).stream()
                 .mapToInt(member -> member.settings().faults().size())
                 .sum();
     }
@@ -140,18 +140,18 @@ public record MemberFiles(Path source, Optional<String> text) {
      * Refuses members that something other than systemd runs: a plan would install a second etcd next to theirs. The error says
      * what runs them and how to connect to them.
      */
-    private record ContainedRefusal(LocalMemberFiles look, EtcdVersion version) {
+    private record ContainedRefusal(LocalMemberFiles localFiles, EtcdVersion version) {
 
         private static final int MOST = 5;
 
         /** @throws OperatorException if there is such a member */
         void check() {
             List<Contained> members = new ArrayList<>();
-            look.contained().forEach((path, text) -> {
+            localFiles.contained().forEach((path, text) -> {
                 List<Contained> found = ContainedMembers.read(path.toString(), text, reader());
                 if (found.isEmpty()
-                        && look.contained().size() == 1
-                        && look.units().isEmpty()) {
+                        && localFiles.contained().size() == 1
+                        && localFiles.units().isEmpty()) {
                     throw OperatorException.of(
                             ExitCode.INVALID_INPUT,
                             path + " does not define a container or a program that starts etcd",
@@ -160,7 +160,7 @@ public record MemberFiles(Path source, Optional<String> text) {
                 }
                 members.addAll(found);
             });
-            look.units().forEach((path, text) -> unit(path, text).ifPresent(members::add));
+            localFiles.units().forEach((path, text) -> unit(path, text).ifPresent(members::add));
             if (!members.isEmpty()) {
                 throw refuse(members);
             }
@@ -179,7 +179,7 @@ public record MemberFiles(Path source, Optional<String> text) {
         }
 
         private ConfigurationReader reader() {
-            return new ConfigurationReader(look::copyOf, Optional.of(version));
+            return new ConfigurationReader(localFiles::copyOf, Optional.of(version));
         }
 
         private static OperatorException refuse(List<Contained> members) {

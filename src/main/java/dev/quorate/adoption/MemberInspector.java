@@ -154,7 +154,7 @@ record MemberInspector(Host host, EtcdVersion version) {
                 .distinct()
                 .toList();
         Path directory = unit.program().map(Path::getParent).orElse(Path.of("/usr/bin"));
-        return FoundHost.look(host, unit.user(), directory, keys);
+        return FoundHost.inspect(host, unit.user(), directory, keys);
     }
 
     private static Stream<Path> paths(FoundUnit unit, FoundSettings settings, List<Setting> options) {

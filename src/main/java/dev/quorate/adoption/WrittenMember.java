@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * @param file the member's own file: its configuration, or its unit if that has all settings
  * @param unit the unit that starts it, if there is one
  */
-record WrittenMember(LocalMemberFiles look, Path file, Optional<Path> unit, EtcdVersion version) {
+record WrittenMember(LocalMemberFiles localFiles, Path file, Optional<Path> unit, EtcdVersion version) {
 
     private static final Pattern INSTANCE = Pattern.compile("([^\\s/=]*)%[iI]([^\\s/]*)");
 
@@ -42,33 +42,33 @@ record WrittenMember(LocalMemberFiles look, Path file, Optional<Path> unit, Etcd
      * Finds all members. Each configuration belongs to a member, together with the unit that names it or the only unit
      * nearby. A unit that has all settings is a member too.
      */
-    static List<WrittenMember> all(LocalMemberFiles look, Path source, EtcdVersion version) {
+    static List<WrittenMember> all(LocalMemberFiles localFiles, Path source, EtcdVersion version) {
         List<WrittenMember> members = new ArrayList<>();
         Map<Path, List<Path>> shared = new LinkedHashMap<>();
-        for (Path file : look.configurations().keySet()) {
-            Optional<Path> unit = unitOf(file, look, source);
+        for (Path file : localFiles.configurations().keySet()) {
+            Optional<Path> unit = unitOf(file, localFiles, source);
             unit.ifPresent(path ->
                     shared.computeIfAbsent(path, any -> new ArrayList<>()).add(file));
-            members.add(new WrittenMember(look, file, unit, version));
+            members.add(new WrittenMember(localFiles, file, unit, version));
         }
         shared.forEach((unit, files) -> {
-            if (areOfOne(look.unit(unit), files)) {
+            if (areOfOne(localFiles.unit(unit), files)) {
                 members.removeIf(member -> files.indexOf(member.file()) > 0);
             }
         });
-        look.units().keySet().stream()
+        localFiles.units().keySet().stream()
                 .filter(unit -> !shared.containsKey(unit))
-                .map(unit -> new WrittenMember(look, unit, Optional.of(unit), version))
+                .map(unit -> new WrittenMember(localFiles, unit, Optional.of(unit), version))
                 .filter(member -> !member.settings().settings().values().isEmpty())
                 .forEach(members::add);
         members.removeIf(member -> member.settings().settings().values().isEmpty());
         return members;
     }
 
-    /** Why the first configuration in {@code look} has no settings, if it has a fault. */
-    static Optional<String> firstFault(LocalMemberFiles look, Path source, EtcdVersion version) {
-        return look.configurations().keySet().stream()
-                .flatMap(file -> new WrittenMember(look, file, unitOf(file, look, source), version)
+    /** Why the first configuration in {@code localFiles} has no settings, if it has a fault. */
+    static Optional<String> firstFault(LocalMemberFiles localFiles, Path source, EtcdVersion version) {
+        return localFiles.configurations().keySet().stream()
+                .flatMap(file -> new WrittenMember(localFiles, file, unitOf(file, localFiles, source), version)
                         .settings().faults().stream().map(fault -> file + ": " + fault))
                 .findFirst();
     }
@@ -80,16 +80,16 @@ record WrittenMember(LocalMemberFiles look, Path file, Optional<Path> unit, Etcd
         return names.size() == files.size() && names.stream().allMatch(unit::contains);
     }
 
-    private static Optional<Path> unitOf(Path file, LocalMemberFiles look, Path source) {
+    private static Optional<Path> unitOf(Path file, LocalMemberFiles localFiles, Path source) {
         for (Path directory = file.getParent();
                 directory != null && directory.startsWith(source);
                 directory = directory.getParent()) {
             Path place = directory;
-            List<Path> near = look.units().keySet().stream()
+            List<Path> near = localFiles.units().keySet().stream()
                     .filter(unit -> place.equals(unit.getParent()))
                     .toList();
             List<Path> named =
-                    near.stream().filter(unit -> names(look, unit, file)).toList();
+                    near.stream().filter(unit -> names(localFiles, unit, file)).toList();
             List<Path> alike =
                     near.stream().filter(unit -> stem(unit).equals(stem(file))).toList();
             Optional<List<Path>> only = Stream.of(named, alike, near)
@@ -102,8 +102,8 @@ record WrittenMember(LocalMemberFiles look, Path file, Optional<Path> unit, Etcd
         return Optional.empty();
     }
 
-    private static boolean names(LocalMemberFiles look, Path unit, Path file) {
-        return look.unit(unit).contains("/" + file.getFileName());
+    private static boolean names(LocalMemberFiles localFiles, Path unit, Path file) {
+        return localFiles.unit(unit).contains("/" + file.getFileName());
     }
 
     private static String stem(Path file) {
@@ -143,7 +143,7 @@ record WrittenMember(LocalMemberFiles look, Path file, Optional<Path> unit, Etcd
         Path directory = file.toAbsolutePath().getParent();
         String stem = stem(file);
         boolean usual = stem.equals("etcd") || stem.startsWith("etcd.conf");
-        return usual && directory != null && directory.getFileName() != null && !file.equals(look.onlyFile())
+        return usual && directory != null && directory.getFileName() != null && !file.equals(localFiles.onlyFile())
                 ? directory.getFileName().toString()
                 : stem;
     }
@@ -165,8 +165,8 @@ record WrittenMember(LocalMemberFiles look, Path file, Optional<Path> unit, Etcd
     }
 
     private FoundSettings read(Optional<String> host) {
-        String text = unit.map(path -> unitName(host).fill(look.unit(path)))
-                .orElseGet(() -> look.configurations().getOrDefault(file, ""));
+        String text = unit.map(path -> unitName(host).fill(localFiles.unit(path)))
+                .orElseGet(() -> localFiles.configurations().getOrDefault(file, ""));
         var reader = new ConfigurationReader(this::named, Optional.of(version));
         return Optional.of(file.toString())
                 .filter(_ -> unit.isEmpty())
@@ -187,7 +187,7 @@ record WrittenMember(LocalMemberFiles look, Path file, Optional<Path> unit, Etcd
     private String instance() {
         String own = String.valueOf(file.getFileName());
         return unit.stream()
-                .flatMap(path -> INSTANCE.matcher(look.unit(path)).results())
+                .flatMap(path -> INSTANCE.matcher(localFiles.unit(path)).results())
                 .filter(found -> own.startsWith(found.group(1))
                         && own.endsWith(found.group(2))
                         && own.length()
@@ -200,16 +200,16 @@ record WrittenMember(LocalMemberFiles look, Path file, Optional<Path> unit, Etcd
 
     /** The text of a file that the unit names: its local copy, or else the member's own file if the unit names only one. */
     private Optional<String> named(Path path) {
-        Optional<String> own = Optional.ofNullable(look.configurations().get(file));
+        Optional<String> own = Optional.ofNullable(localFiles.configurations().get(file));
         if (own.isPresent() && path.getFileName().equals(file.getFileName())) {
             return own;
         }
-        Optional<String> beside = look.copyOf(path);
+        Optional<String> beside = localFiles.copyOf(path);
         return beside.isPresent() ? beside : own.filter(text -> isOnly());
     }
 
     private boolean isOnly() {
-        FoundUnit found = FoundUnit.of("etcd", unit.map(look.units()::get).orElse(""), "");
+        FoundUnit found = FoundUnit.of("etcd", unit.map(localFiles.units()::get).orElse(""), "");
         int files = found.parsed().variableFiles().size();
         return files + (found.flag("config-file").isPresent() ? 1 : 0) == 1;
     }
@@ -221,7 +221,7 @@ record WrittenMember(LocalMemberFiles look, Path file, Optional<Path> unit, Etcd
     private FoundUnit foundUnit(FoundSettings settings, String name) {
         if (unit.isPresent()) {
             boolean own = stem(unit.get()).contains(name) || stem(unit.get()).endsWith("@");
-            return FoundUnit.of(own ? ServiceSpec.DEFAULT.name() : stem(unit.get()), look.unit(unit.get()), name);
+            return FoundUnit.of(own ? ServiceSpec.DEFAULT.name() : stem(unit.get()), localFiles.unit(unit.get()), name);
         }
         boolean options = settings.form() == ConfigurationForm.YAML_FILE;
         Path place = (options ? Form.YAML : Form.ENVIRONMENT).usualFile();
@@ -271,7 +271,7 @@ record WrittenMember(LocalMemberFiles look, Path file, Optional<Path> unit, Etcd
 
     private Map<Path, CertificateChain> certificates(String name, FoundSettings settings) {
         LocalCertificates places =
-                new LocalCertificates(look, file, name, entries(settings).keySet());
+                new LocalCertificates(localFiles, file, name, entries(settings).keySet());
         Map<Path, CertificateChain> certificates = new LinkedHashMap<>();
         for (Setting setting : CERTIFICATES) {
             settings.settings()

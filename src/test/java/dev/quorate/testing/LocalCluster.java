@@ -187,7 +187,7 @@ public final class LocalCluster implements AutoCloseable {
 
     public ClusterState state() throws InterruptedException {
         try (EtcdClient client = connect()) {
-            return (ClusterState) ClusterProbe.look(client, Duration.ofSeconds(10));
+            return (ClusterState) ClusterProbe.probe(client, Duration.ofSeconds(10));
         }
     }
 

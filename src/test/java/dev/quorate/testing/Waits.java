@@ -20,18 +20,18 @@ public final class Waits {
         return Awaitility.await(what)
                 .atMost(Duration.ofSeconds(60))
                 .pollDelay(Duration.ZERO)
-                .pollInterval(asLongAsTheLastLook())
+                .pollInterval(asLongAsTheLastProbe())
                 .pollInSameThread()
                 .dontCatchUncaughtExceptions();
     }
 
     /** A condition that runs a whole command would otherwise take the processor from the work that it waits for. */
-    private static PollInterval asLongAsTheLastLook() {
-        var lookBegan = new AtomicLong();
+    private static PollInterval asLongAsTheLastProbe() {
+        var probeBegan = new AtomicLong();
         return (count, _) -> {
             long now = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
-            long pause = Math.clamp(count == 1 ? 0 : now - lookBegan.get(), 20, 500);
-            lookBegan.set(now + pause);
+            long pause = Math.clamp(count == 1 ? 0 : now - probeBegan.get(), 20, 500);
+            probeBegan.set(now + pause);
             return Duration.ofMillis(pause);
         };
     }

@@ -12,11 +12,11 @@ import java.util.List;
  */
 public record HostFacts(String kernel, String architecture, String system, String user) {
 
-    private static final ShellScript LOOK = ShellScript.file("host-system", "inspect the host");
+    private static final ShellScript INSPECT = ShellScript.file("host-system", "inspect the host");
 
     /** Gathers the facts of {@code host} with one command. */
     public static HostFacts of(Host host) throws InterruptedException {
-        List<String> lines = host.run(LOOK.reads()).orThrow().text().lines().toList();
+        List<String> lines = host.run(INSPECT.reads()).orThrow().text().lines().toList();
         return new HostFacts(
                 lines.get(0), lines.get(1), lines.size() > 3 ? lines.get(3).strip() : "", lines.get(2));
     }

@@ -112,7 +112,7 @@ public final class CertificateInstallation {
     public Stage restartAfter(CheckStep precondition, RestartRules rules) {
         return Stage.oneByOne(distributions.keySet(), layout -> {
             RestartCause cause = () -> precondition.inspect() instanceof StepState.Done
-                    ? RestartCause.first(causes(layout)).look()
+                    ? RestartCause.first(causes(layout)).inspect()
                     : StepState.done();
             return restart(layout, List.of(cause), rules);
         });
@@ -122,7 +122,7 @@ public final class CertificateInstallation {
     public Stage restartAfterRepair() {
         return Stage.oneByOne(distributions.keySet(), layout -> {
             List<RestartCause> causes = causes(layout);
-            RestartCause later = () -> causes.getFirst().look() instanceof StepState.Needed needed
+            RestartCause later = () -> causes.getFirst().inspect() instanceof StepState.Needed needed
                     ? StepState.waiting(needed.why(), "wait until healthy")
                     : StepState.done();
             return restart(layout, List.of(later, causes.getLast()), RestartRules.allowing(true));

@@ -29,7 +29,7 @@ public record OperationTools(
     /** How long a new member may take to catch up with a small database. */
     public static final Duration TO_CATCH_UP = Duration.ofMinutes(10);
 
-    private static final Duration LOOK_EVERY = Duration.ofMillis(200);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     private static final DateTimeFormatter TIMESTAMP =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -58,6 +58,6 @@ public record OperationTools(
     }
 
     public Polling polling(Duration limit) {
-        return new Polling(pause, limit, LOOK_EVERY);
+        return new Polling(pause, limit, POLL_INTERVAL);
     }
 }

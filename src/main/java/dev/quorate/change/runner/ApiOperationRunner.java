@@ -80,7 +80,7 @@ public final class ApiOperationRunner {
         try (CachedClients clients = new CachedClients(tools.clients())) {
             Session session = sessions.current();
             RunningCluster cluster = new RunningCluster(session.shownName(), clients, settings, tools.polling());
-            ClusterState state = cluster.look();
+            ClusterState state = cluster.probe();
             Supplier<Plan> plan = () -> Plan.ofCommand(operation.name(), operation.plan(cluster, state));
             PlanConfirmation agreement = new PlanConfirmation(
                     invocation, OwnNames.NONE, Long.toHexString(state.clusterId()), operation::risk, _ -> true);

@@ -70,7 +70,7 @@ final class ChangeLock implements StepGate, AutoCloseable {
      * @throws OperatorException if another console holds the lock
      */
     void requireFree(List<HostLock> hosts) throws InterruptedException {
-        refuseIfHeld(HOSTS.all(hosts, HostLock::look));
+        refuseIfHeld(HOSTS.all(hosts, HostLock::probe));
     }
 
     /**

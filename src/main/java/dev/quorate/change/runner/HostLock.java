@@ -34,7 +34,7 @@ record HostLock(Host host, String unit, LockOwner claim, Duration lease) {
     record Unknown(Failure failure) implements Answer {}
 
     /** Changes nothing. A lock that the claim would take over counts as free. */
-    Answer look() throws InterruptedException {
+    Answer probe() throws InterruptedException {
         return ask(SCRIPT.reads(arguments("look")));
     }
 

@@ -62,10 +62,10 @@ record ReachedMembers(EtcdClientFactory clients, Map<Endpoint, Endpoint> others,
             return endpoint;
         }
         Endpoint known = reached.get(endpoint);
-        return known == null ? look(endpoint, other, settings) : known;
+        return known == null ? probe(endpoint, other, settings) : known;
     }
 
-    private Endpoint look(Endpoint outside, Endpoint address, EtcdSettings settings) {
+    private Endpoint probe(Endpoint outside, Endpoint address, EtcdSettings settings) {
         Answer first = knock(outside);
         if (first == Answer.OPEN && answers(outside, settings)) {
             return keep(outside, outside);

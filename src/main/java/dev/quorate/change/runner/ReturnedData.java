@@ -41,10 +41,10 @@ record ReturnedData(Optional<String> difference, List<UncomparedMember> uncompar
             return new ReturnedData(Optional.empty(), List.of());
         }
         try (EtcdClient client = returned.values().iterator().next().connect()) {
-            if (!(ClusterProbe.look(client, RunningCluster.LONGEST_LOOK) instanceof ClusterState state)) {
+            if (!(ClusterProbe.probe(client, RunningCluster.PROBE_TIMEOUT) instanceof ClusterState state)) {
                 return unanswered(returned.keySet());
             }
-            MemberHashes hashes = MemberHashes.of(client, state.members(), RunningCluster.LONGEST_LOOK);
+            MemberHashes hashes = MemberHashes.of(client, state.members(), RunningCluster.PROBE_TIMEOUT);
             ReturnedData found = of(hashes, state, returned.keySet());
             if (found.difference.isPresent()) {
                 corruption.record(home, state, clock.instant());

@@ -113,7 +113,7 @@ public record LeaveStages(
     }
 
     static SaveSnapshot.Progress removalOf(MemberIdentity member) {
-        return client -> member.among(RunningCluster.look(client).listed()).isPresent()
+        return client -> member.among(RunningCluster.probe(client).listed()).isPresent()
                 ? Optional.empty()
                 : Optional.of(member.name() + " is not a member");
     }

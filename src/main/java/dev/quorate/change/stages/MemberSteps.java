@@ -86,14 +86,14 @@ public record MemberSteps(
     Step restartIfSilent(OperationContext cluster) {
         RunningCluster all = cluster.etcd();
         return new RestartUnresponsiveMember(layout.node(), cluster.etcd(List.of(layout)), () -> {
-            StepState state = RestartCause.first(restartCauses()).look();
+            StepState state = RestartCause.first(restartCauses()).inspect();
             return state instanceof StepState.Needed && servesWithoutIt(all) ? state : StepState.done();
         });
     }
 
     private boolean servesWithoutIt(RunningCluster cluster) throws InterruptedException {
         try (EtcdClient client = cluster.connect()) {
-            return ClusterProbe.look(
+            return ClusterProbe.probe(
                                     client,
                                     ProbeTimeouts.within(cluster.settings().timeouts()))
                             instanceof ClusterState state
@@ -138,7 +138,7 @@ public record MemberSteps(
 
     private List<RestartCause> causes(Stream<Awaited> changes) {
         Node node = layout.node();
-        return List.of(new AwaitedChanges(node, changes.toList()), () -> new OutdatedProcess(node, files()).look());
+        return List.of(new AwaitedChanges(node, changes.toList()), () -> new OutdatedProcess(node, files()).inspect());
     }
 
     private List<Path> files() throws InterruptedException {

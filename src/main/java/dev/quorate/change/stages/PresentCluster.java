@@ -57,7 +57,7 @@ record PresentCluster(
                 .connect()) {
             List<MemberAnswer> answers = EndpointQuery.ask(
                             client.endpoints(),
-                            RunningCluster.LONGEST_LOOK,
+                            RunningCluster.PROBE_TIMEOUT,
                             endpoint -> MemberAnswer.of(client, endpoint))
                     .stream()
                     .flatMap(reply -> reply.value().stream())

@@ -111,7 +111,7 @@ public record ReplaceUnmanagedMember(
         return Deferred.until(
                 add,
                 RemoveMember.TITLE,
-                () -> former.among(staying.look().listed()).isEmpty());
+                () -> former.among(staying.probe().listed()).isEmpty());
     }
 
     private Stage keep(String title, Optional<String> content) {

@@ -27,7 +27,7 @@ public record AwaitedChanges(Node node, List<Awaited> steps) implements RestartC
     }
 
     @Override
-    public StepState look() throws InterruptedException {
+    public StepState inspect() throws InterruptedException {
         List<String> reasons = new ArrayList<>();
         for (Awaited each : steps) {
             if (each.isOpen()) {

@@ -67,7 +67,7 @@ public final class DatabaseWait {
     }
 
     private static long leadersDatabase(EtcdClient client) throws InterruptedException {
-        return ClusterProbe.look(client, RunningCluster.LONGEST_LOOK) instanceof ClusterState state
+        return ClusterProbe.probe(client, RunningCluster.PROBE_TIMEOUT) instanceof ClusterState state
                 ? state.leader()
                         .flatMap(MemberState::status)
                         .map(EndpointStatus::dbSize)

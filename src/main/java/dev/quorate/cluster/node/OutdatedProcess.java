@@ -22,7 +22,7 @@ public record OutdatedProcess(Node node, List<Path> files) implements RestartCau
     }
 
     @Override
-    public StepState look() throws InterruptedException {
+    public StepState inspect() throws InterruptedException {
         List<String> newer = node
                 .services()
                 .changedSinceStart(node.service(), node.program().etcd(), files)

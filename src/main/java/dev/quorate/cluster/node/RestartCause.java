@@ -8,13 +8,13 @@ import java.util.List;
 public interface RestartCause {
 
     /** Done if no restart is needed, Needed with the reason if one is. Changes nothing. */
-    StepState look() throws InterruptedException;
+    StepState inspect() throws InterruptedException;
 
     /** The first of {@code causes} that is known to need a restart. */
     static RestartCause first(List<RestartCause> causes) {
         return () -> {
             for (RestartCause cause : causes) {
-                if (cause.look() instanceof StepState.Needed needed) {
+                if (cause.inspect() instanceof StepState.Needed needed) {
                     return needed;
                 }
             }

@@ -25,7 +25,7 @@ public final class RestartOrder implements RestartCause {
     }
 
     @Override
-    public StepState look() throws InterruptedException {
+    public StepState inspect() throws InterruptedException {
         ServiceStatus status = node.status();
         Optional<Long> process = status.process().map(Running::pid);
         Seen before = first.orElseGet(() -> new Seen(process));

@@ -33,7 +33,7 @@ public record RunningCluster(String name, EtcdClientFactory clients, EtcdSetting
     private static final Set<Refusal> NOT_NOW = EnumSet.of(Refusal.MEMBERS_NOT_CONNECTED, Refusal.NO_MEMBER);
 
     /** Members that have not answered within this time are reported as unreachable. */
-    public static final Duration LONGEST_LOOK = Duration.ofSeconds(10);
+    public static final Duration PROBE_TIMEOUT = Duration.ofSeconds(10);
 
     private static final int MOST_ATTEMPTS = 3;
     private static final Duration TO_APPLY = Duration.ofSeconds(2);
@@ -133,9 +133,9 @@ public record RunningCluster(String name, EtcdClientFactory clients, EtcdSetting
     }
 
     /** The current state of the cluster. */
-    public ClusterState look() throws InterruptedException {
+    public ClusterState probe() throws InterruptedException {
         try (EtcdClient client = connect()) {
-            return look(client);
+            return probe(client);
         }
     }
 
@@ -144,20 +144,20 @@ public record RunningCluster(String name, EtcdClientFactory clients, EtcdSetting
      *
      * @throws OperatorException if no member reports the state of the cluster
      */
-    public static ClusterState look(EtcdClient client) throws InterruptedException {
-        return stateOf(ClusterProbe.look(client, LONGEST_LOOK));
+    public static ClusterState probe(EtcdClient client) throws InterruptedException {
+        return stateOf(ClusterProbe.probe(client, PROBE_TIMEOUT));
     }
 
-    /** Like {@link #look(EtcdClient)}, but waits some seconds if the members are electing a leader. */
+    /** Like {@link #probe(EtcdClient)}, but waits some seconds if the members are electing a leader. */
     public ClusterState afterElection(EtcdClient client) throws InterruptedException {
         ClusterState state =
-                stateOf(ClusterProbe.afterElection(client, ProbeTimeouts.of(LONGEST_LOOK), polling.pause()));
+                stateOf(ClusterProbe.afterElection(client, ProbeTimeouts.of(PROBE_TIMEOUT), polling.pause()));
         if (!state.electing()) {
             return state;
         }
         // A probe that waits for a dead leader outlasts the election, and reports the answers from its beginning.
         polling.pause().sleep(polling.interval());
-        return look(client);
+        return probe(client);
     }
 
     private static ClusterState stateOf(ProbeResult result) {

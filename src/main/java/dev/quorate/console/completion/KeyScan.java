@@ -80,7 +80,7 @@ final class KeyScan {
                 .map(List::getLast)
                 .toList();
         for (Bytes key : samples) {
-            look(key, KeyRange.after(key));
+            probe(key, KeyRange.after(key));
         }
     }
 
@@ -90,7 +90,7 @@ final class KeyScan {
         boolean sliced = many;
         while (!cut && isBefore(from, end)) {
             Bytes to = sliced ? endOfSlice(from, end) : end;
-            Step step = look(from, to);
+            Step step = probe(from, to);
             sliced |= step.count > MANY_KEYS;
             from = step.next;
         }
@@ -102,7 +102,7 @@ final class KeyScan {
      */
     private record Step(Bytes next, long count) {}
 
-    private Step look(Bytes from, Bytes to) {
+    private Step probe(Bytes from, Bytes to) {
         if (calls >= MOST_CALLS || segments.size() >= MOST_SEGMENTS || System.nanoTime() - begin > LONGEST.toNanos()) {
             cut = true;
             return new Step(to, 0);

@@ -46,7 +46,7 @@ public record SessionFacts(Sessions sessions, Connections connections) implement
 
     private ProbeResult probe() throws InterruptedException {
         Timeouts timeouts = sessions.current().etcd().timeouts();
-        ProbeResult result = ClusterProbe.look(connections.client(), ProbeTimeouts.within(timeouts));
+        ProbeResult result = ClusterProbe.probe(connections.client(), ProbeTimeouts.within(timeouts));
         Optional<Failure> refusal = result.refusal();
         if (refusal.isPresent()) {
             throw new OperatorException(refusal.get());

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class CommandStreams implements OperatorTerminal {
 
     private final Terminal terminal;
-    private final TerminalStyle look;
+    private final TerminalStyle style;
     private final OutputStream output;
     private final WaitNotice waiting;
     private final StatusRow status;
@@ -41,13 +41,13 @@ final class CommandStreams implements OperatorTerminal {
     private volatile @Nullable LiveScreen screen;
 
     /** @param environment provides {@code PAGER} and {@code PATH} */
-    CommandStreams(Terminal terminal, TerminalStyle look, Map<String, String> environment) {
+    CommandStreams(Terminal terminal, TerminalStyle style, Map<String, String> environment) {
         this.terminal = terminal;
-        this.look = look;
+        this.style = style;
         this.waiting = new WaitNotice(terminal);
         this.status = new StatusRow(text -> TerminalText.status(terminal, text));
         this.output =
-                new VisibleOutput(new Output(), () -> interrupted, look.palette()).with(pager(terminal, environment));
+                new VisibleOutput(new Output(), () -> interrupted, style.palette()).with(pager(terminal, environment));
     }
 
     private static Optional<Pager> pager(Terminal terminal, Map<String, String> environment) {
@@ -130,9 +130,9 @@ final class CommandStreams implements OperatorTerminal {
     }
 
     /** @param asking asks the operator on behalf of commands; their standard input comes from {@code questions} */
-    Streams streams(TerminalQuestions questions, Questions asking, TerminalStyle look) {
+    Streams streams(TerminalQuestions questions, Questions asking, TerminalStyle style) {
         return new Streams(
-                new TerminalInput(questions, look.choose("… ", "> ")),
+                new TerminalInput(questions, style.choose("… ", "> ")),
                 output,
                 new Messages(),
                 Surface.terminal(TerminalText.width(terminal)),
@@ -146,7 +146,7 @@ final class CommandStreams implements OperatorTerminal {
         if (cutOff) {
             throw new Interruption();
         }
-        Optional<LiveScreen> opened = TerminalScreen.open(terminal, look);
+        Optional<LiveScreen> opened = TerminalScreen.open(terminal, style);
         screen = opened.orElse(null);
         return opened;
     }

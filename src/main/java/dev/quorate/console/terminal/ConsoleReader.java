@@ -73,13 +73,13 @@ final class ConsoleReader extends LineReaderImpl {
     private final WordSearch search;
     private final LineHints hints;
     private final Fence fence;
-    private final TerminalStyle look;
+    private final TerminalStyle style;
     private final Editor editor;
     private final LineCompletion completion;
     private volatile AttributedString truth = AttributedString.EMPTY;
 
     ConsoleReader(
-            Terminal terminal, LineAssistance assistance, ReaderHistory history, TerminalStyle look, Editor editor)
+            Terminal terminal, LineAssistance assistance, ReaderHistory history, TerminalStyle style, Editor editor)
             throws IOException {
         super(terminal, "quorate");
         this.ownHistory = history;
@@ -87,13 +87,13 @@ final class ConsoleReader extends LineReaderImpl {
         this.hints = assistance.hints();
         this.completion = assistance.completion();
         this.fence = assistance.fence();
-        this.look = look;
+        this.style = style;
         this.editor = editor;
         setHistory(history);
         setExpander(NOTHING_TO_EXPAND);
         setParser(new LineParser(fence));
-        setCompleter(new TabCompleter(assistance.completion(), fence, look));
-        setHighlighter(new LineHighlighter(assistance.hints(), fence, look));
+        setCompleter(new TabCompleter(assistance.completion(), fence, style));
+        setHighlighter(new LineHighlighter(assistance.hints(), fence, style));
         behave();
         CtrlC.bindEverywhere(this);
     }
@@ -107,7 +107,7 @@ final class ConsoleReader extends LineReaderImpl {
         setVariable(LineReader.HISTORY_SIZE, 6000);
         setVariable(LineReader.LIST_MAX, 150);
         setVariable(LineReader.BELL_STYLE, "none");
-        setVariable(LineReader.SECONDARY_PROMPT_PATTERN, look.choose("… ", "> "));
+        setVariable(LineReader.SECONDARY_PROMPT_PATTERN, style.choose("… ", "> "));
     }
 
     /** Shows {@code prompt} and reads a line. */
@@ -126,7 +126,7 @@ final class ConsoleReader extends LineReaderImpl {
         PlainReader plain = new PlainReader(terminal);
         String line = plain.read(prompt);
         while (isUnfinished(line)) {
-            line += "\n" + plain.read(look.choose("… ", "> "));
+            line += "\n" + plain.read(style.choose("… ", "> "));
         }
         history.add(line);
         return line;
@@ -189,7 +189,7 @@ final class ConsoleReader extends LineReaderImpl {
         boolean finished = !doAutosuggestion;
         prompt = truth;
         AttributedString shown = super.getDisplayedBufferWithPrompts(secondaryPrompts);
-        if (finished || !look.colour() || post != null || buf.length() == 0 || buf.cursor() < buf.length()) {
+        if (finished || !style.colour() || post != null || buf.length() == 0 || buf.cursor() < buf.length()) {
             return shown;
         }
         if (buf.length() > LONGEST_WITH_HINT) {
@@ -281,7 +281,7 @@ final class ConsoleReader extends LineReaderImpl {
         long end = System.nanoTime() + LONGEST_SEARCH.toNanos();
         try {
             while (line.isPresent() && isPending(line.get()) && System.nanoTime() < end) {
-                post = () -> new AttributedString(look.choose("looking…", "looking..."));
+                post = () -> new AttributedString(style.choose("looking…", "looking..."));
                 redisplay();
                 if (bindingReader.peekCharacter(GLANCE_MILLISECONDS) != NonBlockingReader.READ_EXPIRED) {
                     return false;
@@ -354,7 +354,7 @@ final class ConsoleReader extends LineReaderImpl {
     }
 
     private boolean takeSuggestion() {
-        if (!look.colour() || buf.cursor() < buf.length()) {
+        if (!style.colour() || buf.cursor() < buf.length()) {
             return false;
         }
         String suggestion = fence.guard(this::suggestion, "");

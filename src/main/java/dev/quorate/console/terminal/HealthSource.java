@@ -8,5 +8,5 @@ import java.util.Optional;
 public interface HealthSource {
 
     /** The health of the cluster, or empty if it cannot be determined. May take a few seconds. */
-    Optional<SeenHealth> look() throws Exception;
+    Optional<SeenHealth> probe() throws Exception;
 }

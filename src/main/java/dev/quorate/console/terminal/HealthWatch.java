@@ -26,7 +26,7 @@ final class HealthWatch implements AutoCloseable {
     private static final Duration HEAD_START = Duration.ofMillis(100);
 
     private final Sessions sessions;
-    private final HealthSource look;
+    private final HealthSource source;
     private final Runnable afterCheck;
     private final BooleanSupplier paused;
     private final Semaphore wanted = new Semaphore(0);
@@ -44,10 +44,10 @@ final class HealthWatch implements AutoCloseable {
     private record Seen(EtcdSettings cluster, Optional<Login> login, SeenHealth health, long successes, long epoch) {}
 
     /** @param paused whether a live view hides the prompt, so that no checks are needed */
-    HealthWatch(Sessions sessions, HealthSource look, Runnable afterCheck, BooleanSupplier paused) {
+    HealthWatch(Sessions sessions, HealthSource source, Runnable afterCheck, BooleanSupplier paused) {
         this.paused = paused;
         this.sessions = sessions;
-        this.look = look;
+        this.source = source;
         this.afterCheck = afterCheck;
     }
 
@@ -90,7 +90,7 @@ final class HealthWatch implements AutoCloseable {
         try {
             await(HEAD_START);
             while (true) {
-                lookOnce();
+                probeOnce();
                 await(logsIn() ? LOGIN_INTERVAL : INTERVAL);
             }
         } catch (InterruptedException e) {
@@ -110,7 +110,7 @@ final class HealthWatch implements AutoCloseable {
         }
     }
 
-    private void lookOnce() throws InterruptedException {
+    private void probeOnce() throws InterruptedException {
         if (paused.getAsBoolean()) {
             seen = null;
             return;
@@ -119,7 +119,7 @@ final class HealthWatch implements AutoCloseable {
         long before = successes.get();
         long begun = epoch.get();
         try {
-            Optional<SeenHealth> health = look.look();
+            Optional<SeenHealth> health = source.probe();
             seen = health.map(one -> new Seen(session.etcd(), session.login(), one, before, begun))
                     .orElse(null);
         } catch (InterruptedException e) {

@@ -15,7 +15,7 @@ import org.jline.utils.AttributedStringBuilder;
 import org.jline.utils.AttributedStyle;
 
 /** Colours the flags, quoted words and operators of a line while it is typed, and underlines its first unknown word. */
-record LineHighlighter(LineHints hints, Fence fence, TerminalStyle look) implements Highlighter {
+record LineHighlighter(LineHints hints, Fence fence, TerminalStyle terminalStyle) implements Highlighter {
 
     /** A longer text, such as a paste, is not read again at every key. */
     private static final int LONGEST = 2000;
@@ -27,14 +27,14 @@ record LineHighlighter(LineHints hints, Fence fence, TerminalStyle look) impleme
 
     private AttributedString highlighted(String buffer) {
         Map<Word, AttributedStyle> styles = new TreeMap<>(Comparator.comparingInt(Word::start));
-        if (look.colour() && buffer.length() <= LONGEST) {
+        if (terminalStyle.colour() && buffer.length() <= LONGEST) {
             for (SourceText line : Lexer.lex(buffer).lines()) {
                 line.words().forEach(word -> styles.put(word, style(word)));
                 line.parts().forEach(part -> styles.put(part.operator(), AttributedStyle.BOLD));
             }
         }
         hints.unknown(buffer)
-                .ifPresent(word -> styles.put(word, look.in(Colour.RED).underline()));
+                .ifPresent(word -> styles.put(word, terminalStyle.in(Colour.RED).underline()));
         AttributedStringBuilder shown = new AttributedStringBuilder();
         styles.forEach((word, style) -> shown.append(buffer, shown.length(), word.start())
                 .styled(style, buffer.substring(word.start(), Math.min(word.end(), buffer.length()))));
@@ -43,8 +43,8 @@ record LineHighlighter(LineHints hints, Fence fence, TerminalStyle look) impleme
 
     private AttributedStyle style(Word word) {
         if (word.quoted()) {
-            return look.in(Colour.GREEN);
+            return terminalStyle.in(Colour.GREEN);
         }
-        return word.text().startsWith("-") ? look.in(Colour.CYAN) : AttributedStyle.DEFAULT;
+        return word.text().startsWith("-") ? terminalStyle.in(Colour.CYAN) : AttributedStyle.DEFAULT;
     }
 }

@@ -19,7 +19,7 @@ import org.jline.utils.AttributedStyle;
  * The prompt: {@code prod ●2/3 L=etcd1 NOSPACE PROTECTED ›}. Colours only repeat what the text says, so that nothing is lost
  * in a screenshot, in a log or for a colour-blind operator.
  */
-record PromptPainter(TerminalStyle look) {
+record PromptPainter(TerminalStyle terminalStyle) {
 
     private static final Endpoint NOWHERE_IN_PARTICULAR = new Endpoint("127.0.0.1:2379");
 
@@ -39,20 +39,21 @@ record PromptPainter(TerminalStyle look) {
         }
         styled(prompt, contextStyle(facts), name.orElse("quorate"));
         if (name.isPresent()) {
-            health.ifPresentOrElse(known -> seen(prompt, known), () -> prompt.append(look.choose(" …", " ...")));
+            health.ifPresentOrElse(
+                    known -> seen(prompt, known), () -> prompt.append(terminalStyle.choose(" …", " ...")));
         }
         if (session.etcd().tls().skipVerify()) {
-            styled(prompt, look.in(Colour.RED), " UNVERIFIED");
+            styled(prompt, terminalStyle.in(Colour.RED), " UNVERIFIED");
         }
         facts.certificateDays().ifPresent(days -> certificate(prompt, days));
         protection(prompt, facts.protection());
         jobs(prompt, facts.jobs());
         if (facts.recording()) {
-            styled(prompt, look.in(Colour.YELLOW), " RECORDING");
+            styled(prompt, terminalStyle.in(Colour.YELLOW), " RECORDING");
         }
         boolean ownLine = columns > 0 && prompt.columnLength() > columns / 2;
         prompt.append(ownLine ? "\n" : " ");
-        styled(prompt, AttributedStyle.BOLD, look.choose("› ", "> "));
+        styled(prompt, AttributedStyle.BOLD, terminalStyle.choose("› ", "> "));
         return prompt.toAttributedString();
     }
 
@@ -79,20 +80,20 @@ record PromptPainter(TerminalStyle look) {
     /** A protected context is red. Any other has a colour that depends only on its name. */
     private AttributedStyle contextStyle(PromptFacts facts) {
         if (!(facts.protection() instanceof State.Open)) {
-            return look.in(Colour.RED).bold();
+            return terminalStyle.in(Colour.RED).bold();
         }
         return facts.session()
                 .cluster()
                 .map(name -> CONTEXT_COLOURS.get(Math.floorMod(name.hashCode(), CONTEXT_COLOURS.size())))
-                .map(colour -> look.in(colour).bold())
+                .map(colour -> terminalStyle.in(colour).bold())
                 .orElse(AttributedStyle.DEFAULT);
     }
 
     private void certificate(AttributedStringBuilder prompt, long days) {
         if (days < 0) {
-            styled(prompt, look.in(Colour.RED), " CERT-EXPIRED");
+            styled(prompt, terminalStyle.in(Colour.RED), " CERT-EXPIRED");
         } else if (days < FEW_DAYS) {
-            styled(prompt, look.in(Colour.YELLOW), " CERT " + (days == 0 ? "<1" : days) + "d");
+            styled(prompt, terminalStyle.in(Colour.YELLOW), " CERT " + (days == 0 ? "<1" : days) + "d");
         }
     }
 
@@ -101,7 +102,7 @@ record PromptPainter(TerminalStyle look) {
             prompt.append(" jobs=" + jobs.size());
         }
         if (jobs.stream().anyMatch(job -> job.state() == JobStatus.State.ASKING)) {
-            styled(prompt, look.in(Colour.YELLOW), " ASKING");
+            styled(prompt, terminalStyle.in(Colour.YELLOW), " ASKING");
         }
     }
 
@@ -117,35 +118,36 @@ record PromptPainter(TerminalStyle look) {
     private void seen(AttributedStringBuilder prompt, SeenHealth seen) {
         switch (seen) {
             case ClusterHealth health -> state(prompt, health);
-            case SeenHealth.Silent silent -> styled(prompt, look.in(Colour.RED), " NO-ANSWER");
-            case SeenHealth.LogIn logIn -> styled(prompt, look.in(Colour.YELLOW), " NOT-LOGGED-IN");
+            case SeenHealth.Silent silent -> styled(prompt, terminalStyle.in(Colour.RED), " NO-ANSWER");
+            case SeenHealth.LogIn logIn -> styled(prompt, terminalStyle.in(Colour.YELLOW), " NOT-LOGGED-IN");
             case SeenHealth.NotPermitted denied -> prompt.append(" (" + Visible.text(denied.user()) + ")");
         }
     }
 
     private void state(AttributedStringBuilder prompt, ClusterHealth health) {
         prompt.append(' ');
-        String votes = look.choose("●", "*") + health.healthy() + "/" + health.total();
+        String votes = terminalStyle.choose("●", "*") + health.healthy() + "/" + health.total();
         styled(prompt, colour(health), votes);
         health.leader().ifPresent(leader -> prompt.append(" L=").append(Visible.line(leader)));
         if (!health.quorum()) {
-            styled(prompt, look.in(Colour.RED), " NO-QUORUM");
+            styled(prompt, terminalStyle.in(Colour.RED), " NO-QUORUM");
         }
         String word = health.diagnosis().condition().promptWord();
         if (!word.isEmpty() && !health.alarms().contains(word)) {
             styled(prompt, colour(health), " " + word);
         }
         for (String alarm : health.alarms()) {
-            styled(prompt, look.in(Colour.RED), " " + Visible.line(alarm));
+            styled(prompt, terminalStyle.in(Colour.RED), " " + Visible.line(alarm));
         }
     }
 
     private void protection(AttributedStringBuilder prompt, State protection) {
         switch (protection) {
             case State.Open open -> {}
-            case State.Locked locked -> styled(prompt, look.in(Colour.MAGENTA).bold(), " PROTECTED");
+            case State.Locked locked ->
+                styled(prompt, terminalStyle.in(Colour.MAGENTA).bold(), " PROTECTED");
             case State.Unlocked unlocked ->
-                styled(prompt, look.in(Colour.YELLOW), " UNLOCKED " + remaining(unlocked.left()));
+                styled(prompt, terminalStyle.in(Colour.YELLOW), " UNLOCKED " + remaining(unlocked.left()));
         }
     }
 
@@ -157,14 +159,14 @@ record PromptPainter(TerminalStyle look) {
 
     private AttributedStyle colour(ClusterHealth health) {
         return switch (health.diagnosis().severity()) {
-            case NOTE -> look.in(Colour.GREEN);
-            case WARNING -> look.in(Colour.YELLOW);
-            case BLOCKER -> look.in(Colour.RED);
+            case NOTE -> terminalStyle.in(Colour.GREEN);
+            case WARNING -> terminalStyle.in(Colour.YELLOW);
+            case BLOCKER -> terminalStyle.in(Colour.RED);
         };
     }
 
     private void styled(AttributedStringBuilder prompt, AttributedStyle style, String text) {
-        if (look.colour()) {
+        if (terminalStyle.colour()) {
             prompt.styled(style, text);
         } else {
             prompt.append(text);

@@ -69,7 +69,7 @@ public final class ReplRunner implements InteractiveConsole {
     /** The console while the terminal is open. */
     private final class Console {
         private final Terminal terminal;
-        private final TerminalStyle look;
+        private final TerminalStyle style;
         private final PasswordGuard passwords = new PasswordGuard(executor, this::loginNeeded);
         private final ReaderHistory lines = new ReaderHistory(history, passwords::suspects);
         private final ConsoleReader reader;
@@ -88,13 +88,13 @@ public final class ReplRunner implements InteractiveConsole {
         private volatile Optional<CommandStreams> running = Optional.empty();
         private int failures;
 
-        Console(Terminal terminal, TerminalStyle look) throws IOException {
+        Console(Terminal terminal, TerminalStyle style) throws IOException {
             this.terminal = terminal;
-            this.look = look;
+            this.style = style;
             this.reader = new ConsoleReader(
-                    terminal, assistance, lines, look, new Editor(terminal, surroundings.environment()));
+                    terminal, assistance, lines, style, new Editor(terminal, surroundings.environment()));
             this.questions = new TerminalQuestions(terminal, () -> running);
-            this.painter = new PromptPainter(look);
+            this.painter = new PromptPainter(style);
             this.watch = new HealthWatch(
                     surroundings.sessions(),
                     surroundings.health(),
@@ -257,7 +257,7 @@ public final class ReplRunner implements InteractiveConsole {
             for (int index = 0; index < typed.size(); index++) {
                 SourceText line = typed.get(index);
                 if (typed.size() > 1) {
-                    TerminalText.line(terminal, look.choose("› ", "> ") + line.text());
+                    TerminalText.line(terminal, style.choose("› ", "> ") + line.text());
                 }
                 outcome = runOne(line, variables);
                 int left = typed.size() - index - 1;
@@ -308,8 +308,8 @@ public final class ReplRunner implements InteractiveConsole {
         }
 
         private Outcome inForeground(SourceText line, BiFunction<Streams, CommandStreams, Outcome> run) {
-            CommandStreams lineStreams = new CommandStreams(terminal, look, surroundings.environment());
-            Streams streams = lineStreams.streams(questions, surroundings.questions(), look);
+            CommandStreams lineStreams = new CommandStreams(terminal, style, surroundings.environment());
+            Streams streams = lineStreams.streams(questions, surroundings.questions(), style);
             running = Optional.of(lineStreams);
             Outcome outcome = new Foreground(terminal, history.safe(line.text()), lineStreams)
                     .run(() -> run.apply(streams, lineStreams));

@@ -12,7 +12,7 @@ import org.jline.reader.ParsedLine;
 import org.jspecify.annotations.Nullable;
 
 /** Passes proposals to the line reader. */
-record TabCompleter(LineCompletion completion, Fence fence, TerminalStyle look) implements Completer {
+record TabCompleter(LineCompletion completion, Fence fence, TerminalStyle style) implements Completer {
 
     @Override
     public void complete(LineReader reader, ParsedLine parsed, List<Candidate> candidates) {
@@ -57,6 +57,6 @@ record TabCompleter(LineCompletion completion, Fence fence, TerminalStyle look) 
      * ones share.
      */
     private Candidate more(String typed, boolean stale, int order) {
-        return new Candidate(typed, stale ? "(stale)" : look.choose("…", "..."), null, null, null, null, false, order);
+        return new Candidate(typed, stale ? "(stale)" : style.choose("…", "..."), null, null, null, null, false, order);
     }
 }

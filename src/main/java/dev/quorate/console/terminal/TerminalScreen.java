@@ -37,15 +37,15 @@ final class TerminalScreen implements LiveScreen {
     private static final String LEAVE = "\r\u001b[0m\u001b[?1049l" + SHOW_CURSOR;
 
     private final Terminal terminal;
-    private final TerminalStyle look;
+    private final TerminalStyle style;
     private final Attributes before;
     private final Display display;
     private Size size = Size.of(0, 0);
     private volatile boolean closed;
 
-    private TerminalScreen(Terminal terminal, TerminalStyle look) {
+    private TerminalScreen(Terminal terminal, TerminalStyle style) {
         this.terminal = terminal;
-        this.look = look;
+        this.style = style;
         this.before = terminal.enterRawMode();
         this.display = new Display(terminal, true);
         keepKeysHere();
@@ -55,11 +55,11 @@ final class TerminalScreen implements LiveScreen {
     }
 
     /** Opens it; returns empty if the terminal cannot move its cursor. */
-    static Optional<LiveScreen> open(Terminal terminal, TerminalStyle look) {
+    static Optional<LiveScreen> open(Terminal terminal, TerminalStyle style) {
         boolean able = !PlainReader.suits(terminal)
                 && terminal.getStringCapability(Capability.enter_ca_mode) != null
                 && terminal.getStringCapability(Capability.cursor_address) != null;
-        return able ? Optional.of(new TerminalScreen(terminal, look)) : Optional.empty();
+        return able ? Optional.of(new TerminalScreen(terminal, style)) : Optional.empty();
     }
 
     /** Ctrl-C remains a signal. Ctrl-Z and Ctrl-\ would leave the shell on the alternate screen. */
@@ -83,7 +83,7 @@ final class TerminalScreen implements LiveScreen {
 
     @Override
     public boolean unicode() {
-        return look.unicode();
+        return style.unicode();
     }
 
     @Override
@@ -112,15 +112,15 @@ final class TerminalScreen implements LiveScreen {
         if (emphasis == Emphasis.MARKED) {
             return plain.inverse();
         }
-        if (!look.colour()) {
+        if (!style.colour()) {
             return plain;
         }
         return switch (emphasis) {
             case NONE, MARKED -> plain;
             case HEADING -> plain.bold();
-            case GOOD -> look.in(Colour.GREEN);
-            case WARNING -> look.in(Colour.YELLOW);
-            case BAD -> look.in(Colour.RED).bold();
+            case GOOD -> style.in(Colour.GREEN);
+            case WARNING -> style.in(Colour.YELLOW);
+            case BAD -> style.in(Colour.RED).bold();
             case FAINT -> plain.faint();
         };
     }

@@ -31,7 +31,7 @@ public record HostAnswers<T>(ExecutorService threads, Map<String, Future<T>> ans
     /** How long an SSH connection may take. */
     static final Duration CONNECTED_BY = Duration.ofSeconds(10);
 
-    private static final long MILLISECONDS_BETWEEN_LOOKS = 20;
+    private static final long POLL_MILLISECONDS = 20;
 
     /** What a host answered, or else why it did not. */
     public record Answer<T>(Optional<T> value, String trouble) {}
@@ -57,7 +57,7 @@ public record HostAnswers<T>(ExecutorService threads, Map<String, Future<T>> ans
     private Answer<T> answer(Future<T> future, Duration timeout) throws InterruptedException {
         while (true) {
             try {
-                return new Answer<>(Optional.of(future.get(MILLISECONDS_BETWEEN_LOOKS, TimeUnit.MILLISECONDS)), "");
+                return new Answer<>(Optional.of(future.get(POLL_MILLISECONDS, TimeUnit.MILLISECONDS)), "");
             } catch (TimeoutException e) {
                 if (begun.plus(timeout).isBefore(clock.instant())) {
                     return new Answer<>(

@@ -59,29 +59,29 @@ public final class HealthProbe {
     }
 
     /** The cluster's health; empty if it cannot be determined. */
-    public Optional<SeenHealth> look() throws InterruptedException {
+    public Optional<SeenHealth> probeOnce() throws InterruptedException {
         Optional<String> name = sessions.standing().cluster();
         Optional<EtcdClient> client = connections.clientInBackground();
         if (client.isEmpty()) {
             return Optional.of(new SeenHealth.LogIn());
         }
-        ProbeResult look =
+        ProbeResult probed =
                 writes.addTo(PeerTraffic.addTo(probe(client.get()), client.get(), FOR_METRICS), client.get());
-        if (look instanceof ClusterState state) {
+        if (probed instanceof ClusterState state) {
             sizes.add(state);
         }
         if (!name.equals(sessions.standing().cluster())) {
             return Optional.empty(); // the records are those of another cluster now
         }
-        Optional<Failure> refusal = look.refusal();
-        return refusal.isPresent() ? refused(refusal.get()) : Optional.of(summary(name, look, client.get()));
+        Optional<Failure> refusal = probed.refusal();
+        return refusal.isPresent() ? refused(refusal.get()) : Optional.of(summary(name, probed, client.get()));
     }
 
     /** After a check that no member answered quickly, the members get as much time as commands give them. */
     private ProbeResult probe(EtcdClient client) throws InterruptedException {
         ProbeTimeouts time =
                 slow ? ProbeTimeouts.within(sessions.standing().etcd().timeouts()) : TIME;
-        ProbeResult result = ClusterProbe.look(client, time);
+        ProbeResult result = ClusterProbe.probe(client, time);
         slow = !(result instanceof ClusterState state
                 && state.members().stream()
                         .anyMatch(member ->
@@ -96,8 +96,9 @@ public final class HealthProbe {
         return failure.refusal().isAboutLogin() ? Optional.of(new SeenHealth.LogIn()) : Optional.empty();
     }
 
-    private SeenHealth summary(Optional<String> name, ProbeResult look, EtcdClient client) throws InterruptedException {
-        return switch (look) {
+    private SeenHealth summary(Optional<String> name, ProbeResult probed, EtcdClient client)
+            throws InterruptedException {
+        return switch (probed) {
             case ProbeResult.Nothing _ -> new SeenHealth.Silent();
             case ClusterState state ->
                 ClusterHealth.withAnsweringLeader(name, state, diagnosis.apply(state, quotas(client, state)));

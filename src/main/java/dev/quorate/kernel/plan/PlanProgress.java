@@ -16,7 +16,7 @@ import java.util.function.Consumer;
  */
 public final class PlanProgress implements PlanListener, AutoCloseable {
 
-    private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     private final Consumer<String> lines;
     private final PlanLog summary;
@@ -31,17 +31,17 @@ public final class PlanProgress implements PlanListener, AutoCloseable {
     private int skipped = -1;
 
     private boolean announced;
-    private final ExecutorService looking;
+    private final ExecutorService poller;
 
     public PlanProgress(Consumer<String> lines, PlanDetail detail, Clock clock) {
         this.lines = lines;
         this.summary = new PlanLog(lines, detail);
         this.detail = detail;
         this.atWork = new ProgressTracker(detail == PlanDetail.DEBUG ? detail : PlanDetail.FULL, clock);
-        this.looking = Daemons.every(LOOK_EVERY, "progress", this::look);
+        this.poller = Daemons.every(POLL_INTERVAL, "progress", this::poll);
     }
 
-    synchronized void look() {
+    synchronized void poll() {
         atWork.due().ifPresent(this::report);
     }
 
@@ -147,6 +147,6 @@ public final class PlanProgress implements PlanListener, AutoCloseable {
 
     @Override
     public void close() {
-        looking.shutdownNow();
+        poller.shutdownNow();
     }
 }

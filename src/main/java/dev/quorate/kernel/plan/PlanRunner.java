@@ -67,7 +67,7 @@ public final class PlanRunner {
         RunMode looking = new RunMode(
                 earlier -> {
                     Optional<String> awaited = lastOpen(earlier);
-                    return run -> run.look(awaited);
+                    return run -> run.inspect(awaited);
                 },
                 StageFailure::ofInterruption,
                 false,

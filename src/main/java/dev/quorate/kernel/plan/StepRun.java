@@ -50,16 +50,16 @@ final class StepRun {
      * @param awaited title of an earlier step that has something to do. If this step cannot inspect its target, its
      *     state is reported as unknown until then
      */
-    StepOutcome look(Optional<String> awaited) throws InterruptedException {
+    StepOutcome inspect(Optional<String> awaited) throws InterruptedException {
         start = clock.instant();
         StepOutcome outcome = takeTo(state -> StepOutcome.unchanged(step, state, took()));
-        if (awaited.isPresent() && couldNotLook(outcome)) {
+        if (awaited.isPresent() && couldNotInspect(outcome)) {
             return finish(StepOutcome.unchanged(step, StepState.unknownUntil(awaited.get()), took()));
         }
         return finish(outcome);
     }
 
-    private static boolean couldNotLook(StepOutcome outcome) {
+    private static boolean couldNotInspect(StepOutcome outcome) {
         return outcome.before() instanceof StepState.UnknownUntil
                 && outcome.failure().filter(OperatorException.class::isInstance).isPresent();
     }

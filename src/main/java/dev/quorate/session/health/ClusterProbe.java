@@ -92,29 +92,29 @@ public final class ClusterProbe {
     }
 
     /** @param deadline for the whole check; members that have not answered by then are reported as unreachable */
-    public static ProbeResult look(EtcdClient client, Duration deadline) throws InterruptedException {
-        return look(client, ProbeTimeouts.of(deadline));
+    public static ProbeResult probe(EtcdClient client, Duration deadline) throws InterruptedException {
+        return probe(client, ProbeTimeouts.of(deadline));
     }
 
     /** Checks a cluster, and waits longer for slow members than for dead ones. */
-    public static ProbeResult look(EtcdClient client, ProbeTimeouts time) throws InterruptedException {
-        Observations.Question<ProbeResult> probe = () -> new ClusterProbe(client, time).look();
+    public static ProbeResult probe(EtcdClient client, ProbeTimeouts time) throws InterruptedException {
+        Observations.Question<ProbeResult> probe = () -> new ClusterProbe(client, time).probe();
         Optional<Observations> seen = client.observations();
         return seen.isPresent() ? seen.get().once(time, ProbeResult.class, probe) : probe.ask();
     }
 
-    /** Like {@link #look}, but gives members up to five seconds to end an election, which is not a fault. */
+    /** Like {@link #probe}, but gives members up to five seconds to end an election, which is not a fault. */
     public static ProbeResult afterElection(EtcdClient client, ProbeTimeouts time, Sleeper sleeper)
             throws InterruptedException {
         long start = System.nanoTime();
-        ProbeResult found = look(client, time);
+        ProbeResult found = probe(client, time);
         long first = System.nanoTime();
         while (found instanceof ClusterState state
                 && (state.electing()
                         ? System.nanoTime() - start < LONGEST_ELECTION.toNanos()
                         : lacksHeartbeat(state) && System.nanoTime() - first < FIRST_HEARTBEAT.toNanos())) {
             sleeper.sleep(LONGEST_ELECTION.dividedBy(20));
-            found = new ClusterProbe(client, time).look();
+            found = new ClusterProbe(client, time).probe();
             first = state.electing() ? System.nanoTime() : first;
         }
         return found;
@@ -129,12 +129,12 @@ public final class ClusterProbe {
      * Checks all that the endpoints can show of the health of a cluster, for {@code status}, {@code doctor} and {@code recover}.
      */
     public static ProbeResult forDiagnosis(EtcdClient client, Timeouts timeouts) throws InterruptedException {
-        ProbeResult look = afterElection(client, ProbeTimeouts.within(timeouts), Sleeper.real());
-        Optional<ProbeResult> tried = WriteProbe.addTo(PeerTraffic.addTo(look, client, timeouts.dial()), client);
+        ProbeResult probed = afterElection(client, ProbeTimeouts.within(timeouts), Sleeper.real());
+        Optional<ProbeResult> tried = WriteProbe.addTo(PeerTraffic.addTo(probed, client, timeouts.dial()), client);
         if (tried.isPresent()) {
             return tried.get();
         }
-        ProbeResult again = new ClusterProbe(client, ProbeTimeouts.within(timeouts)).look();
+        ProbeResult again = new ClusterProbe(client, ProbeTimeouts.within(timeouts)).probe();
         ProbeResult heard = PeerTraffic.addTo(again, client, timeouts.dial());
         return WriteProbe.addTo(heard, client).orElse(heard);
     }
@@ -145,11 +145,11 @@ public final class ClusterProbe {
      * @throws OperatorException if no member reports the state of the cluster
      */
     public static ClusterState require(EtcdClient client, Timeouts timeouts) throws InterruptedException {
-        ProbeResult look = look(client, ProbeTimeouts.within(timeouts));
-        look.refusal().ifPresent(failure -> {
+        ProbeResult probed = probe(client, ProbeTimeouts.within(timeouts));
+        probed.refusal().ifPresent(failure -> {
             throw new OperatorException(failure);
         });
-        return switch (look) {
+        return switch (probed) {
             case ClusterState state -> state;
             case ProbeResult.Nothing _ ->
                 throw OperatorException.of(
@@ -157,7 +157,7 @@ public final class ClusterProbe {
         };
     }
 
-    private ProbeResult look() throws InterruptedException {
+    private ProbeResult probe() throws InterruptedException {
         List<Reply<MemberList>> lists = lists();
         Optional<MemberList> members =
                 lists.isEmpty() ? Optional.empty() : lists.getLast().value();
@@ -169,7 +169,7 @@ public final class ClusterProbe {
     }
 
     private Side side(Endpoint endpoint, MemberList list) throws InterruptedException {
-        ClusterState state = look(list);
+        ClusterState state = probe(list);
         return new Side(state, !state.strangers().isEmpty() && client.isRetired(endpoint, list.header()));
     }
 
@@ -222,7 +222,7 @@ public final class ClusterProbe {
         return lists;
     }
 
-    private ClusterState look(MemberList list) throws InterruptedException {
+    private ClusterState probe(MemberList list) throws InterruptedException {
         Duration usual = spent();
         List<Reply<EndpointStatus>> replies = statuses(places(list.members()), usual);
         boolean proxies = !list.members().isEmpty() && list.members().stream().allMatch(MemberState::isProxy);

@@ -12,21 +12,21 @@ public final class OneWriteATerm {
 
     private List<Long> completed = List.of();
 
-    /** {@code look}, marked if its writes hang. */
-    public ProbeResult addTo(ProbeResult look, EtcdClient client) throws InterruptedException {
-        if (!(look instanceof ClusterState state)) {
-            return look;
+    /** {@code probed}, marked if its writes hang. */
+    public ProbeResult addTo(ProbeResult probed, EtcdClient client) throws InterruptedException {
+        if (!(probed instanceof ClusterState state)) {
+            return probed;
         }
         List<Long> term = WriteProbe.leaderToTry(state)
                 .flatMap(MemberState::status)
                 .map(leader -> List.of(state.clusterId(), leader.raftTerm()))
                 .orElse(List.of());
         if (term.isEmpty() || term.equals(completed)) {
-            return look;
+            return probed;
         }
         Optional<ProbeResult> tried = WriteProbe.addTo(state, client);
         boolean written = tried.isPresent() && !(tried.get() instanceof ClusterState found && found.writesHang());
         completed = written ? term : List.of();
-        return tried.orElse(look);
+        return tried.orElse(probed);
     }
 }

@@ -73,7 +73,7 @@ final class GuardedWrites {
         }
         Compare never = new Compare.OfNumber(change.key(), Operator.EQUAL, NumberTarget.MODIFY, -1);
         try {
-            keys.transact(new TxnRequest(List.of(never), List.of(write(change)), List.of(look(change))));
+            keys.transact(new TxnRequest(List.of(never), List.of(write(change)), List.of(inspect(change))));
         } catch (OperatorException e) {
             String what = "nothing was changed, because %s (%s) cannot be written: %s"
                     .formatted(
@@ -94,7 +94,7 @@ final class GuardedWrites {
             TxnResponse answer = keys.transact(new TxnRequest(
                     left.stream().map(GuardedWrites::unchanged).toList(),
                     left.stream().map(this::write).toList(),
-                    left.stream().map(GuardedWrites::look).toList()));
+                    left.stream().map(GuardedWrites::inspect).toList()));
             if (answer.succeeded()) {
                 written += left.size();
                 journal.add(answer.header(), range(left));
@@ -127,7 +127,7 @@ final class GuardedWrites {
         return new Operation.Put(PutRequest.of(change.key(), after.value()).withLease(lease));
     }
 
-    private static Operation look(KeyChange change) {
+    private static Operation inspect(KeyChange change) {
         return new Operation.Range(
                 RangeRequest.of(KeyRange.single(change.key())).withKeysOnly(true));
     }

@@ -41,7 +41,7 @@ class HealthProbeIT {
             HealthProbe probe =
                     new HealthProbe(sessions(etcd), connections, sizes, (result, _) -> DiagnosisRules.diagnose(result));
             // The first look also loads what it is made of, which may take more time than it gives members.
-            assertThat(POLLING.until(() -> probe.look()
+            assertThat(POLLING.until(() -> probe.probeOnce()
                             .filter(seen -> seen instanceof ClusterHealth health && health.healthy() == 3)
                             .isPresent()))
                     .isTrue();
@@ -51,7 +51,7 @@ class HealthProbeIT {
 
             etcd.server(0).freeze();
             long start = System.nanoTime();
-            Optional<SeenHealth> oneHangs = probe.look();
+            Optional<SeenHealth> oneHangs = probe.probeOnce();
             TimeBounds.measureSince("the prompt sees a frozen member", start, SOON);
             assertThat(oneHangs).get().isInstanceOfSatisfying(ClusterHealth.class, health -> {
                 assertThat(health.healthy()).isLessThanOrEqualTo(2);
@@ -59,7 +59,7 @@ class HealthProbeIT {
             });
 
             etcd.servers().forEach(EtcdServer::freeze);
-            assertThat(probe.look()).contains(new SeenHealth.Silent());
+            assertThat(probe.probeOnce()).contains(new SeenHealth.Silent());
             etcd.servers().forEach(EtcdServer::thaw);
         }
     }

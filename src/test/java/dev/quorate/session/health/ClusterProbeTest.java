@@ -28,7 +28,7 @@ class ClusterProbeTest {
 
     @Test
     void seesLeaderFollowersAndLag() throws Exception {
-        ClusterState state = look(three("http://a:2379")
+        ClusterState state = probe(three("http://a:2379")
                 .answering("http://a:2379", 1, 2, 90)
                 .answering("http://b:2379", 2, 2, 100)
                 .answering("http://c:2379", 3, 2, 100));
@@ -49,11 +49,11 @@ class ClusterProbeTest {
 
         Diagnosis any = Diagnosis.of(ClusterCondition.DEGRADED);
 
-        assertThat(ClusterHealth.withAnsweringLeader(Optional.empty(), look(cluster), any)
+        assertThat(ClusterHealth.withAnsweringLeader(Optional.empty(), probe(cluster), any)
                         .leader())
                 .isEmpty();
         assertThat(ClusterHealth.withAnsweringLeader(
-                                Optional.empty(), look(cluster.answering("http://b:2379", 2, 2, 90)), any)
+                                Optional.empty(), probe(cluster.answering("http://b:2379", 2, 2, 90)), any)
                         .leader())
                 .contains("b");
     }
@@ -96,7 +96,7 @@ class ClusterProbeTest {
 
     @Test
     void tellsMembersInTheOrderOfTheirNames() throws Exception {
-        ClusterState state = look(new FakeCluster("http://a:2379")
+        ClusterState state = probe(new FakeCluster("http://a:2379")
                 .unstarted(1)
                 .member(2, "c", "http://c:2379")
                 .member(3, "a", "http://a:2379")
@@ -108,7 +108,7 @@ class ClusterProbeTest {
 
     @Test
     void learnsTheMembersFromWhicheverEndpointLives() throws Exception {
-        ClusterState state = look(three("http://a:2379", "http://b:2379")
+        ClusterState state = probe(three("http://a:2379", "http://b:2379")
                 .frozen("http://a:2379")
                 .answering("http://b:2379", 2, 2, 100)
                 .answering("http://c:2379", 3, 2, 100));
@@ -124,7 +124,7 @@ class ClusterProbeTest {
     void tellsADeadClusterWithinItsTime() throws Exception {
         long start = System.nanoTime();
 
-        ClusterState state = look(three("http://a:2379")
+        ClusterState state = probe(three("http://a:2379")
                 .answering("http://a:2379", 1, 0, 90, "etcdserver: no leader")
                 .frozen("http://b:2379"));
 
@@ -138,10 +138,10 @@ class ClusterProbeTest {
 
     @Test
     void tellsWhyNoEndpointAnswers() throws Exception {
-        ProbeResult look =
-                ClusterProbe.look(new FakeCluster("http://a:2379", "http://b:2379").frozen("http://b:2379"), SOON);
+        ProbeResult probed =
+                ClusterProbe.probe(new FakeCluster("http://a:2379", "http://b:2379").frozen("http://b:2379"), SOON);
 
-        assertThat(look)
+        assertThat(probed)
                 .isInstanceOfSatisfying(
                         ProbeResult.Nothing.class,
                         nothing -> assertThat(nothing.replies())
@@ -155,7 +155,7 @@ class ClusterProbeTest {
         ProbeTimeouts time = new ProbeTimeouts(Duration.ofMillis(100), Duration.ofSeconds(20), Duration.ofSeconds(40));
         long start = System.nanoTime();
 
-        ProbeResult look = ClusterProbe.look(
+        ProbeResult probed = ClusterProbe.probe(
                 three("http://a:2379")
                         .answering("http://a:2379", 1, 1, 100)
                         .answering("http://b:2379", 2, 1, 100)
@@ -164,10 +164,10 @@ class ClusterProbeTest {
                 time);
 
         assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(10));
-        assertThat(((ClusterState) look).members())
+        assertThat(((ClusterState) probed).members())
                 .extracting(MemberState::role)
                 .containsExactly(Role.LEADER, Role.FOLLOWER, Role.UNREACHABLE);
-        assertThat(((ClusterState) look).members().get(1).latency()).isGreaterThan(Duration.ofMillis(500));
+        assertThat(((ClusterState) probed).members().get(1).latency()).isGreaterThan(Duration.ofMillis(500));
     }
 
     @Test
@@ -175,7 +175,7 @@ class ClusterProbeTest {
         ProbeTimeouts time = new ProbeTimeouts(Duration.ofMillis(100), Duration.ofMillis(150), Duration.ofSeconds(20));
         Duration slow = Duration.ofMillis(400);
 
-        ProbeResult look = ClusterProbe.look(
+        ProbeResult probed = ClusterProbe.probe(
                 three("http://a:2379", "http://b:2379")
                         .answering("http://a:2379", 1, 1, 100)
                         .answering("http://b:2379", 2, 1, 100)
@@ -185,12 +185,12 @@ class ClusterProbeTest {
                         .slow("http://c:2379", slow),
                 time);
 
-        assertThat(((ClusterState) look).votes()).isEqualTo(new Quorum(3, 3));
+        assertThat(((ClusterState) probed).votes()).isEqualTo(new Quorum(3, 3));
     }
 
     @Test
     void asksAgainWhereACallGaveUpBeforeTheTimeWasOver() throws Exception {
-        ClusterState state = look(new FakeCluster("http://a:2379")
+        ClusterState state = probe(new FakeCluster("http://a:2379")
                 .member(1, "a", "http://a:2379")
                 .answering("http://a:2379", 1, 1, 100)
                 .unanswered("http://a:2379", 3));
@@ -200,7 +200,7 @@ class ClusterProbeTest {
 
     @Test
     void asksAgainForTheStatusOfAMemberWhoseCallGaveUp() throws Exception {
-        ClusterState state = look(three("http://a:2379")
+        ClusterState state = probe(three("http://a:2379")
                 .answering("http://a:2379", 1, 1, 100)
                 .answering("http://b:2379", 2, 1, 100)
                 .answering("http://c:2379", 3, 1, 100)
@@ -214,18 +214,18 @@ class ClusterProbeTest {
         ProbeTimeouts time = new ProbeTimeouts(Duration.ofMillis(100), Duration.ofSeconds(20), Duration.ofSeconds(40));
         long start = System.nanoTime();
 
-        ProbeResult look = ClusterProbe.look(new FakeCluster("http://a:2379").blackHole("http://a:2379"), time);
+        ProbeResult probed = ClusterProbe.probe(new FakeCluster("http://a:2379").blackHole("http://a:2379"), time);
 
         assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(10));
-        assertThat(look).isInstanceOf(ProbeResult.Nothing.class);
-        assertThat(((ProbeResult.Nothing) look).replies().getFirst().failure())
+        assertThat(probed).isInstanceOf(ProbeResult.Nothing.class);
+        assertThat(((ProbeResult.Nothing) probed).replies().getFirst().failure())
                 .hasValueSatisfying(
                         failure -> assertThat(failure.what()).isEqualTo("no response from http://a:2379 within 0.1 s"));
     }
 
     @Test
     void believesAQuorumItCannotSeeOnceItDecides() throws Exception {
-        ClusterState state = look(three("http://tunnel:12379").answering("http://tunnel:12379", 2, 1, 100));
+        ClusterState state = probe(three("http://tunnel:12379").answering("http://tunnel:12379", 2, 1, 100));
 
         assertThat(state.votes().present()).isFalse();
         assertThat(state.decides()).contains(true);
@@ -240,13 +240,13 @@ class ClusterProbeTest {
     void provesTheQuorumOfOlderMembersByReadingAKey(String version) throws Exception {
         FakeCluster cluster = three("http://a:2379").running(version).answering("http://a:2379", 1, 1, 100);
 
-        assertThat(look(cluster).quorum()).isTrue();
-        assertThat(look(cluster.withoutQuorum()).quorum()).isFalse();
+        assertThat(probe(cluster).quorum()).isTrue();
+        assertThat(probe(cluster.withoutQuorum()).quorum()).isFalse();
     }
 
     @Test
     void doesNotBelieveALeaderThatCanNoLongerDecide() throws Exception {
-        ClusterState state = look(
+        ClusterState state = probe(
                 three("http://a:2379").answering("http://a:2379", 1, 1, 100).withoutQuorum());
 
         assertThat(state.decides()).contains(false);
@@ -255,7 +255,7 @@ class ClusterProbeTest {
 
     @Test
     void doesNotCountLearnersAndCountsMembersThatNeverStarted() throws Exception {
-        ClusterState state = look(new FakeCluster("http://a:2379")
+        ClusterState state = probe(new FakeCluster("http://a:2379")
                 .member(1, "a", "http://a:2379")
                 .learner(2, "b", "http://b:2379")
                 .unstarted(3)
@@ -270,7 +270,7 @@ class ClusterProbeTest {
 
     @Test
     void doesNotTakeAnotherMemberForTheOneAsked() throws Exception {
-        ClusterState state = look(three("http://a:2379")
+        ClusterState state = probe(three("http://a:2379")
                 .answering("http://a:2379", 1, 1, 100)
                 .answering("http://b:2379", 1, 1, 100)
                 .answering("http://c:2379", 3, 1, 100));
@@ -283,7 +283,7 @@ class ClusterProbeTest {
 
     @Test
     void readsAlarmsFromWhatMembersTell() throws Exception {
-        ClusterState state = look(three("http://a:2379")
+        ClusterState state = probe(three("http://a:2379")
                 .answering("http://a:2379", 1, 1, 100, "memberID:2 alarm:NOSPACE ")
                 .answering("http://b:2379", 2, 1, 100, "memberID:2 alarm:NOSPACE ")
                 .answering("http://c:2379", 3, 1, 100, "memberID:2 alarm:NOSPACE ", "memberID:3 alarm:CORRUPT "));
@@ -294,7 +294,7 @@ class ClusterProbeTest {
 
     @Test
     void readsAlarmsOfMembersWithTheHighestIds() throws Exception {
-        ClusterState state = look(new FakeCluster("http://a:2379")
+        ClusterState state = probe(new FakeCluster("http://a:2379")
                 .member(-1, "a", "http://a:2379")
                 .answering(
                         "http://a:2379",
@@ -309,7 +309,7 @@ class ClusterProbeTest {
 
     @Test
     void readsAlarmsThatNameNoMember() throws Exception {
-        ClusterState state = look(three("http://a:2379").answering("http://a:2379", 1, 1, 100, "alarm:CORRUPT "));
+        ClusterState state = probe(three("http://a:2379").answering("http://a:2379", 1, 1, 100, "alarm:CORRUPT "));
 
         assertThat(state.alarms()).containsExactly(new Alarm(0, Alarm.Type.CORRUPT));
     }
@@ -321,10 +321,10 @@ class ClusterProbeTest {
                 .member(3, "c", "http://c:2379");
     }
 
-    private static ClusterState look(FakeCluster cluster) throws InterruptedException {
-        ProbeResult look = ClusterProbe.look(cluster, SOON);
-        assertThat(look).isInstanceOf(ClusterState.class);
-        return (ClusterState) look;
+    private static ClusterState probe(FakeCluster cluster) throws InterruptedException {
+        ProbeResult probed = ClusterProbe.probe(cluster, SOON);
+        assertThat(probed).isInstanceOf(ClusterState.class);
+        return (ClusterState) probed;
     }
 
     @Test
@@ -340,10 +340,10 @@ class ClusterProbeTest {
 
         try (CachedClients dry = CachedClients.forDryRun(_ -> cluster);
                 CachedClients real = new CachedClients(_ -> cluster)) {
-            assertThat(ClusterProbe.look(dry.connect(settings), limit))
-                    .isSameAs(ClusterProbe.look(dry.connect(settings), limit));
-            assertThat(ClusterProbe.look(real.connect(settings), limit))
-                    .isNotSameAs(ClusterProbe.look(real.connect(settings), limit));
+            assertThat(ClusterProbe.probe(dry.connect(settings), limit))
+                    .isSameAs(ClusterProbe.probe(dry.connect(settings), limit));
+            assertThat(ClusterProbe.probe(real.connect(settings), limit))
+                    .isNotSameAs(ClusterProbe.probe(real.connect(settings), limit));
         }
     }
 }

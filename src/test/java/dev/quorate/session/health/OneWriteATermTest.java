@@ -21,24 +21,24 @@ class OneWriteATermTest {
 
     @Test
     void triesOnceThatALeaderHasAQuorumAndThenNoMore() throws Exception {
-        look(cluster.withoutQuorum());
+        poll(cluster.withoutQuorum());
         assertThat(tries).hasValue(0);
 
-        look(cluster.withQuorum().answering("http://b:2379", 2, 1, 90));
+        poll(cluster.withQuorum().answering("http://b:2379", 2, 1, 90));
         assertThat(tries)
                 .as("one through the leader and one through the follower")
                 .hasValue(2);
 
-        look(cluster);
+        poll(cluster);
         assertThat(tries).hasValue(2);
     }
 
-    private void look(FakeCluster seen) throws InterruptedException {
+    private void poll(FakeCluster seen) throws InterruptedException {
         var counting = (EtcdClient) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {EtcdClient.class}, (_, call, arguments) -> {
                     tries.incrementAndGet();
                     return call.invoke(seen, arguments);
                 });
-        writes.addTo(ClusterProbe.look(seen, Duration.ofMillis(1_500)), counting);
+        writes.addTo(ClusterProbe.probe(seen, Duration.ofMillis(1_500)), counting);
     }
 }

@@ -67,10 +67,10 @@ public final class WriteLoad implements AutoCloseable {
 
     private void countVoters() {
         try {
-            if (lookWithoutQuorum(observer).isPresent()) {
+            if (probeWithoutQuorum(observer).isPresent()) {
                 // a client waits for some seconds before it connects again to a member that was down
                 try (EtcdClient fresh = new GrpcClients().connect(settings)) {
-                    lookWithoutQuorum(fresh).ifPresent(withoutQuorum::add);
+                    probeWithoutQuorum(fresh).ifPresent(withoutQuorum::add);
                 }
             }
         } catch (InterruptedException e) {
@@ -78,8 +78,8 @@ public final class WriteLoad implements AutoCloseable {
         }
     }
 
-    private static Optional<ProbeResult> lookWithoutQuorum(EtcdClient client) throws InterruptedException {
-        return Optional.of(ClusterProbe.look(client, Duration.ofSeconds(10)))
+    private static Optional<ProbeResult> probeWithoutQuorum(EtcdClient client) throws InterruptedException {
+        return Optional.of(ClusterProbe.probe(client, Duration.ofSeconds(10)))
                 .filter(seen -> !(seen instanceof ClusterState state)
                         || answering(state) < state.votes().needed());
     }

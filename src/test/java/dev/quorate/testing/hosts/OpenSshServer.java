@@ -24,7 +24,7 @@ public final class OpenSshServer implements AutoCloseable {
     public static final String GUEST_PASSWORD = "guest-password";
 
     private static final String ADDRESS = "127.0.0.1";
-    private static final int MOST_LOOKS = 200;
+    private static final int MAX_POLLS = 200;
 
     /** Other users than the machine's, seen by this server alone. {@code $1} has their files, the rest is the server. */
     private static final String WITH_USERS = """
@@ -126,7 +126,7 @@ public final class OpenSshServer implements AutoCloseable {
     }
 
     private void awaitListening() throws IOException, InterruptedException {
-        for (int looks = 0; looks < MOST_LOOKS && process.isAlive(); looks++) {
+        for (int polls = 0; polls < MAX_POLLS && process.isAlive(); polls++) {
             try (Socket socket = new Socket(ADDRESS, port)) {
                 if (socket.getInputStream().read() == 'S') {
                     return;

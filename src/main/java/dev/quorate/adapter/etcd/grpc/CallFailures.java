@@ -148,7 +148,7 @@ final class CallFailures {
      * no calls.
      */
     private Failure silent(Endpoint endpoint) throws InterruptedException {
-        Map<Endpoint, EndpointProblem> findings = channels.diagnosis().look(List.of(endpoint));
+        Map<Endpoint, EndpointProblem> findings = channels.diagnosis().probe(List.of(endpoint));
         if (findings.values().stream().noneMatch(EndpointProblem::mayPass)) {
             return channels.diagnosis().failure(findings).failure();
         }

@@ -67,7 +67,7 @@ final class Channels implements AutoCloseable {
         }
         Optional<ReadyChannel> winner = race(candidates);
         if (winner.isEmpty()) {
-            return lookAgain(usable, candidates);
+            return probeAgain(usable, candidates);
         }
         return winner.get();
     }
@@ -99,9 +99,9 @@ final class Channels implements AutoCloseable {
      * Finds out why no endpoint was ready in time. One may be ready by then, or may only need a second attempt.
      * That one uses the JDK's TLS, as the probe did, where the first has failed.
      */
-    private ReadyChannel lookAgain(List<Endpoint> endpoints, List<EndpointChannel> candidates)
+    private ReadyChannel probeAgain(List<Endpoint> endpoints, List<EndpointChannel> candidates)
             throws InterruptedException {
-        Map<Endpoint, EndpointProblem> findings = diagnosis().look(endpoints);
+        Map<Endpoint, EndpointProblem> findings = diagnosis().probe(endpoints);
         Optional<ReadyChannel> late = candidates.stream()
                 .filter(EndpointChannel::ready)
                 .map(EndpointChannel::current)

@@ -26,7 +26,7 @@ record ClientCertificateFaults(
         asked = List.copyOf(asked);
     }
 
-    Optional<EndpointProblem> look(Instant now) {
+    Optional<EndpointProblem> probe(Instant now) {
         return pair().or(() -> dates(now)).or(this::usage).or(this::weakness).or(this::authority);
     }
 

@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 record ConnectionDiagnosis(TransportSecurity security, Duration dialTimeout) {
 
     /** Enough for a round trip to anywhere. The endpoints have already had the full dial timeout before. */
-    private static final Duration LOOK = Duration.ofMillis(500);
+    private static final Duration PROBE_TIMEOUT = Duration.ofMillis(500);
 
     /** The failure that says why none of the probed endpoints can be reached. */
     OperatorException failure(Map<Endpoint, EndpointProblem> findings) {
@@ -57,28 +57,29 @@ record ConnectionDiagnosis(TransportSecurity security, Duration dialTimeout) {
         return new EndpointProbe(endpoint, security, dialTimeout.dividedBy(8), dialTimeout).listens();
     }
 
-    Map<Endpoint, EndpointProblem> look(List<Endpoint> endpoints) throws InterruptedException {
-        Map<Endpoint, FutureTask<EndpointProblem>> looks = new LinkedHashMap<>();
+    Map<Endpoint, EndpointProblem> probe(List<Endpoint> endpoints) throws InterruptedException {
+        Map<Endpoint, FutureTask<EndpointProblem>> probes = new LinkedHashMap<>();
         for (Endpoint endpoint : endpoints) {
-            FutureTask<EndpointProblem> look =
-                    new FutureTask<>(() -> new EndpointProbe(endpoint, security, LOOK, dialTimeout).look());
-            looks.put(endpoint, look);
-            Daemons.start("probe " + endpoint, look);
+            FutureTask<EndpointProblem> probe =
+                    new FutureTask<>(() -> new EndpointProbe(endpoint, security, PROBE_TIMEOUT, dialTimeout).probe());
+            probes.put(endpoint, probe);
+            Daemons.start("probe " + endpoint, probe);
         }
         // A probe limits each wait for the server itself. This limit is for name servers and for a busy machine.
-        long end = System.nanoTime() + LOOK.multipliedBy(2).plus(dialTimeout).toNanos();
+        long end = System.nanoTime()
+                + PROBE_TIMEOUT.multipliedBy(2).plus(dialTimeout).toNanos();
         Map<Endpoint, EndpointProblem> findings = new LinkedHashMap<>();
-        for (Map.Entry<Endpoint, FutureTask<EndpointProblem>> look : looks.entrySet()) {
-            findings.put(look.getKey(), await(look.getValue(), end));
+        for (Map.Entry<Endpoint, FutureTask<EndpointProblem>> probe : probes.entrySet()) {
+            findings.put(probe.getKey(), await(probe.getValue(), end));
         }
         return findings;
     }
 
-    private EndpointProblem await(FutureTask<EndpointProblem> look, long end) throws InterruptedException {
+    private EndpointProblem await(FutureTask<EndpointProblem> probe, long end) throws InterruptedException {
         try {
-            return look.get(Math.max(0, end - System.nanoTime()), TimeUnit.NANOSECONDS);
+            return probe.get(Math.max(0, end - System.nanoTime()), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
-            look.cancel(true);
+            probe.cancel(true);
             return EndpointProbe.silent(dialTimeout);
         } catch (ExecutionException e) {
             if (e.getCause() instanceof FailureException explained) {

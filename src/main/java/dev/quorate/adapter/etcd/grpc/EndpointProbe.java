@@ -46,10 +46,10 @@ final class EndpointProbe {
         this.dialTimeout = dialTimeout;
     }
 
-    EndpointProblem look() {
+    EndpointProblem probe() {
         Optional<Path> file = endpoint.socket();
         if (file.isPresent()) {
-            return new SocketProbe(file.get(), dialTimeout).look();
+            return new SocketProbe(file.get(), dialTimeout).probe();
         }
         Optional<Failure> closed = security.tunnel(endpoint).flatMap(Tunnels.Tunnel::problem);
         if (closed.isPresent()) {
@@ -64,7 +64,7 @@ final class EndpointProbe {
                     "check the spelling, this machine's DNS and /etc/hosts");
         }
         try (Socket socket = connect()) {
-            return security.secure(endpoint) ? lookSecure(socket, ATTEMPTS) : lookPlain(socket);
+            return security.secure(endpoint) ? probeSecure(socket, ATTEMPTS) : probePlain(socket);
         } catch (SocketTimeoutException e) {
             return unreachable("the connection attempt timed out after " + seconds(dialTimeout));
         } catch (ConnectException e) {
@@ -124,7 +124,7 @@ final class EndpointProbe {
                         + " connection");
     }
 
-    private EndpointProblem lookSecure(Socket socket, int attempts) throws IOException {
+    private EndpointProblem probeSecure(Socket socket, int attempts) throws IOException {
         try (SSLSocket tls = secure(socket, security.context())) {
             tls.startHandshake();
             return greeted(tls);
@@ -150,7 +150,7 @@ final class EndpointProbe {
             return new TlsFailures(endpoint, security).ownFault().orElseGet(() -> closed(cause));
         }
         try (Socket socket = connect()) {
-            return lookSecure(socket, attempts - 1);
+            return probeSecure(socket, attempts - 1);
         }
     }
 
@@ -185,7 +185,7 @@ final class EndpointProbe {
                         + " that host for \"rejected connection\"");
     }
 
-    private EndpointProblem lookPlain(Socket socket) {
+    private EndpointProblem probePlain(Socket socket) {
         try {
             if (greet(socket)) {
                 return slow();

@@ -26,7 +26,7 @@ record ServerCertificateFaults(List<X509Certificate> shown, List<X509Certificate
         trusted = List.copyOf(trusted);
     }
 
-    Optional<EndpointProblem> look(Instant now) {
+    Optional<EndpointProblem> probe(Instant now) {
         X509Certificate own = shown.getFirst();
         return dates(own, now)
                 .or(() -> usage(own))

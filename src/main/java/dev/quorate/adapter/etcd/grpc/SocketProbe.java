@@ -15,7 +15,7 @@ record SocketProbe(Path socket, Duration dialTimeout) {
             "check that etcd is running, and check its listen-client-urls; a path without a leading"
                     + " slash is relative to the current directory";
 
-    EndpointProblem look() {
+    EndpointProblem probe() {
         if (!Files.exists(socket)) {
             return new EndpointProblem("the socket file does not exist", CHECK);
         }

@@ -52,12 +52,12 @@ final class TlsFailures {
         if (shown.isEmpty() || !security.verifies()) {
             return Optional.empty();
         }
-        return security.faultsOf(shown, endpoint.host()).look(clock.instant());
+        return security.faultsOf(shown, endpoint.host()).probe(clock.instant());
     }
 
     /** What is wrong with the client's own certificate, as far as the client can check it. */
     Optional<EndpointProblem> ownFault() {
-        return security.ownFaults().flatMap(faults -> faults.look(clock.instant()));
+        return security.ownFaults().flatMap(faults -> faults.probe(clock.instant()));
     }
 
     static EndpointProblem noClientCertificate(String evidence) {
@@ -79,7 +79,7 @@ final class TlsFailures {
             return noClientCertificate(alert);
         }
         return own.get()
-                .look(clock.instant())
+                .probe(clock.instant())
                 .orElseGet(() -> new EndpointProblem(
                         "the server rejected the client certificate of "
                                 + Certificates.name(own.get().chain().getFirst()) + " (" + alert

@@ -28,7 +28,7 @@ public final class Supervisor implements Services {
 
     private static final Duration TO_BEGIN = Duration.ofSeconds(10);
     private static final Duration TO_END = Duration.ofSeconds(10);
-    private static final Duration LOOK_EVERY = Duration.ofMillis(10);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
     private final Map<String, LocalService> services;
     private final Sleeper pause;
@@ -178,7 +178,7 @@ public final class Supervisor implements Services {
     }
 
     private Polling polling(Duration limit) {
-        return new Polling(pause, limit, LOOK_EVERY);
+        return new Polling(pause, limit, POLL_INTERVAL);
     }
 
     @FunctionalInterface

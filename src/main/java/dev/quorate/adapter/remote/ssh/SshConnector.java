@@ -105,7 +105,7 @@ final class SshConnector {
     }
 
     /** The key a host presents, and what is known about it. Logs in to the jump hosts, but not to the host itself. */
-    SeenHostKey look(SshSettings settings) throws InterruptedException {
+    SeenHostKey probe(SshSettings settings) throws InterruptedException {
         return before(settings, (last, connection) -> {
             Contact contact = contact(last, connection, false);
             contact.client().ifPresent(SshHandshake::close);

@@ -44,7 +44,7 @@ public final class SshHosts implements AutoCloseable {
 
     /** The key a host currently presents. Does not log in to the host. */
     public SeenHostKey hostKey(SshSettings settings) throws InterruptedException {
-        return connector.look(settings);
+        return connector.probe(settings);
     }
 
     /**

@@ -23,7 +23,7 @@ record SystemdServices(SshHost host) implements Services {
 
     private static final Duration LONGEST_JOB = Duration.ofMinutes(3);
 
-    private static final ShellScript LOOK =
+    private static final ShellScript INSPECT =
             ShellScript.file("show-service", "query systemd about a unit").withProcessFunctions();
 
     private static final ShellScript START = ShellScript.file("control-service", "start a unit");
@@ -37,7 +37,7 @@ record SystemdServices(SshHost host) implements Services {
     @Override
     public ServiceStatus status(String service) throws InterruptedException {
         Map<String, String> facts = ServiceStatus.facts(
-                host.run(LOOK.reads(service)).orThrow().text().lines());
+                host.run(INSPECT.reads(service)).orThrow().text().lines());
         return ServiceStatus.ofProcess(facts).orElseGet(() -> withoutProcess(facts));
     }
 

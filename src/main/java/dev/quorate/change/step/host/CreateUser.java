@@ -18,7 +18,7 @@ public final class CreateUser extends InformedStep<Set<String>> {
     /** The comment in the entry of a user that a plan created and may therefore remove. */
     static final String MARK = "etcd (made by quorate)";
 
-    private static final ShellScript LOOK = new ShellScript(
+    private static final ShellScript INSPECT = new ShellScript(
             "look up a user",
             "getent passwd \"$1\" >/dev/null && echo passwd; getent group \"$2\" >/dev/null && echo group");
 
@@ -38,7 +38,7 @@ public final class CreateUser extends InformedStep<Set<String>> {
     /** The databases that have the account: {@code passwd}, {@code group}. */
     @Override
     protected Set<String> find() throws InterruptedException {
-        return host.run(look()).text().lines().collect(Collectors.toSet());
+        return host.run(inspectCommand()).text().lines().collect(Collectors.toSet());
     }
 
     @Override
@@ -61,8 +61,8 @@ public final class CreateUser extends InformedStep<Set<String>> {
         }
     }
 
-    ShellCommand look() {
-        return LOOK.reads(account.user(), account.group());
+    ShellCommand inspectCommand() {
+        return INSPECT.reads(account.user(), account.group());
     }
 
     private ShellCommand addGroup() {

@@ -48,54 +48,56 @@ final class HostFindings {
         return StepState.blocked(String.join("; ", faults), String.join("; ", remedies));
     }
 
-    /** Compares {@code look} with {@code needs}. If systemd is missing, nothing else is checked. */
-    void judge(HostInspection look, HostNeeds needs, String member) {
-        if (needs.systemd() && look.find("init", ".").isEmpty()) {
+    /** Compares {@code inspection} with {@code needs}. If systemd is missing, nothing else is checked. */
+    void judge(HostInspection inspection, HostNeeds needs, String member) {
+        if (needs.systemd() && inspection.find("init", ".").isEmpty()) {
             unfit = true;
             fault(
                     "the host does not run systemd",
                     "use a host that runs systemd, not a container without an init system");
             return;
         }
-        if (needs.systemd() && systemdVersion(look) < OLDEST_SYSTEMD) {
+        if (needs.systemd() && systemdVersion(inspection) < OLDEST_SYSTEMD) {
             unfit = true;
             fault(
                     "systemd %d is too old; Quorate requires systemd %d or newer"
-                            .formatted(systemdVersion(look), OLDEST_SYSTEMD),
+                            .formatted(systemdVersion(inspection), OLDEST_SYSTEMD),
                     "upgrade the host to a newer release of its distribution");
         }
-        if (needs.systemd() && !look.find("uid", ".").equals(Optional.of("0"))) {
+        if (needs.systemd() && !inspection.find("uid", ".").equals(Optional.of("0"))) {
             unfit = true;
             fault("commands do not run as root on this host", "connect as root, or set sudo in the cluster file");
         }
-        needs.user().filter(user -> look.find("user", user).isEmpty()).ifPresent(this::userIsMissing);
-        needs.account().ifPresent(account -> judge(look, account));
-        needs.room().forEach(room -> judge(look, room));
+        needs.user().filter(user -> inspection.find("user", user).isEmpty()).ifPresent(this::userIsMissing);
+        needs.account().ifPresent(account -> judge(inspection, account));
+        needs.room().forEach(room -> judge(inspection, room));
         for (Neighbour neighbour : needs.neighbours()) {
             neighbour
                     .names()
-                    .forEach(name ->
-                            judgeName(look, neighbour, name, neighbour.member().equals(member)));
-            neighbour.ports().forEach(port -> judgeReach(look, neighbour, port));
+                    .forEach(name -> judgeName(
+                            inspection, neighbour, name, neighbour.member().equals(member)));
+            neighbour.ports().forEach(port -> judgeReach(inspection, neighbour, port));
         }
         if (needs.systemd()) {
-            look.find("mount", "/tmp")
+            inspection
+                    .find("mount", "/tmp")
                     .ifPresent(noexec -> warnings.add(
                             "/tmp is mounted noexec, which is harmless because no etcd binary is run from there"));
         }
     }
 
     /** The version of systemd; an unknown one counts as new enough. */
-    private static int systemdVersion(HostInspection look) {
-        return look.find("systemd", ".")
+    private static int systemdVersion(HostInspection inspection) {
+        return inspection
+                .find("systemd", ".")
                 .filter(version -> version.matches("\\d{1,6}"))
                 .map(Integer::parseInt)
                 .orElse(OLDEST_SYSTEMD);
     }
 
     /** Warns if an existing account differs. It is not changed, because others may use it. */
-    private void judge(HostInspection look, Account account) {
-        String[] present = look.find("account", account.user()).orElse("").split(":", 2);
+    private void judge(HostInspection inspection, Account account) {
+        String[] present = inspection.find("account", account.user()).orElse("").split(":", 2);
         if (present.length < 2) {
             return;
         }
@@ -130,8 +132,9 @@ final class HostFindings {
                 "create the user, or configure the cluster file so that Quorate creates it");
     }
 
-    private void judge(HostInspection look, Room room) {
-        long free = look.find("space", room.directory().toString())
+    private void judge(HostInspection inspection, Room room) {
+        long free = inspection
+                .find("space", room.directory().toString())
                 .map(Long::parseLong)
                 .orElse(0L);
         if (free < room.megabytes()) {
@@ -141,7 +144,7 @@ final class HostFindings {
                     "free up disk space");
         }
         List<String> options = List.of(
-                look.find("mount", room.directory().toString()).orElse("").split(","));
+                inspection.find("mount", room.directory().toString()).orElse("").split(","));
         if (options.contains("ro")) {
             fault("the file system of " + room.directory() + " is read-only", "mount it read-write");
         }
@@ -152,9 +155,11 @@ final class HostFindings {
         }
     }
 
-    private void judgeName(HostInspection look, Neighbour neighbour, String name, boolean own) {
-        List<String> addresses =
-                look.find("name", name).map(found -> List.of(found.split(" "))).orElse(List.of());
+    private void judgeName(HostInspection inspection, Neighbour neighbour, String name, boolean own) {
+        List<String> addresses = inspection
+                .find("name", name)
+                .map(found -> List.of(found.split(" ")))
+                .orElse(List.of());
         if (addresses.isEmpty()) {
             fault(
                     "the name " + name + " cannot be resolved",
@@ -178,8 +183,8 @@ final class HostFindings {
         return address.startsWith("127.") || address.equals("::1");
     }
 
-    private void judgeReach(HostInspection look, Neighbour neighbour, int port) {
-        String said = look.find("reach", neighbour.address() + "/" + port).orElse("silence");
+    private void judgeReach(HostInspection inspection, Neighbour neighbour, int port) {
+        String said = inspection.find("reach", neighbour.address() + "/" + port).orElse("silence");
         String address = neighbour.address() + ":" + port;
         if (said.equals("silence")) {
             fault(

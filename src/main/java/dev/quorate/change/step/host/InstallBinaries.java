@@ -176,13 +176,13 @@ public final class InstallBinaries extends InformedStep<List<NodeProgram>> {
         if (arrived.isEmpty()) {
             return Set.of();
         }
-        Set<String> present = node.host().run(look()).text().lines().collect(Collectors.toSet());
+        Set<String> present = node.host().run(inspectCommand()).text().lines().collect(Collectors.toSet());
         return arrived.keySet().stream()
                 .filter(program -> present.contains(arrived.get(program)))
                 .collect(Collectors.toSet());
     }
 
-    private ShellCommand look() {
+    private ShellCommand inspectCommand() {
         Object[] targets = arrived.keySet().stream().map(NodeProgram::target).toArray();
         return IDENTITY.reads(targets);
     }

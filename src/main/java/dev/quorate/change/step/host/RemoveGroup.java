@@ -14,7 +14,7 @@ import java.util.Map;
 /** Removes the group that may read a client's key, if a plan created it and nobody else belongs to it. */
 public final class RemoveGroup extends InformedStep<Map<String, String>> {
 
-    private static final ShellScript LOOK = ShellScript.file("group-use", "look up a group");
+    private static final ShellScript INSPECT = ShellScript.file("group-use", "look up a group");
 
     private final Host host;
     private final String group;
@@ -35,7 +35,7 @@ public final class RemoveGroup extends InformedStep<Map<String, String>> {
     @Override
     protected Map<String, String> find() throws InterruptedException {
         Map<String, String> found = new HashMap<>();
-        host.run(look()).orThrow().text().lines().forEach(line -> {
+        host.run(inspectCommand()).orThrow().text().lines().forEach(line -> {
             String[] parts = line.strip().split(" ", 2);
             found.put(parts[0], parts.length > 1 ? parts[1] : "");
         });
@@ -67,8 +67,8 @@ public final class RemoveGroup extends InformedStep<Map<String, String>> {
         host.run(removal()).orThrow();
     }
 
-    ShellCommand look() {
-        return LOOK.reads(group);
+    ShellCommand inspectCommand() {
+        return INSPECT.reads(group);
     }
 
     private ShellCommand removal() {

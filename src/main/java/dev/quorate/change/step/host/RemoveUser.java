@@ -22,7 +22,7 @@ import java.util.List;
  */
 public record RemoveUser(Node node, Account account, List<Path> places) implements Step {
 
-    private static final ShellScript LOOK = ShellScript.file("parked-files-of-user", "find the files of a user");
+    private static final ShellScript INSPECT = ShellScript.file("parked-files-of-user", "find the files of a user");
 
     private static final ShellScript GIVE =
             ShellScript.file("give-parked-files-to-root", "give files of a user to root");
@@ -51,7 +51,12 @@ public record RemoveUser(Node node, Account account, List<Path> places) implemen
                     .formatted(account.user(), String.join(" and ", others)));
         }
         List<String> changes = new ArrayList<>();
-        node.host().run(look()).orThrow().text().lines().forEach(parked -> changes.add("chown -R root:root " + parked));
+        node.host()
+                .run(inspectCommand())
+                .orThrow()
+                .text()
+                .lines()
+                .forEach(parked -> changes.add("chown -R root:root " + parked));
         changes.add(removal().toString());
         return StepState.needed("the user " + account.user() + " exists", changes);
     }
@@ -67,8 +72,8 @@ public record RemoveUser(Node node, Account account, List<Path> places) implemen
         }
     }
 
-    ShellCommand look() {
-        return LOOK.reads(words());
+    ShellCommand inspectCommand() {
+        return INSPECT.reads(words());
     }
 
     ShellCommand giving() {

@@ -43,7 +43,7 @@ public record AddMember(MemberIdentity newcomer, RunningCluster cluster, boolean
     @Override
     public StepState inspect() throws InterruptedException {
         try (EtcdClient client = cluster.connect()) {
-            return ClusterProbe.look(client, RunningCluster.LONGEST_LOOK) instanceof ClusterState state
+            return ClusterProbe.probe(client, RunningCluster.PROBE_TIMEOUT) instanceof ClusterState state
                     ? judge(state)
                     : StepState.unknownUntil(AwaitHealthy.TITLE);
         }

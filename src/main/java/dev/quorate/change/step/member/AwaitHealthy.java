@@ -81,10 +81,10 @@ public record AwaitHealthy(
      */
     private final class Watching implements Polling.Condition {
 
-        private static final int LOOKS_PER_HOST = 5;
+        private static final int POLLS_PER_HOST = 5;
 
         private final EtcdClient client;
-        private int looks;
+        private int polls;
 
         Watching(EtcdClient client) {
             this.client = client;
@@ -95,8 +95,8 @@ public record AwaitHealthy(
             if (complaint(client).isEmpty()) {
                 return true;
             }
-            looks++;
-            if (looks % LOOKS_PER_HOST == 0) {
+            polls++;
+            if (polls % POLLS_PER_HOST == 0) {
                 requireAllAlive();
             }
             return false;
@@ -157,7 +157,7 @@ public record AwaitHealthy(
      * until it is restarted with the one of the cluster file.
      */
     private boolean serveElsewhere(EtcdClient client) throws InterruptedException {
-        return ClusterProbe.look(client, RunningCluster.LONGEST_LOOK) instanceof ClusterState state
+        return ClusterProbe.probe(client, RunningCluster.PROBE_TIMEOUT) instanceof ClusterState state
                 && nodes.stream().allMatch(node -> healthy(state, node.name()));
     }
 

@@ -47,7 +47,7 @@ public record CheckMembers(
 
     @Override
     public StepState inspect() throws InterruptedException {
-        Optional<ClusterState> state = look();
+        Optional<ClusterState> state = probe();
         List<MemberConflict> conflicts = state.map(seen -> MemberConflict.between(expected, seen, moving))
                 .orElseGet(List::of);
         if (!conflicts.isEmpty()) {
@@ -68,9 +68,9 @@ public record CheckMembers(
         return conflicts.stream().map(part).distinct().collect(Collectors.joining("; "));
     }
 
-    private Optional<ClusterState> look() throws InterruptedException {
+    private Optional<ClusterState> probe() throws InterruptedException {
         try (EtcdClient client = cluster.connect()) {
-            return ClusterProbe.look(client, RunningCluster.LONGEST_LOOK) instanceof ClusterState state
+            return ClusterProbe.probe(client, RunningCluster.PROBE_TIMEOUT) instanceof ClusterState state
                     ? Optional.of(state)
                     : Optional.empty();
         } catch (OperatorException e) {

@@ -31,7 +31,7 @@ public record CheckRejoin(MemberIdentity leaving, RunningCluster others, String 
 
     @Override
     public StepState inspect() throws InterruptedException {
-        List<MemberState> members = others.look().members();
+        List<MemberState> members = others.probe().members();
         boolean voterLeaves = members.stream().anyMatch(member -> leaves(member) && member.votes());
         boolean costsVote = members.stream().anyMatch(member -> leaves(member) && member.votes() && answers(member));
         for (MemberState member : members) {

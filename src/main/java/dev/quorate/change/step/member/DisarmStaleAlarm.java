@@ -35,7 +35,7 @@ public record DisarmStaleAlarm(String replaced, RunningCluster cluster) implemen
     @Override
     public StepState inspect() throws InterruptedException {
         try (EtcdClient client = cluster.connect()) {
-            if (!(ClusterProbe.look(client, RunningCluster.LONGEST_LOOK) instanceof ClusterState state)) {
+            if (!(ClusterProbe.probe(client, RunningCluster.PROBE_TIMEOUT) instanceof ClusterState state)) {
                 return StepState.done(
                         "not checked", List.of("the alarms were not checked because no member is responding"));
             }
@@ -63,10 +63,11 @@ public record DisarmStaleAlarm(String replaced, RunningCluster cluster) implemen
     @Override
     public void apply() throws InterruptedException {
         try (EtcdClient client = cluster.connect()) {
-            ClusterState state = RunningCluster.look(client);
+            ClusterState state = RunningCluster.probe(client);
             if (!stale(state).isEmpty() && compare(client, state) instanceof HashVerdict.Same) {
                 stale(state).forEach(client.maintenance()::disarm);
-                cluster.polling().until(() -> stale(RunningCluster.look(client)).isEmpty());
+                cluster.polling()
+                        .until(() -> stale(RunningCluster.probe(client)).isEmpty());
             }
         }
     }

@@ -113,7 +113,7 @@ public record MoveData(Node former, Node node, RunningCluster cluster, boolean o
 
     private void moveLeader() throws InterruptedException {
         try (EtcdClient client = cluster.connect()) {
-            ClusterState state = RunningCluster.look(client);
+            ClusterState state = RunningCluster.probe(client);
             MoveLeader.handOver(client, state, node.nameIn(state));
         }
     }

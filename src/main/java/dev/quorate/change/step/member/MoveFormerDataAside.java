@@ -39,7 +39,7 @@ public record MoveFormerDataAside(JoiningMember newcomer, RunningCluster cluster
     @Override
     public StepState inspect() throws InterruptedException {
         try (EtcdClient client = cluster.connect()) {
-            List<Member> members = RunningCluster.look(client).members().stream()
+            List<Member> members = RunningCluster.probe(client).members().stream()
                     .map(MemberState::member)
                     .toList();
             if (newcomer.among(members).isPresent()) {

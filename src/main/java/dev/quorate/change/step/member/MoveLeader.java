@@ -24,7 +24,7 @@ public record MoveLeader(String member, RunningCluster cluster) implements Step 
 
     @Override
     public StepState inspect() throws InterruptedException {
-        ClusterState state = cluster.look();
+        ClusterState state = cluster.probe();
         if (endpoint(state).isEmpty()) {
             return StepState.done("not the leader");
         }
@@ -36,7 +36,7 @@ public record MoveLeader(String member, RunningCluster cluster) implements Step 
     @Override
     public void apply() throws InterruptedException {
         try (EtcdClient client = cluster.connect()) {
-            handOver(client, RunningCluster.look(client), member);
+            handOver(client, RunningCluster.probe(client), member);
         }
     }
 

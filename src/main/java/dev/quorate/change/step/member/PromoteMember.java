@@ -118,7 +118,7 @@ public final class PromoteMember implements Step {
     private void measure(EtcdClient client) throws InterruptedException {
         if (newcomer.managed().isEmpty()
                 || System.nanoTime() - measuredAt < MEASURE_EVERY.toNanos()
-                || !(ClusterProbe.look(client, RunningCluster.LONGEST_LOOK) instanceof ClusterState state)) {
+                || !(ClusterProbe.probe(client, RunningCluster.PROBE_TIMEOUT) instanceof ClusterState state)) {
             return;
         }
         Optional<CatchUp> now = CatchUp.of(newcomer.managed().get(), state);

@@ -29,7 +29,7 @@ public record ReportAlarms(RunningCluster cluster, String recover) implements Ch
     @Override
     public StepState inspect() throws InterruptedException {
         try (EtcdClient client = cluster.connect()) {
-            List<Alarm> alarms = ClusterProbe.look(client, RunningCluster.LONGEST_LOOK) instanceof ClusterState state
+            List<Alarm> alarms = ClusterProbe.probe(client, RunningCluster.PROBE_TIMEOUT) instanceof ClusterState state
                     ? state.alarms()
                     : List.of();
             return StepState.done(

@@ -75,7 +75,7 @@ public final class RestartMember extends InformedStep<StepState> implements Retu
         if (!alive()) {
             return TURN_OF_THE_DEAD;
         }
-        boolean leads = cluster.look().leader().filter(this::isNode).isPresent();
+        boolean leads = cluster.probe().leader().filter(this::isNode).isPresent();
         return leads ? LEADERS_TURN : 0;
     }
 
@@ -91,19 +91,19 @@ public final class RestartMember extends InformedStep<StepState> implements Retu
         if (withoutLog.isPresent()) {
             return withoutLog.get();
         }
-        Optional<ClusterState> state = look();
+        Optional<ClusterState> state = probe();
         return state.isPresent()
                 ? judge(state.get(), why)
                 : StepState.needed(why + "; no member is responding", List.of("restart " + node.service()));
     }
 
     /** The state of the cluster. Empty if no member answers and an outage is allowed, because then there already is one. */
-    private Optional<ClusterState> look() throws InterruptedException {
+    private Optional<ClusterState> probe() throws InterruptedException {
         if (!rules.outage()) {
-            return Optional.of(cluster.look());
+            return Optional.of(cluster.probe());
         }
         try (EtcdClient client = cluster.connect()) {
-            return ClusterProbe.look(client, RunningCluster.LONGEST_LOOK) instanceof ClusterState state
+            return ClusterProbe.probe(client, RunningCluster.PROBE_TIMEOUT) instanceof ClusterState state
                     ? Optional.of(state)
                     : Optional.empty();
         }
@@ -118,7 +118,7 @@ public final class RestartMember extends InformedStep<StepState> implements Retu
     protected StepState find() throws InterruptedException {
         List<String> reasons = new ArrayList<>();
         for (RestartCause cause : causes) {
-            StepState state = cause.look();
+            StepState state = cause.inspect();
             if (state instanceof StepState.UnknownUntil) {
                 return state;
             }
@@ -177,7 +177,7 @@ public final class RestartMember extends InformedStep<StepState> implements Retu
         }
         // Without a quorum there is no service to protect, and the member cannot become healthy alone.
         Optional<ClusterState> before =
-                look().filter(state -> !rules.outage() || state.votes().present());
+                probe().filter(state -> !rules.outage() || state.votes().present());
         if (before.isEmpty()) {
             node.services().restart(node.service());
             // for a moment the process is still the shell that starts etcd
@@ -209,7 +209,7 @@ public final class RestartMember extends InformedStep<StepState> implements Retu
     private void start() throws InterruptedException {
         starting.apply();
         try (EtcdClient client = cluster.connect()) {
-            if (ClusterProbe.look(client, RunningCluster.LONGEST_LOOK) instanceof ClusterState state
+            if (ClusterProbe.probe(client, RunningCluster.PROBE_TIMEOUT) instanceof ClusterState state
                     && state.votes().missing() <= 1) {
                 await(client, state);
             }
@@ -222,7 +222,7 @@ public final class RestartMember extends InformedStep<StepState> implements Retu
         DatabaseWait wait = DatabaseWait.toLoad(List.of(node), cluster.polling());
         boolean well = wait.until(() -> {
             requireAlive();
-            return ClusterProbe.look(client, RunningCluster.LONGEST_LOOK) instanceof ClusterState now
+            return ClusterProbe.probe(client, RunningCluster.PROBE_TIMEOUT) instanceof ClusterState now
                     && gate.isOpen(now);
         });
         if (!well) {

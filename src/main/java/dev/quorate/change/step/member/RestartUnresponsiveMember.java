@@ -42,7 +42,7 @@ public final class RestartUnresponsiveMember implements Step {
         if (restarted || node.state() != ServiceStatus.State.RUNNING || answers()) {
             return StepState.done();
         }
-        if (!(cause.look() instanceof StepState.Needed needed)) {
+        if (!(cause.inspect() instanceof StepState.Needed needed)) {
             return StepState.done();
         }
         return StartMember.withoutLog(node)

@@ -67,7 +67,7 @@ record SoakTime(RunningCluster cluster, EtcdClient client, int voters) {
 
         /** The id of the leader; empty unless enough voters are healthy. */
         private Optional<Long> leader() throws InterruptedException {
-            if (!(ClusterProbe.look(client, RunningCluster.LONGEST_LOOK) instanceof ClusterState state)) {
+            if (!(ClusterProbe.probe(client, RunningCluster.PROBE_TIMEOUT) instanceof ClusterState state)) {
                 complaint = "no member responded";
                 return Optional.empty();
             }

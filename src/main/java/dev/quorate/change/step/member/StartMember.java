@@ -105,7 +105,7 @@ public final class StartMember extends InformedStep<StartMember.Found> implement
         if (leftOut.isPresent()) {
             return leftOut;
         }
-        var data = new StoppedData(node, cluster.get(), RunningCluster.LONGEST_LOOK);
+        var data = new StoppedData(node, cluster.get(), RunningCluster.PROBE_TIMEOUT);
         Optional<StepState.Blocked> byCluster = data.refusal();
         return byCluster.isPresent() ? byCluster : data.refusalAmong(peers);
     }

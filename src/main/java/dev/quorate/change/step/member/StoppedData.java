@@ -34,7 +34,7 @@ record StoppedData(Node node, RunningCluster cluster, Duration deadline) {
             if (!mayHaveQuorum(client)) {
                 return Optional.empty();
             }
-            return switch (ClusterProbe.look(client, deadline)) {
+            return switch (ClusterProbe.probe(client, deadline)) {
                 case ClusterState state ->
                     isLedWithoutIt(state) && isAhead(client) ? Optional.of(ahead()) : Optional.empty();
                 case ProbeResult.Nothing nothing ->

@@ -29,7 +29,7 @@ import java.util.Map;
 /** Adopts the cluster the session is connected to, or the one on the hosts that the line names. */
 record ClusterAdopter(Connections connections, ClusterHosts hosts) {
 
-    private static final Duration LONGEST_LOOK = Duration.ofSeconds(10);
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(10);
 
     Adoption adopt(Values values) throws InterruptedException {
         SshSpec ssh =
@@ -59,13 +59,13 @@ record ClusterAdopter(Connections connections, ClusterHosts hosts) {
     }
 
     private ClusterState state() throws InterruptedException {
-        ProbeResult look = ClusterProbe.look(connections.client(), LONGEST_LOOK);
-        if (look instanceof ClusterState state) {
+        ProbeResult probed = ClusterProbe.probe(connections.client(), PROBE_TIMEOUT);
+        if (probed instanceof ClusterState state) {
             return state;
         }
         throw OperatorException.of(
                 ExitCode.BAD_CONNECTION,
-                "cannot list the members because no endpoint responded" + why((ProbeResult.Nothing) look),
+                "cannot list the members because no endpoint responded" + why((ProbeResult.Nothing) probed),
                 "connect to the cluster first: connect ENDPOINTS --cacert ... --cert ... --key ...; if the"
                         + " cluster is down, specify its hosts with --hosts");
     }

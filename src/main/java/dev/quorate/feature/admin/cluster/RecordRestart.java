@@ -44,7 +44,7 @@ final class RecordRestart implements Step {
 
     /** The reason to restart {@code node}, for a step after this one. */
     RestartCause order(Node node) {
-        return () -> new RestartOrder(node, Optional.ofNullable(recorded.get(node.name()))).look();
+        return () -> new RestartOrder(node, Optional.ofNullable(recorded.get(node.name()))).inspect();
     }
 
     @Override

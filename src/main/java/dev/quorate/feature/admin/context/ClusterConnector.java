@@ -50,9 +50,9 @@ public record ClusterConnector(
     }
 
     private ClusterState answering(Session session, Session wanted, String typed) throws InterruptedException {
-        ProbeResult look = ClusterProbe.look(
+        ProbeResult probed = ClusterProbe.probe(
                 connections.client(), ProbeTimeouts.within(session.etcd().timeouts()));
-        return switch (look) {
+        return switch (probed) {
             case ClusterState state -> state;
             case ProbeResult.Nothing _
             when contexts.names().contains(typed) ->

@@ -38,7 +38,7 @@ import java.util.stream.Collectors;
 record Exec(Function<SshSettings, Host> connections, Invocation invocation) {
 
     void run(HostCommandLine command, List<SshSettings> hosts) throws InterruptedException {
-        if (!command.onlyLooks() && !confirmed(command, hosts)) {
+        if (!command.onlyInspects() && !confirmed(command, hosts)) {
             return;
         }
         if (hosts.size() == 1

@@ -15,12 +15,12 @@ import java.util.Map;
  */
 record FactsOfHost(String host, Map<String, String> facts, Duration clock) {
 
-    private static final ShellScript LOOK = ShellScript.file("host-facts", "inspect the host");
+    private static final ShellScript INSPECT = ShellScript.file("host-facts", "inspect the host");
 
     /** Gathers the facts with one command. */
     static FactsOfHost of(Host host, java.time.Clock clock) throws InterruptedException {
         Instant before = clock.instant();
-        String text = host.run(LOOK.reads()).orThrow().text();
+        String text = host.run(INSPECT.reads()).orThrow().text();
         Instant middle = before.plus(Duration.between(before, clock.instant()).dividedBy(2));
         Map<String, String> facts = new LinkedHashMap<>();
         text.lines()

@@ -16,14 +16,14 @@ record HostCommandLine(List<String> words) {
         words = List.copyOf(words);
     }
 
-    boolean onlyLooks() {
+    boolean onlyInspects() {
         return HostQuery.only(words);
     }
 
     ShellCommand command() {
         List<String> whole = words.size() == 1 ? List.of("sh", "-c", words.getFirst()) : words;
         Object[] arguments = whole.subList(1, whole.size()).toArray();
-        ShellCommand command = onlyLooks()
+        ShellCommand command = onlyInspects()
                 ? ShellCommand.reads(whole.getFirst(), arguments)
                 : ShellCommand.changes(whole.getFirst(), arguments);
         return command.within(LONGEST).called(toString());

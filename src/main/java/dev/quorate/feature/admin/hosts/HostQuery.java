@@ -53,12 +53,12 @@ final class HostQuery {
     static boolean only(List<String> command) {
         if (command.size() == 1) {
             return !SHELL.matcher(command.getFirst()).find()
-                    && onlyLooks(List.of(command.getFirst().strip().split("\\s+")));
+                    && onlyInspects(List.of(command.getFirst().strip().split("\\s+")));
         }
-        return onlyLooks(command);
+        return onlyInspects(command);
     }
 
-    private static boolean onlyLooks(List<String> words) {
+    private static boolean onlyInspects(List<String> words) {
         String program = words.getFirst();
         if (PROGRAMS.contains(program)) {
             return !program.equals("ss") || words.stream().noneMatch(HostQuery::changesSockets);

@@ -10,7 +10,7 @@ import java.util.List;
 /** Finds out why a server rejects a key that is in {@code authorized_keys}. */
 record KeyRejection(Host host) {
 
-    private static final ShellScript LOOK = ShellScript.file("login-files", "inspect ~/.ssh");
+    private static final ShellScript INSPECT = ShellScript.file("login-files", "inspect ~/.ssh");
 
     private static final int OTHERS_WRITE = 0022;
 
@@ -19,7 +19,7 @@ record KeyRejection(Host host) {
      * it (sshd_config(5)).
      */
     OperatorException failure() throws InterruptedException {
-        List<String> lines = host.run(LOOK.reads()).text().lines().toList();
+        List<String> lines = host.run(INSPECT.reads()).text().lines().toList();
         List<String> faults = new ArrayList<>();
         for (String line : lines.subList(Math.min(1, lines.size()), lines.size())) {
             fault(lines.getFirst(), line.split(" ", 3), faults);

@@ -23,7 +23,7 @@ final class PodLog {
 
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSS").withZone(ZoneOffset.UTC);
-    private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     /** More than the kubelet keeps. */
     private static final int ALL = 1_000_000;
@@ -56,7 +56,7 @@ final class PodLog {
             note.accept(host.name() + ": waiting for entries of the pod; " + DELETED);
         }
         while (true) {
-            Sleeper.real().sleep(BETWEEN_LOOKS);
+            Sleeper.real().sleep(POLL_INTERVAL);
             Instant before = last;
             List<LogEntry> fresh = after(before, RECENT);
             sink.accept(fresh.size() < RECENT ? fresh : after(before, ALL));

@@ -22,7 +22,7 @@ record LeaderMove(Connections connections) {
 
     LeaderMovedView to(long target) throws InterruptedException {
         EtcdClient client = connections.client();
-        ProbeResult probed = ClusterProbe.look(client, ProbeTimeouts.LONG);
+        ProbeResult probed = ClusterProbe.probe(client, ProbeTimeouts.LONG);
         MemberState leader = leader(probed);
         Endpoint endpoint = leader.endpoint().orElseThrow(LeaderMove::noLeader);
         ResponseHeader header = client.maintenance().moveLeader(endpoint, target);
@@ -50,8 +50,8 @@ record LeaderMove(Connections connections) {
         }
     }
 
-    private static MemberState leader(ProbeResult look) {
-        return switch (look) {
+    private static MemberState leader(ProbeResult probed) {
+        return switch (probed) {
             case ClusterState state ->
                 state.leader()
                         .filter(MemberState::healthy)

@@ -24,7 +24,7 @@ record VoteGuard(Connections connections) {
 
     /** Checks the quorum, because a new voter counts from the moment it is added, whether it ever starts or not. */
     void beforeAdding(Invocation invocation, String name, boolean learner, PeerUrls urls) throws InterruptedException {
-        Optional<ClusterState> state = looked();
+        Optional<ClusterState> state = probed();
         state.ifPresent(seen -> refuseTaken(urls, seen, 0));
         if (state.isEmpty() || learner || !invocation.interactive()) {
             return;
@@ -45,7 +45,7 @@ record VoteGuard(Connections connections) {
      * would accept although they harm other members or the votes are rejected, also in scripts.
      */
     void beforeUpdating(Invocation invocation, long id, PeerUrls urls) throws InterruptedException {
-        Optional<ClusterState> state = looked();
+        Optional<ClusterState> state = probed();
         Optional<MemberState> moving = member(state, id);
         if (state.isEmpty() || moving.isEmpty()) {
             return;
@@ -101,7 +101,7 @@ record VoteGuard(Connections connections) {
      */
     EtcdClient beforeRemoving(Invocation invocation, long id) throws InterruptedException {
         EtcdClient client = connections.client();
-        Optional<ClusterState> state = lookedIfUseful(invocation);
+        Optional<ClusterState> state = probedIfUseful(invocation);
         Optional<MemberState> leaving = member(state, id);
         if (state.isEmpty() || leaving.isEmpty()) {
             return client;
@@ -124,7 +124,7 @@ record VoteGuard(Connections connections) {
      */
     EtcdClient forPromotion(Invocation invocation) throws InterruptedException {
         EtcdClient client = connections.client();
-        return lookedIfUseful(invocation)
+        return probedIfUseful(invocation)
                 .flatMap(ClusterState::leader)
                 .filter(MemberState::healthy)
                 .flatMap(MemberState::endpoint)
@@ -133,8 +133,8 @@ record VoteGuard(Connections connections) {
     }
 
     /** A script with one endpoint talks only to that, as with etcdctl. */
-    private Optional<ClusterState> lookedIfUseful(Invocation invocation) throws InterruptedException {
-        return invocation.interactive() || connections.client().endpoints().size() > 1 ? looked() : Optional.empty();
+    private Optional<ClusterState> probedIfUseful(Invocation invocation) throws InterruptedException {
+        return invocation.interactive() || connections.client().endpoints().size() > 1 ? probed() : Optional.empty();
     }
 
     private static void confirmRemoval(Invocation invocation, MemberState leaving, ClusterState state)
@@ -169,8 +169,8 @@ record VoteGuard(Connections connections) {
                 .formatted(votes.healthy(), votes.voters(), votes.needed(), meaning);
     }
 
-    private Optional<ClusterState> looked() throws InterruptedException {
-        if (ClusterProbe.look(connections.client(), ProbeTimeouts.LONG) instanceof ClusterState state
+    private Optional<ClusterState> probed() throws InterruptedException {
+        if (ClusterProbe.probe(connections.client(), ProbeTimeouts.LONG) instanceof ClusterState state
                 && state.refusal().isEmpty()) {
             return Optional.of(state);
         }

@@ -96,7 +96,7 @@ final class CertificateCommands implements CommandGroup {
 
     private void list(Invocation invocation) throws InterruptedException {
         if (invocation.get(SERVED)) {
-            ServedCertificates.Result result = served.look(stores.authorities(invocation));
+            ServedCertificates.Result result = served.probe(stores.authorities(invocation));
             result.remarks().forEach(invocation::note);
             invocation.print(result.view());
             return;

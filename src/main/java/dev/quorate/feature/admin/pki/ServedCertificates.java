@@ -29,7 +29,7 @@ record ServedCertificates(KnownMembers members, Clock clock) {
     record Result(CertificateListView view, List<String> remarks) {}
 
     /** @param authorities those that should have signed the served certificates; empty if not known */
-    Result look(List<Certificate> authorities) throws InterruptedException {
+    Result probe(List<Certificate> authorities) throws InterruptedException {
         List<KnownMembers.Port> ports = members.ports();
         List<Endpoint> endpoints =
                 ports.stream().map(KnownMembers.Port::endpoint).toList();

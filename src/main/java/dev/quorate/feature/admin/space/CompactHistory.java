@@ -46,7 +46,7 @@ final class CompactHistory implements Step {
         if (oldest.isPresent()) {
             return StepState.done("already compacted up to revision %d".formatted(oldest.get()));
         }
-        long revision = revision(cluster.look());
+        long revision = revision(cluster.probe());
         return StepState.needed(
                 keep == 1 ? "old revisions use space" : "revisions older than the newest %d use space".formatted(keep),
                 List.of(Change.varying("compaction %d --physical".formatted(revision), "keep " + keep)));
@@ -63,7 +63,7 @@ final class CompactHistory implements Step {
 
     @Override
     public void apply() throws InterruptedException {
-        ClusterState state = cluster.look();
+        ClusterState state = cluster.probe();
         long revision = revision(state);
         Timeouts timeouts = new Timeouts(cluster.settings().timeouts().dial(), LONGEST);
         try (EtcdClient longTimeoutClient =

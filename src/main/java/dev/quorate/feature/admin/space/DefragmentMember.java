@@ -63,7 +63,7 @@ final class DefragmentMember implements Step {
 
     @Override
     public int turn() throws InterruptedException {
-        return self(cluster.look()).filter(this::leads).isPresent() ? LEADERS_TURN : 0;
+        return self(cluster.probe()).filter(this::leads).isPresent() ? LEADERS_TURN : 0;
     }
 
     private boolean leads(MemberState state) {
@@ -72,7 +72,7 @@ final class DefragmentMember implements Step {
 
     @Override
     public StepState inspect() throws InterruptedException {
-        return done.isPresent() ? StepState.done(done.get()) : judge(cluster.look());
+        return done.isPresent() ? StepState.done(done.get()) : judge(cluster.probe());
     }
 
     private StepState judge(ClusterState state) throws InterruptedException {
@@ -167,7 +167,7 @@ final class DefragmentMember implements Step {
     @Override
     public void apply() throws InterruptedException {
         try (EtcdClient client = cluster.connect()) {
-            ClusterState before = RunningCluster.look(client);
+            ClusterState before = RunningCluster.probe(client);
             MemberState self = self(before).orElseThrow();
             Endpoint endpoint = self.endpoint().orElseThrow();
             MoveLeader.handOver(client, before, self.member().name());
@@ -191,7 +191,7 @@ final class DefragmentMember implements Step {
     private void await(EtcdClient client, ClusterState before) throws InterruptedException {
         RollingGate gate = new RollingGate(before, member);
         boolean well = cluster.polling()
-                .until(() -> ClusterProbe.look(client, RunningCluster.LONGEST_LOOK) instanceof ClusterState now
+                .until(() -> ClusterProbe.probe(client, RunningCluster.PROBE_TIMEOUT) instanceof ClusterState now
                         && gate.isOpen(now));
         if (!well) {
             throw OperatorException.of(

@@ -37,7 +37,7 @@ record DisarmSpaceAlarm(RunningCluster cluster, Map<Endpoint, Long> quotas, Bool
             if (raised.isEmpty()) {
                 return StepState.done("the NOSPACE alarm is not active");
             }
-            ClusterState state = RunningCluster.look(client);
+            ClusterState state = RunningCluster.probe(client);
             Optional<MemberSpace> full = roomMade.getAsBoolean() ? full(state) : Optional.empty();
             return full.map(DisarmSpaceAlarm::stillFull)
                     .orElseGet(() -> StepState.needed("raised by " + names(state, raised)));

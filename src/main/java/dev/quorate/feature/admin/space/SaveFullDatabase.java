@@ -40,7 +40,7 @@ final class SaveFullDatabase implements Step {
         if (done) {
             return StepState.done("saved as " + file);
         }
-        long size = size(cluster.look());
+        long size = size(cluster.probe());
         long free = free();
         if (free < size) {
             return StepState.blocked(

@@ -30,17 +30,17 @@ record SpaceSurvey(Sessions sessions, Connections connections, SizeLog sizes) {
     /** @throws OperatorException if no member reports its status */
     ClusterState state() throws InterruptedException {
         ProbeTimeouts time = ProbeTimeouts.within(sessions.current().etcd().timeouts());
-        ProbeResult look = ClusterProbe.look(connections.client(), time);
-        if (look instanceof ClusterState state
+        ProbeResult probed = ClusterProbe.probe(connections.client(), time);
+        if (probed instanceof ClusterState state
                 && state.members().stream().anyMatch(member -> member.status().isPresent())) {
             sizes.add(state);
             return state;
         }
-        throw new OperatorException(look.refusal().orElseGet(() -> reason(look)));
+        throw new OperatorException(probed.refusal().orElseGet(() -> reason(probed)));
     }
 
-    private static Failure reason(ProbeResult look) {
-        Optional<Failure> first = switch (look) {
+    private static Failure reason(ProbeResult probed) {
+        Optional<Failure> first = switch (probed) {
             case ClusterState state ->
                 state.members().stream()
                         .flatMap(member -> member.failure().stream())

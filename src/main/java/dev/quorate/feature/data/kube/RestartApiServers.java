@@ -69,7 +69,7 @@ record RestartApiServers(ApiServers apiServers) implements ClusterOperation {
 
         @Override
         public StepState inspect() throws InterruptedException {
-            return cluster.look().quorum()
+            return cluster.probe().quorum()
                     ? StepState.done()
                     : StepState.blocked(
                             "etcd has no quorum, so the API servers could not start", "run recover " + cluster.name());

@@ -67,7 +67,7 @@ final class QueuePosition implements AutoCloseable {
             }
             queue.awaitEmptyBefore(takenAt(), client, session);
         }
-        return look();
+        return probe();
     }
 
     /** The revision at which this position was created. */
@@ -86,7 +86,7 @@ final class QueuePosition implements AutoCloseable {
         return oldest.response().keyValues().getFirst().key().equals(key);
     }
 
-    private RangeResponse look() {
+    private RangeResponse probe() {
         RangeResponse now = client.keys().range(RangeRequest.of(KeyRange.single(key)));
         if (now.keyValues().isEmpty()) {
             throw session.expired();

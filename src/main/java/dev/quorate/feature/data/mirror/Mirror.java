@@ -18,7 +18,7 @@ final class Mirror {
 
     private static final int IN_FLIGHT = 16;
     private static final Duration TICK = Duration.ofSeconds(30);
-    private static final Duration LOOK = Duration.ofMillis(500);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     private final MirrorRequest request;
     private final EtcdClient source;
@@ -85,7 +85,7 @@ final class Mirror {
         WatchRequest watch = new WatchRequest(request.range(), revision, false, false);
         try (Changes changes = new Changes(source.watches(), watch)) {
             while (true) {
-                apply(changes.next(LOOK));
+                apply(changes.next(POLL_INTERVAL));
                 progress.tick();
             }
         }

@@ -62,13 +62,13 @@ public final class ClusterStatus {
     }
 
     /** Uses the session as later lines will see it, unless only this line has a login for the same cluster. */
-    StatusReport lookFromNowOn() throws Exception {
+    StatusReport probeFromNowOn() throws Exception {
         boolean ownLogin = sessions.current().login().isPresent()
                 && sessions.standing().login().isEmpty();
         if (ownLogin && sessions.current().cluster().equals(sessions.standing().cluster())) {
-            return look();
+            return probe();
         }
-        return sessions.under(sessions.standing(), this::look);
+        return sessions.under(sessions.standing(), this::probe);
     }
 
     /** A warning about the connection, if there is one. */
@@ -99,16 +99,16 @@ public final class ClusterStatus {
                 .toList();
     }
 
-    StatusReport look() throws InterruptedException {
+    StatusReport probe() throws InterruptedException {
         Optional<String> cluster = sessions.current().cluster();
         Timeouts timeouts = sessions.current().etcd().timeouts();
         EtcdClient client = connections.client();
         Instant asked = clock.instant();
         long start = System.nanoTime();
-        ProbeResult look = ClusterProbe.forDiagnosis(client, timeouts);
+        ProbeResult probed = ClusterProbe.forDiagnosis(client, timeouts);
         Duration taken = Duration.ofNanos(System.nanoTime() - start);
-        requireTold(look);
-        return switch (look) {
+        requireTold(probed);
+        return switch (probed) {
             case ProbeResult.Nothing nothing ->
                 new UnreachableReport(
                         cluster, nothing.replies(), diagnosis.of(nothing, Map.of()), ownCertificateExpiry());
@@ -143,8 +143,8 @@ public final class ClusterStatus {
         return wanted.compareTo(timeouts.dial()) > 0 ? wanted : timeouts.dial();
     }
 
-    private static void requireTold(ProbeResult look) {
-        look.refusal().ifPresent(failure -> {
+    private static void requireTold(ProbeResult probed) {
+        probed.refusal().ifPresent(failure -> {
             boolean wrongPassword = failure.refusal() == Refusal.WRONG_PASSWORD;
             throw new OperatorException(
                     wrongPassword

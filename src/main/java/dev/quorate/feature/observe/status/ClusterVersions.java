@@ -27,9 +27,9 @@ import java.util.stream.Collectors;
 /** The version of etcd that each member runs, and its known problems: {@code version --cluster}. */
 public record ClusterVersions(Sessions sessions, Connections connections) {
 
-    public View look() throws InterruptedException {
+    public View probe() throws InterruptedException {
         ProbeTimeouts time = ProbeTimeouts.within(sessions.current().etcd().timeouts());
-        return switch (ClusterProbe.look(connections.client(), time)) {
+        return switch (ClusterProbe.probe(connections.client(), time)) {
             case ClusterState state -> new VersionsView(state, advisories(state));
             case ProbeResult.Nothing nothing ->
                 throw nothing.refusal()

@@ -32,7 +32,7 @@ public record StatusCommands(ClusterStatus status, RecordWarnings records) imple
 
     private void show(Invocation invocation) throws InterruptedException {
         Instant asked = records.clock().instant();
-        StatusReport report = status.look();
+        StatusReport report = status.probe();
         invocation.print(report.view());
         status.warning().ifPresent(invocation::note);
         report.problems().forEach(invocation::note);

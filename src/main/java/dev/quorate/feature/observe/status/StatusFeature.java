@@ -29,7 +29,7 @@ public record StatusFeature(SharedServices shared, BiFunction<String, Long, Opti
 
     /** Prints the status of the cluster that later lines will use. */
     public void print(Invocation invocation) throws Exception {
-        StatusReport report = status().lookFromNowOn();
+        StatusReport report = status().probeFromNowOn();
         invocation.print(report.view());
         report.problems().forEach(invocation::note);
     }
@@ -47,6 +47,6 @@ public record StatusFeature(SharedServices shared, BiFunction<String, Long, Opti
 
     /** The version of etcd that each member of the session's cluster runs. */
     public View versions() throws InterruptedException {
-        return new ClusterVersions(shared.sessions(), shared.connections()).look();
+        return new ClusterVersions(shared.sessions(), shared.connections()).probe();
     }
 }

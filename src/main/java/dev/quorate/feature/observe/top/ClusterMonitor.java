@@ -68,7 +68,7 @@ final class ClusterMonitor implements AutoCloseable {
             while (true) {
                 Sleeper.real().sleep(MEMBERSHIP_INTERVAL);
                 if (!isUnchanged()
-                        && ClusterProbe.look(client, ProbeTimeouts.within(timeouts)) instanceof ClusterState state) {
+                        && ClusterProbe.probe(client, ProbeTimeouts.within(timeouts)) instanceof ClusterState state) {
                     follow(state);
                 }
             }

@@ -45,7 +45,7 @@ record DiskLoss() implements Disaster {
     private static boolean isRemoved(DrillContext drill, Node node) throws InterruptedException {
         try (EtcdClient client =
                 drill.cluster().etcd(drill.cluster().currentBut(node.name())).connect()) {
-            return ClusterProbe.look(client, RunningCluster.LONGEST_LOOK) instanceof ClusterState state
+            return ClusterProbe.probe(client, RunningCluster.PROBE_TIMEOUT) instanceof ClusterState state
                     && state.members().stream()
                             .noneMatch(member -> member.name().equals(node.name()));
         }

@@ -105,7 +105,7 @@ record DrillContext(OperationContext cluster, DrillRecord record, DrillTools too
     /** @throws OperatorException if the cluster serves, but would not while {@code node} is stopped */
     void requireQuorumWithout(Node node) throws InterruptedException {
         try (EtcdClient client = cluster.etcd().connect()) {
-            if (ClusterProbe.look(client, RunningCluster.LONGEST_LOOK) instanceof ClusterState state
+            if (ClusterProbe.probe(client, RunningCluster.PROBE_TIMEOUT) instanceof ClusterState state
                     && state.quorum()
                     && !QuorumPolicy.mayStop(state, node.name()).allowed()) {
                 throw QuorumPolicy.mayStop(state, node.name()).refusal().failure();

@@ -107,7 +107,7 @@ record EndDrill(KnownCluster cluster, DrillRecord record, DrillTools tools) impl
     }
 
     private static void requireSameData(EtcdClient client) throws InterruptedException {
-        switch (MemberHashes.of(client, RunningCluster.look(client).members(), RunningCluster.LONGEST_LOOK)
+        switch (MemberHashes.of(client, RunningCluster.probe(client).members(), RunningCluster.PROBE_TIMEOUT)
                 .verdict()) {
             case HashVerdict.Same _ -> {}
             case HashVerdict.Different _ ->

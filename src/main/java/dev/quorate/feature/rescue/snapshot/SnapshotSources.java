@@ -126,7 +126,7 @@ record SnapshotSources(EtcdClient client, Timeouts timeouts) {
         if (views == 1) {
             return List.of();
         }
-        if (ClusterProbe.look(client, ProbeTimeouts.within(timeouts)) instanceof ClusterState state) {
+        if (ClusterProbe.probe(client, ProbeTimeouts.within(timeouts)) instanceof ClusterState state) {
             return state.strangers();
         }
         if (answers.stream()

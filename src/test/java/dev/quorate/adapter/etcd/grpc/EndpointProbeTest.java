@@ -23,7 +23,7 @@ class EndpointProbeTest {
             TransportSecurity security = new TransportSecurity(EtcdSettings.Tls.NONE, Tunnels.NONE);
 
             EndpointProblem problem =
-                    new EndpointProbe(endpoint, security, Duration.ofNanos(1), Duration.ofMillis(7)).look();
+                    new EndpointProbe(endpoint, security, Duration.ofNanos(1), Duration.ofMillis(7)).probe();
 
             assertThat(problem.cause()).isNotEmpty();
         }

@@ -68,7 +68,7 @@ class AdmitUsersTest {
     }
 
     private void found(String text) {
-        host.answering(removal.look().line(), text);
+        host.answering(removal.inspectCommand().line(), text);
     }
 
     @Test

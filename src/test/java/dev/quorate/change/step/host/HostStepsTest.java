@@ -47,7 +47,7 @@ class HostStepsTest {
     @Test
     void aUserThatIsThereStays() throws Exception {
         CreateUser step = new CreateUser(host, Account.DEFAULT);
-        host.answering(step.look().line(), "passwd\ngroup\n")
+        host.answering(step.inspectCommand().line(), "passwd\ngroup\n")
                 .answering("getent passwd etcd", "etcd:x:999:997::/var/lib/etcd:/bin/sh\n");
 
         assertThat(step.inspect()).isEqualTo(StepState.done("the user etcd exists"));
@@ -58,7 +58,7 @@ class HostStepsTest {
     @Test
     void aUserThatIsMissingIsMadeWithoutHomeAndLogin() throws Exception {
         CreateUser step = new CreateUser(host, Account.DEFAULT);
-        host.answering(step.look().line(), 2, "", "");
+        host.answering(step.inspectCommand().line(), 2, "", "");
 
         assertThat(step.inspect())
                 .isEqualTo(StepState.needed(
@@ -74,7 +74,7 @@ class HostStepsTest {
         host.answering("getent passwd etcd", "etcd:x:999:997:etcd (made by quorate):/:/usr/sbin/nologin\n");
 
         RemoveUser step = new RemoveUser(layout.node(), Account.DEFAULT, List.of(Path.of("/var/lib/etcd")));
-        host.answering(step.look().line(), "/var/lib/etcd.parked-before\n")
+        host.answering(step.inspectCommand().line(), "/var/lib/etcd.parked-before\n")
                 .answeringBeginning("sh -c", "")
                 .answering(step.giving().line(), "")
                 .answering("userdel etcd", "")

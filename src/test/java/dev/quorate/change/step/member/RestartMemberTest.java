@@ -264,7 +264,7 @@ class RestartMemberTest {
         OutdatedProcess process = new OutdatedProcess(node("etcd1"), List.of(CONFIGURATION));
         host.withChangedSinceStart(Path.of("/usr/bin/etcd"), CONFIGURATION);
 
-        assertThat(process.look())
+        assertThat(process.inspect())
                 .isEqualTo(StepState.needed("etcd was started before /usr/bin/etcd and /etc/etcd/etcd.yaml changed"));
     }
 
@@ -275,11 +275,11 @@ class RestartMemberTest {
                 node("etcd1"),
                 List.of(new Awaited(write, "its configuration changes", Change.LineChange.class::isInstance)));
 
-        assertThat(cause.look()).isEqualTo(StepState.unknownUntil("write"));
+        assertThat(cause.inspect()).isEqualTo(StepState.unknownUntil("write"));
         write.inspect();
-        assertThat(cause.look()).isEqualTo(StepState.needed("its configuration changes"));
+        assertThat(cause.inspect()).isEqualTo(StepState.needed("its configuration changes"));
         host.withService("etcd", State.STOPPED);
-        assertThat(cause.look()).isEqualTo(StepState.done());
+        assertThat(cause.inspect()).isEqualTo(StepState.done());
     }
 
     /** Has this to change, always. */

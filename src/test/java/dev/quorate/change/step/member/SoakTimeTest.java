@@ -21,22 +21,22 @@ class SoakTimeTest {
     private final FakeCluster members = new FakeCluster("http://e1", "http://e2")
             .member(1, "etcd1", "http://e1")
             .member(2, "etcd2", "http://e2");
-    private int looks;
+    private int polls;
 
     @Test
     void beginsAgainWhenTheLeaderChanges() throws Exception {
         ledBy(1);
 
-        soak(2, () -> ledBy(looks < 3 ? 1 : 2)).pass(SECOND.multipliedBy(5));
+        soak(2, () -> ledBy(polls < 3 ? 1 : 2)).pass(SECOND.multipliedBy(5));
 
-        assertThat(looks).isEqualTo(3 + 5);
+        assertThat(polls).isEqualTo(3 + 5);
     }
 
     @Test
     void givesUpOnAClusterWhoseLeaderKeepsChanging() {
         ledBy(1);
 
-        assertThatThrownBy(() -> soak(2, () -> ledBy(1 + looks % 2)).pass(SECOND.multipliedBy(5)))
+        assertThatThrownBy(() -> soak(2, () -> ledBy(1 + polls % 2)).pass(SECOND.multipliedBy(5)))
                 .isInstanceOf(OperatorException.class)
                 .hasMessage("the member was restarted, but the cluster is not stable: the leader changed within the"
                         + " last 15 s. The other members were not changed");
@@ -64,7 +64,7 @@ class SoakTimeTest {
                 EtcdSettings.KeepAlive.DEFAULT);
         Polling polling = new Polling(
                 _ -> {
-                    looks++;
+                    polls++;
                     meanwhile.run();
                 },
                 SECOND.multipliedBy(10),

@@ -207,10 +207,10 @@ class InheritedLayoutsE2E {
         if (layout != InheritedLayout.KUBESPRAY) {
             return List.of();
         }
-        String look =
+        String probe =
                 "systemctl start etcd-events; systemctl show -p MainPID etcd-events; /usr/local/bin/etcd --version";
         return hosts.names().stream()
-                .map(host -> hosts.run(host, "sh", "-ec", look))
+                .map(host -> hosts.run(host, "sh", "-ec", probe))
                 .toList();
     }
 

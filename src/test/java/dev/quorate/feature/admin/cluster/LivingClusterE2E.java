@@ -70,7 +70,7 @@ class LivingClusterE2E {
     void anotherProgramIsInEffectOnceEachMemberWasRestartedFollowersFirstAndLeaderLast() throws Exception {
         ClusterSpec newer = spec(FIRST_THREE, EtcdBinaries.V3_5);
         String leader = leader(newer);
-        assertThat(restarted(look(newer))).hasSize(3).last().isEqualTo(leader);
+        assertThat(restarted(inspect(newer))).hasSize(3).last().isEqualTo(leader);
 
         Recorded run = up(newer);
 
@@ -98,7 +98,7 @@ class LivingClusterE2E {
         assertThat(run.changed(RESTART)).as("%s", run).containsExactly("etcd2");
         assertThat(hosts.run("etcd2", "sh", "-c", "grep 'Max open files' /proc/$(pgrep -x etcd)/limits"))
                 .contains("4000");
-        PlanReport after = look(spec);
+        PlanReport after = inspect(spec);
         assertThat(after.settled()).isTrue();
         assertThat(after.outcomes())
                 .anySatisfy(outcome -> assertThat(outcome.before())
@@ -129,7 +129,7 @@ class LivingClusterE2E {
     void aMemberThatIsTakenOutOfTheFileAloneIsTold() throws Exception {
         ClusterSpec two = spec("etcd1 etcd2", EtcdBinaries.V3_5);
 
-        assertThat(look(two).outcomes())
+        assertThat(inspect(two).outcomes())
                 .filteredOn(outcome -> outcome.step().title().equals("check members"))
                 .singleElement()
                 .satisfies(
@@ -311,7 +311,7 @@ class LivingClusterE2E {
         return TestClusters.build(home, SshQuestions.nobody());
     }
 
-    private static PlanReport look(ClusterSpec spec) {
+    private static PlanReport inspect(ClusterSpec spec) {
         return build().preview(TestClusters.known(home, spec), new ClusterUp(PlanOptions.NONE));
     }
 
@@ -339,7 +339,7 @@ class LivingClusterE2E {
 
     private static ClusterState state(ClusterSpec spec) throws InterruptedException {
         try (EtcdClient client = new GrpcClients().connect(build().connection(TestClusters.known(home, spec)))) {
-            return (ClusterState) ClusterProbe.look(client, Duration.ofSeconds(10));
+            return (ClusterState) ClusterProbe.probe(client, Duration.ofSeconds(10));
         }
     }
 

@@ -71,7 +71,7 @@ class RecoveryE2E {
                 .isBlank();
         assertThat(hosts.run("etcd3", "sh", "-c", "stat -c '%a %U' /var/lib/etcd.parked-*"))
                 .isEqualToIgnoringNewLines("700 root");
-        assertThat(states(look(changed), RESTART).get("etcd2"))
+        assertThat(states(inspect(changed), RESTART).get("etcd2"))
                 .isInstanceOfSatisfying(
                         StepState.UnknownUntil.class,
                         later -> assertThat(later.step()).isEqualTo("promote member on etcd3"));
@@ -82,7 +82,7 @@ class RecoveryE2E {
         assertThat(members())
                 .allSatisfy(member -> assertThat(member.peerUrls())
                         .containsExactly("https://%s:2380".formatted(hosts.address(member.name()))));
-        assertThat(look(changed).settled()).isTrue();
+        assertThat(inspect(changed).settled()).isTrue();
     }
 
     @Test
@@ -92,7 +92,7 @@ class RecoveryE2E {
         hosts.powerOff("etcd3");
         hosts.run("etcd2", "sh", "-c", "systemctl stop etcd; rm /etc/etcd/pki/etcd.key");
 
-        PlanReport plan = look(spec);
+        PlanReport plan = inspect(spec);
 
         assertThat(plan.obstacles().targets()).containsExactly("etcd3");
         assertThat(plan.obstacles().failure().orElseThrow().failure().exitCode())
@@ -108,7 +108,7 @@ class RecoveryE2E {
     @Test
     @Order(3)
     void theQuorumIsCountedAroundAHostThatIsOff() {
-        PlanReport plan = look(spec("9000"));
+        PlanReport plan = inspect(spec("9000"));
 
         assertThat(plan.obstacles().outcomes())
                 .extracting(outcome ->
@@ -134,7 +134,7 @@ class RecoveryE2E {
             hosts.run("etcd1", "systemctl", "start", "ssh");
         }
         assertThat(changes(up(spec("9000")))).contains(RESTART + " on etcd1");
-        assertThat(look(spec("9000")).settled()).isTrue();
+        assertThat(inspect(spec("9000")).settled()).isTrue();
     }
 
     @Test
@@ -215,7 +215,7 @@ class RecoveryE2E {
         return TestClusters.build(home, SshQuestions.nobody());
     }
 
-    private static PlanReport look(ClusterSpec spec) {
+    private static PlanReport inspect(ClusterSpec spec) {
         return build().preview(TestClusters.known(home, spec), new ClusterUp(PlanOptions.NONE));
     }
 

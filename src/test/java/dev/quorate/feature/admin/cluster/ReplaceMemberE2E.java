@@ -215,7 +215,7 @@ class ReplaceMemberE2E {
     /** The worst member to lose: the others elect another leader while the change begins. */
     private static void makeLeader(String name) throws InterruptedException {
         try (EtcdClient client = new GrpcClients().connect(build().connection(cluster()))) {
-            MemberState leader = RunningCluster.look(client).leader().orElseThrow();
+            MemberState leader = RunningCluster.probe(client).leader().orElseThrow();
             if (!leader.member().name().equals(name)) {
                 long next = client.membership().list(true).members().stream()
                         .filter(member -> member.name().equals(name))

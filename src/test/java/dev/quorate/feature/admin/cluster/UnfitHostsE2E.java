@@ -239,7 +239,7 @@ class UnfitHostsE2E {
     void temporaryFilesThatCannotRunDoNotMatterAndAreTold() {
         hosts.run("etcd1", "mount", "-t", "tmpfs", "-o", "noexec", "none", "/tmp");
         try {
-            PlanReport report = look(SshQuestions.nobody());
+            PlanReport report = inspect(SshQuestions.nobody());
 
             assertThat(outcome(report, "check host").before())
                     .isEqualTo(
@@ -318,7 +318,7 @@ class UnfitHostsE2E {
 
     private String refusal(SshQuestions questions) {
         OperatorException refused = catchThrowableOfType(
-                OperatorException.class, () -> look(questions).requireClear());
+                OperatorException.class, () -> inspect(questions).requireClear());
         assertThat(refused).as("nothing was refused").isNotNull();
         assertThat(refused.failure().hint()).isNotBlank();
         return refused.failure().what();
@@ -331,7 +331,7 @@ class UnfitHostsE2E {
                 .orElseThrow();
     }
 
-    private PlanReport look(SshQuestions questions) {
+    private PlanReport inspect(SshQuestions questions) {
         return TestClusters.build(home, questions)
                 .preview(TestClusters.known(home, spec), new ClusterUp(PlanOptions.NONE));
     }

@@ -70,7 +70,7 @@ class CompactionIT {
                         .hasMessage(
                                 "cannot determine which revision was current 1h ago: etcd does not record times, and no"
                                         + " console has recorded a revision of this cluster yet");
-                sizes.add((ClusterState) ClusterProbe.look(client, Duration.ofSeconds(5)));
+                sizes.add((ClusterState) ClusterProbe.probe(client, Duration.ofSeconds(5)));
                 long noted = put(client, 20) - 1;
                 clock.advance(Duration.ofMinutes(59));
                 assertThatThrownBy(() -> run(commands, "compaction", "--older", "1h"))

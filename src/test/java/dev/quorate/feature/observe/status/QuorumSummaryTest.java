@@ -116,6 +116,6 @@ class QuorumSummaryTest {
     }
 
     private static ClusterState state(FakeCluster cluster) throws InterruptedException {
-        return (ClusterState) ClusterProbe.look(cluster, Duration.ofSeconds(2));
+        return (ClusterState) ClusterProbe.probe(cluster, Duration.ofSeconds(2));
     }
 }

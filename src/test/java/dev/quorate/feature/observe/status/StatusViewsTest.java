@@ -85,7 +85,7 @@ class StatusViewsTest {
 
     @Test
     void namesTheMembersThatWereStartedWithinTheLastHour() throws Exception {
-        ClusterState state = (ClusterState) ClusterProbe.look(
+        ClusterState state = (ClusterState) ClusterProbe.probe(
                 three().answering(A, 1, 2, 98).answering(B, 2, 2, 100).answering(C, 3, 2, 100), Duration.ofSeconds(2));
         Map<Endpoint, Duration> uptimes = Map.of(
                 new Endpoint(A),
@@ -124,7 +124,7 @@ class StatusViewsTest {
     private static void check(
             String name, FakeCluster cluster, Map<Endpoint, Long> quotas, Map<Endpoint, String> unready)
             throws InterruptedException {
-        StatusReport report = switch (ClusterProbe.look(cluster, Duration.ofSeconds(2))) {
+        StatusReport report = switch (ClusterProbe.probe(cluster, Duration.ofSeconds(2))) {
             case ProbeResult.Nothing nothing ->
                 new UnreachableReport(
                         Optional.of("prod"), nothing.replies(), DiagnosisRules.diagnose(nothing), Optional.empty());

@@ -90,7 +90,7 @@ record AllDiagnoses(Path home) {
                     new HealthProbe(shared.sessions(), shared.connections(), shared.sizes(), shared.diagnosis()::of);
             // The prompt gives members less time than commands do, and checks again every second.
             Waits.await("the prompt").untilAsserted(() -> {
-                Diagnosis shown = probe.look().orElseThrow() instanceof ClusterHealth health
+                Diagnosis shown = probe.probeOnce().orElseThrow() instanceof ClusterHealth health
                         ? health.diagnosis()
                         : DiagnosisRules.diagnose(new ProbeResult.Nothing(List.of()));
                 assertThat(new Answer(shown.condition().word(), shown.severityWord(), shown.next()))

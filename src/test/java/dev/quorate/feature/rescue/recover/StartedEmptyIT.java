@@ -86,7 +86,7 @@ class StartedEmptyIT {
         }
         boolean started = cluster.etcd().polling().until(() -> {
             try (EtcdClient client = cluster.connect()) {
-                return ClusterProbe.look(client, RunningCluster.LONGEST_LOOK) instanceof ClusterState state
+                return ClusterProbe.probe(client, RunningCluster.PROBE_TIMEOUT) instanceof ClusterState state
                         && state.members().stream()
                                         .filter(member -> member.healthy()
                                                 && member.member().started())

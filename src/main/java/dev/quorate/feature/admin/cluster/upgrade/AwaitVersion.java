@@ -27,7 +27,7 @@ record AwaitVersion(RunningCluster cluster, EtcdVersion version) implements Step
     @Override
     public StepState inspect() throws InterruptedException {
         try (EtcdClient client = cluster.connect()) {
-            RunningVersions running = RunningVersions.look(client);
+            RunningVersions running = RunningVersions.probe(client);
             return running.allRun(version)
                     ? complaint(running).map(StepState::needed).orElseGet(StepState::done)
                     : StepState.unknownUntil("restart with other version");
@@ -53,14 +53,14 @@ record AwaitVersion(RunningCluster cluster, EtcdVersion version) implements Step
     public void apply() throws InterruptedException {
         try (EtcdClient client = cluster.connect()) {
             if (!cluster.polling()
-                    .until(() -> complaint(RunningVersions.look(client)).isEmpty())) {
+                    .until(() -> complaint(RunningVersions.probe(client)).isEmpty())) {
                 throw OperatorException.of(
                         ExitCode.ERROR,
                         "all members run %s, but the wait for the new cluster version timed out after %d s: %s"
                                 .formatted(
                                         version,
                                         cluster.polling().limit().toSeconds(),
-                                        complaint(RunningVersions.look(client))
+                                        complaint(RunningVersions.probe(client))
                                                 .orElse("the members agreed on the version just after the timeout")));
             }
         }

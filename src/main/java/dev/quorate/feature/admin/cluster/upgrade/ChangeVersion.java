@@ -65,7 +65,7 @@ record ChangeVersion(VersionHop rung, Optional<VersionStep> step, RestartRules r
     }
 
     private Optional<String> made(EtcdClient client) throws InterruptedException {
-        return RunningVersions.look(client).allRun(rung.version())
+        return RunningVersions.probe(client).allRun(rung.version())
                 ? Optional.of("all members run " + rung.version())
                 : Optional.empty();
     }

@@ -22,7 +22,7 @@ record CheckVersions(RunningCluster cluster, VersionHop rung) implements CheckSt
     @Override
     public StepState inspect() throws InterruptedException {
         try (EtcdClient client = cluster.connect()) {
-            return judge(RunningVersions.look(client));
+            return judge(RunningVersions.probe(client));
         }
     }
 

@@ -28,7 +28,7 @@ record EnableDowngrade(RunningCluster cluster, String version) implements Step {
     @Override
     public StepState inspect() throws InterruptedException {
         try (EtcdClient client = cluster.connect()) {
-            return judge(RunningVersions.look(client));
+            return judge(RunningVersions.probe(client));
         }
     }
 
@@ -50,13 +50,13 @@ record EnableDowngrade(RunningCluster cluster, String version) implements Step {
     @Override
     public void apply() throws InterruptedException {
         try (EtcdClient client = cluster.connect()) {
-            cluster.polling().until(() -> !RunningVersions.look(client).rising());
-            RunningVersions running = RunningVersions.look(client);
+            cluster.polling().until(() -> !RunningVersions.probe(client).rising());
+            RunningVersions running = RunningVersions.probe(client);
             if (!running.cluster().equals(version) && running.downgradingTo().isEmpty()) {
                 client.maintenance().downgrade(DowngradeAction.VALIDATE, version);
                 client.maintenance().downgrade(DowngradeAction.ENABLE, version);
             }
-            if (!cluster.polling().until(() -> judge(RunningVersions.look(client)) instanceof StepState.Done)) {
+            if (!cluster.polling().until(() -> judge(RunningVersions.probe(client)) instanceof StepState.Done)) {
                 throw OperatorException.of(
                         ExitCode.ERROR,
                         ("the downgrade was enabled, but some members did not convert their data to the storage"

@@ -37,8 +37,8 @@ record RunningVersions(ClusterState state, String cluster, Map<String, Set<Strin
         lists = Map.copyOf(lists);
     }
 
-    static RunningVersions look(EtcdClient client) throws InterruptedException {
-        ClusterState state = RunningCluster.look(client);
+    static RunningVersions probe(EtcdClient client) throws InterruptedException {
+        ClusterState state = RunningCluster.probe(client);
         Map<String, Set<String>> lists = new LinkedHashMap<>();
         for (MemberState member : state.members()) {
             if (member.status().isPresent()) {

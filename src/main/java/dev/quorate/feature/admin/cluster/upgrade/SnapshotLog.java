@@ -29,7 +29,7 @@ final class SnapshotLog implements Step {
     private static final Pattern SNAPSHOTS =
             Pattern.compile("(?m)^etcd_debugging_snap_save_total_duration_seconds_count (\\d+)$");
     private static final int AT_ONCE = 64;
-    private static final int BETWEEN_LOOKS = 2_000;
+    private static final int ENTRIES_PER_CHECK = 2_000;
     /** Maximum number of log entries to add. It is more than the default {@code snapshot-count} of any etcd version. */
     private static final int MOST = 120_000;
 
@@ -59,7 +59,7 @@ final class SnapshotLog implements Step {
             return StepState.done();
         }
         try (EtcdClient client = cluster.connect()) {
-            return RunningVersions.look(client).allRun(version)
+            return RunningVersions.probe(client).allRun(version)
                     ? StepState.done("all members run " + version)
                     : StepState.needed(
                             reason, List.of("send alarm list requests until every member has written a raft snapshot"));
@@ -70,10 +70,10 @@ final class SnapshotLog implements Step {
     public void apply() throws InterruptedException {
         try (EtcdClient client = cluster.connect()) {
             Map<Endpoint, Long> before = snapshots(client);
-            for (int entries = 0; entries < MOST; entries += BETWEEN_LOOKS) {
+            for (int entries = 0; entries < MOST; entries += ENTRIES_PER_CHECK) {
                 new ParallelWork(AT_ONCE)
                         .all(
-                                Collections.nCopies(BETWEEN_LOOKS, client),
+                                Collections.nCopies(ENTRIES_PER_CHECK, client),
                                 each -> each.maintenance().alarms());
                 Map<Endpoint, Long> now = snapshots(client);
                 if (before.entrySet().stream()
@@ -92,7 +92,7 @@ final class SnapshotLog implements Step {
     /** The number of snapshots that each healthy member has written since it started. */
     private Map<Endpoint, Long> snapshots(EtcdClient client) throws InterruptedException {
         Map<Endpoint, Long> snapshots = new LinkedHashMap<>();
-        for (MemberState member : RunningCluster.look(client).members()) {
+        for (MemberState member : RunningCluster.probe(client).members()) {
             Optional<Endpoint> endpoint = member.endpoint().filter(_ -> member.healthy());
             if (endpoint.isPresent()) {
                 Matcher found = SNAPSHOTS.matcher(client.metrics(endpoint.get()));

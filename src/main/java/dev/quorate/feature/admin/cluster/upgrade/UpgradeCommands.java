@@ -88,7 +88,7 @@ public record UpgradeCommands(
         Direction direction = order.kind() == ChangeOrder.Kind.UPGRADE ? Direction.UP : Direction.DOWN;
         EtcdVersion target = UpgradePath.version(order.arguments().getFirst());
         try (EtcdClient client = clients.connect(operations.get().connection(cluster))) {
-            RunningVersions running = RunningVersions.look(client);
+            RunningVersions running = RunningVersions.probe(client);
             EtcdVersion from = running.from(direction);
             requireDirection(from, target, direction);
             List<EtcdVersion> ladder = running.accepts(target) ? List.of(target) : UpgradePath.between(from, target);

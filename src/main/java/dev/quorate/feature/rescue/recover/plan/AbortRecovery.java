@@ -130,7 +130,7 @@ final class AbortRecovery implements ClusterOperation {
             return false;
         }
         try (EtcdClient client = context.etcd(context.reached()).connect()) {
-            ProbeResult found = ClusterProbe.look(client, RunningCluster.LONGEST_LOOK);
+            ProbeResult found = ClusterProbe.probe(client, RunningCluster.PROBE_TIMEOUT);
             return found.refusal().isPresent() || (found instanceof ClusterState state && state.quorum());
         }
     }

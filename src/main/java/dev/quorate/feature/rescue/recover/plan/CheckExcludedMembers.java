@@ -38,7 +38,7 @@ record CheckExcludedMembers(RunningCluster others, Set<String> names, int quorum
     @Override
     public StepState inspect() throws InterruptedException {
         try (EtcdClient client = others.connect()) {
-            return judge(ClusterProbe.look(client, LIMIT), client);
+            return judge(ClusterProbe.probe(client, LIMIT), client);
         } catch (OperatorException e) {
             return StepState.done(
                     "not checked",

@@ -16,7 +16,7 @@ import java.util.List;
  */
 record FindClients(Node node, int port, boolean restartsApiServer) implements CheckStep {
 
-    private static final ShellScript LOOK = ShellScript.file("cluster-clients", "search for programs that use etcd")
+    private static final ShellScript INSPECT = ShellScript.file("cluster-clients", "search for programs that use etcd")
             .withProcessFunctions();
 
     @Override
@@ -26,7 +26,7 @@ record FindClients(Node node, int port, boolean restartsApiServer) implements Ch
 
     @Override
     public StepState inspect() throws InterruptedException {
-        CommandResult found = node.host().run(LOOK.reads(port));
+        CommandResult found = node.host().run(INSPECT.reads(port));
         List<String> warnings = found.text()
                 .lines()
                 .filter(name -> !(restartsApiServer && name.equals("kube-apiserver")))

@@ -45,7 +45,7 @@ record ForceMember(Node node, String mark, Polling polling, HostRestoreTools too
     }
 
     private boolean isAlone() throws InterruptedException {
-        return Survivors.look(node)
+        return Survivors.inspect(node)
                 .flatMap(found -> found.data().database())
                 .filter(database -> database.cluster().members().size() == 1)
                 .isPresent();
@@ -59,7 +59,7 @@ record ForceMember(Node node, String mark, Polling polling, HostRestoreTools too
                         .changes(node.data(), node.logDirectory(), copy())
                         .within(DataSalvage.LIMIT))
                 .orThrow();
-        new DataSalvage(Survivors.look(node).orElseThrow(), tools).commit(host, node.logDirectory());
+        new DataSalvage(Survivors.inspect(node).orElseThrow(), tools).commit(host, node.logDirectory());
         forced().start(directory -> DataSalvage.applyLog(node, directory, tools));
         boolean alone = DatabaseWait.toLoad(List.of(node), polling).until(this::isAlone);
         node.services().stop(node.service());

@@ -196,7 +196,7 @@ final class RecoveryCommands implements CommandGroup {
 
     private boolean isHealthy(KnownCluster cluster) throws InterruptedException {
         try (EtcdClient client = shared.clients().connect(shared.operations().connection(cluster))) {
-            return ClusterProbe.look(client, RunningCluster.LONGEST_LOOK) instanceof ClusterState state
+            return ClusterProbe.probe(client, RunningCluster.PROBE_TIMEOUT) instanceof ClusterState state
                     && state.members().stream().allMatch(MemberState::healthy);
         }
     }

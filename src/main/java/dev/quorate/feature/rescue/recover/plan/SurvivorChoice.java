@@ -28,13 +28,13 @@ record SurvivorChoice(String cluster, List<Node> nodes, int voters, Optional<Str
 
     Survivors read() throws InterruptedException {
         List<Survivor> chosen = from.isEmpty()
-                ? Survivors.ofTheCluster(Survivors.look(nodes), voters)
-                : Survivors.look(nodes.stream()
+                ? Survivors.ofTheCluster(Survivors.inspect(nodes), voters)
+                : Survivors.inspect(nodes.stream()
                         .filter(node -> node.name().equals(from.get()))
                         .toList());
         boolean needsOthers =
                 from.isPresent() && chosen.stream().anyMatch(each -> each.data().mayGainByOtherDatabase());
-        CombinedData combined = combined(needsOthers ? Survivors.look(nodes) : chosen);
+        CombinedData combined = combined(needsOthers ? Survivors.inspect(nodes) : chosen);
         List<SalvageSource> best =
                 needsOthers ? List.of(combined.bestFor(chosen.getFirst().files())) : combined.best();
         return Survivors.ranked(
@@ -49,7 +49,7 @@ record SurvivorChoice(String cluster, List<Node> nodes, int voters, Optional<Str
     CombinedData baseOf(Survivor survivor) throws InterruptedException {
         Optional<String> owner =
                 survivor.data().part().flatMap(UsablePart::other).map(OtherDatabase::name);
-        return combined(Survivors.look(nodes.stream()
+        return combined(Survivors.inspect(nodes.stream()
                 .filter(node -> owner.equals(Optional.of(node.name())))
                 .toList()));
     }

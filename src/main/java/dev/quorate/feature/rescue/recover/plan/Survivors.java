@@ -35,7 +35,7 @@ record Survivors(List<Survivor> found, List<Survivor> damaged, int voters) {
      * @param voters number of members that the cluster had, if the data does not tell
      */
     static Survivors of(List<Node> nodes, int voters) throws InterruptedException {
-        return ranked(ofTheCluster(look(nodes), voters), voters);
+        return ranked(ofTheCluster(inspect(nodes), voters), voters);
     }
 
     /** Without the data of replaced members, and without pods that have lost their data and begun again alone: they have the old IDs, and may have the longest log. */
@@ -53,9 +53,11 @@ record Survivors(List<Survivor> found, List<Survivor> damaged, int voters) {
     }
 
     /** Those of {@code nodes} that have data. */
-    static List<Survivor> look(List<Node> nodes) throws InterruptedException {
+    static List<Survivor> inspect(List<Node> nodes) throws InterruptedException {
         return new ParallelWork(AT_ONCE)
-                .all(nodes, Survivors::look).stream().flatMap(Optional::stream).toList();
+                .all(nodes, Survivors::inspect).stream()
+                        .flatMap(Optional::stream)
+                        .toList();
     }
 
     static Survivors ranked(List<Survivor> members, int voters) {
@@ -75,7 +77,7 @@ record Survivors(List<Survivor> found, List<Survivor> damaged, int voters) {
     }
 
     /** Empty if {@code node} has no data. */
-    static Optional<Survivor> look(Node node) throws InterruptedException {
+    static Optional<Survivor> inspect(Node node) throws InterruptedException {
         return MemberData.of(node).map(data -> new Survivor(node, data));
     }
 

@@ -87,7 +87,7 @@ class ChangeVersionIT {
         change(cluster, version, direction, PlanListener.NONE);
         EtcdVersion wanted = EtcdVersion.parse(version).orElseThrow();
         try (EtcdClient client = cluster.connect()) {
-            RunningVersions running = RunningVersions.look(client);
+            RunningVersions running = RunningVersions.probe(client);
             assertThat(running.versions()).containsExactly(wanted);
             assertThat(running.cluster()).isEqualTo(wanted.minorVersion());
         }

@@ -96,7 +96,7 @@ class VersionChecksTest {
         FakeCluster cluster = running("3.7.3")
                 .storing("http://e1", new Storage("3.6.0", 0, Optional.empty()))
                 .storing("http://e2", new Storage("3.7.0", 0, Optional.empty()));
-        ClusterState state = (ClusterState) ClusterProbe.look(cluster, Duration.ofSeconds(2));
+        ClusterState state = (ClusterState) ClusterProbe.probe(cluster, Duration.ofSeconds(2));
 
         assertThat(new EnableDowngrade(null, "3.6").judge(new RunningVersions(state, "3.6", same())))
                 .isEqualTo(StepState.needed("the data of etcd2 is not in the storage format of 3.6 yet"));
@@ -106,7 +106,7 @@ class VersionChecksTest {
     void aCancelledDowngradeIsEnabledAgainAlthoughTheVersionIsStillLowered() throws Exception {
         Storage cancelled = new Storage("3.6.0", 0, Optional.of(new DowngradeInfo(false, "")));
         FakeCluster cluster = running("3.7.3").storing("http://e1", cancelled).storing("http://e2", cancelled);
-        ClusterState state = (ClusterState) ClusterProbe.look(cluster, Duration.ofSeconds(2));
+        ClusterState state = (ClusterState) ClusterProbe.probe(cluster, Duration.ofSeconds(2));
 
         assertThat(new EnableDowngrade(null, "3.6").judge(new RunningVersions(state, "3.6", same())))
                 .isEqualTo(StepState.needed("the downgrade is not enabled yet", List.of("downgrade enable 3.6")));
@@ -149,7 +149,7 @@ class VersionChecksTest {
     private static List<Finding> findings(
             FakeCluster cluster, VersionHop rung, String version, Map<String, Set<String>> lists)
             throws InterruptedException {
-        ClusterState state = (ClusterState) ClusterProbe.look(cluster, Duration.ofSeconds(2));
+        ClusterState state = (ClusterState) ClusterProbe.probe(cluster, Duration.ofSeconds(2));
         return VersionChecks.ALL.findings(new VersionChecks.Subject(new RunningVersions(state, version, lists), rung));
     }
 }
