@@ -30,7 +30,7 @@ import java.util.function.Supplier;
 record CompletionWiring(SharedServices shared, Supplier<Binder> binder, List<Feature> features) {
 
     /** How long Tab in a shell waits for names, not counting the start of the program. */
-    private static final Duration LONGEST_TAB = Duration.ofMillis(1500);
+    private static final Duration MAX_TAB_TIME = Duration.ofMillis(1500);
 
     LineAssistance assistance() {
         return new LineAssistance(
@@ -41,7 +41,7 @@ record CompletionWiring(SharedServices shared, Supplier<Binder> binder, List<Fea
 
     /** For Tab in a shell, which may wait longer: it has to start the program and connect first anyway. */
     LineCompletion inShells() {
-        return completion(new Lookups(shared.sessions(), shared.clock(), LONGEST_TAB));
+        return completion(new Lookups(shared.sessions(), shared.clock(), MAX_TAB_TIME));
     }
 
     LineCompletion completion(Lookups lookups) {

@@ -41,7 +41,7 @@ final class LibraryLog implements AutoCloseable {
         com.hierynomus.level = FINE
         """;
 
-    private static final long MOST_BYTES = 10 << 20;
+    private static final long MAX_BYTES = 10 << 20;
 
     private final Handler handler;
 
@@ -67,7 +67,7 @@ final class LibraryLog implements AutoCloseable {
         choose("org.slf4j.jul.JULServiceProvider");
         try {
             PrivateFiles.create(file);
-            if (Files.size(file) > MOST_BYTES) {
+            if (Files.size(file) > MAX_BYTES) {
                 Files.write(file, new byte[0]);
             }
             LogManager.getLogManager()

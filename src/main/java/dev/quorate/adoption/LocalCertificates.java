@@ -53,9 +53,9 @@ record LocalCertificates(LocalMemberFiles localFiles, Path file, String name, Se
 
     /** How many of its first directories {@code place} shares with the member's file. */
     private int shared(Path place) {
-        int most = Math.min(place.getNameCount(), file.getNameCount()) - 1;
+        int max = Math.min(place.getNameCount(), file.getNameCount()) - 1;
         int shared = 0;
-        while (shared < most && place.getName(shared).equals(file.getName(shared))) {
+        while (shared < max && place.getName(shared).equals(file.getName(shared))) {
             shared++;
         }
         return shared;

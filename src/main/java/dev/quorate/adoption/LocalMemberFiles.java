@@ -38,9 +38,9 @@ record LocalMemberFiles(
         Map<Path, String> others) {
 
     private static final int DEEPEST = 6;
-    private static final int MOST = 5_000;
-    private static final long LONGEST = 1 << 20;
-    private static final long MOST_BYTES = 16 << 20;
+    private static final int MAX_COUNT = 5_000;
+    private static final long MAX_FILE_BYTES = 1 << 20;
+    private static final long MAX_BYTES = 16 << 20;
     private static final String CERTIFICATE = "-----BEGIN CERTIFICATE-----";
 
     /** @param source a file or a directory */
@@ -124,7 +124,7 @@ record LocalMemberFiles(
         String text = Optional.ofNullable(texts(file).get(file))
                 .orElseThrow(() -> OperatorException.of(
                         ExitCode.INVALID_INPUT,
-                        file + " must be a regular file of at most " + (LONGEST >> 20) + " MiB",
+                        file + " must be a regular file of at most " + (MAX_FILE_BYTES >> 20) + " MiB",
                         "specify the file that configures the member, or use - to read it from standard input"));
         texts.put(file, text);
         Path directory = file.toAbsolutePath().getParent();
@@ -145,7 +145,8 @@ record LocalMemberFiles(
     private static Map<Path, String> texts(Path source) {
         Map<Path, String> texts = new TreeMap<>();
         try (Stream<Path> files = Files.walk(source, DEEPEST)) {
-            List<Path> all = files.filter(Files::isRegularFile).limit(MOST + 1L).toList();
+            List<Path> all =
+                    files.filter(Files::isRegularFile).limit(MAX_COUNT + 1L).toList();
             requireSmall(source, all);
             for (Path file : all) {
                 text(file).ifPresent(text -> texts.put(file, text));
@@ -160,17 +161,17 @@ record LocalMemberFiles(
 
     private static void requireSmall(Path source, List<Path> files) {
         String hint = "specify a directory that contains only the files of the members";
-        if (files.size() > MOST) {
-            throw OperatorException.of(ExitCode.INVALID_INPUT, source + " has more than " + MOST + " files", hint);
+        if (files.size() > MAX_COUNT) {
+            throw OperatorException.of(ExitCode.INVALID_INPUT, source + " has more than " + MAX_COUNT + " files", hint);
         }
         long bytes = files.stream()
                 .mapToLong(file -> file.toFile().length())
-                .filter(size -> size <= LONGEST)
+                .filter(size -> size <= MAX_FILE_BYTES)
                 .sum();
-        if (bytes > MOST_BYTES) {
+        if (bytes > MAX_BYTES) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
-                    source + " has more than " + (MOST_BYTES >> 20) + " MiB in files that could configure a member",
+                    source + " has more than " + (MAX_BYTES >> 20) + " MiB in files that could configure a member",
                     hint);
         }
     }
@@ -184,7 +185,7 @@ record LocalMemberFiles(
 
     /** Empty if the file is too long for a configuration. */
     private static Optional<String> text(Path file) throws IOException {
-        if (Files.size(file) > LONGEST) {
+        if (Files.size(file) > MAX_FILE_BYTES) {
             return Optional.empty();
         }
         return Optional.of(FileText.of(SmallFile.read(file)));

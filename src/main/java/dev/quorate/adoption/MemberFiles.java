@@ -142,7 +142,7 @@ public record MemberFiles(Path source, Optional<String> text) {
      */
     private record ContainedRefusal(LocalMemberFiles localFiles, EtcdVersion version) {
 
-        private static final int MOST = 5;
+        private static final int MAX_COUNT = 5;
 
         /** @throws OperatorException if there is such a member */
         void check() {
@@ -184,13 +184,16 @@ public record MemberFiles(Path source, Optional<String> text) {
 
         private static OperatorException refuse(List<Contained> members) {
             Contained first = members.getFirst();
-            String names =
-                    members.stream().map(Contained::name).distinct().limit(MOST).collect(Collectors.joining(", "));
+            String names = members.stream()
+                    .map(Contained::name)
+                    .distinct()
+                    .limit(MAX_COUNT)
+                    .collect(Collectors.joining(", "));
             String clients = members.stream()
                     .map(member -> member.settings().settings())
                     .flatMap(settings -> settings.list(Setting.ADVERTISE_CLIENT_URLS).stream())
                     .distinct()
-                    .limit(MOST)
+                    .limit(MAX_COUNT)
                     .collect(Collectors.joining(","));
             String withoutHosts =
                     (clients.isEmpty() ? "connect to its endpoints" : "connect to the cluster: connect " + clients)

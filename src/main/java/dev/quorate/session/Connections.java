@@ -28,7 +28,7 @@ public final class Connections implements AutoCloseable {
     private static final int KEPT = 8;
 
     /** As many attempts as ssh and sudo allow. */
-    private static final int MOST_TRIES = 3;
+    private static final int MAX_TRIES = 3;
 
     private final Sessions sessions;
     private final EtcdClientFactory clients;
@@ -128,7 +128,7 @@ public final class Connections implements AutoCloseable {
     }
 
     private EtcdClient again(Session session, int tried, OperatorException refused) {
-        if (tried >= MOST_TRIES || !passwords.canAskAgain()) {
+        if (tried >= MAX_TRIES || !passwords.canAskAgain()) {
             passwords.forget(session);
             throw refused;
         }

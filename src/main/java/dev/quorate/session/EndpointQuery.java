@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class EndpointQuery {
 
     /** Short, because the kernel accepts a connection even if the process behind it is busy. */
-    private static final Duration LONGEST_PROBE = Duration.ofSeconds(1);
+    private static final Duration MAX_PROBE_TIME = Duration.ofSeconds(1);
 
     private EndpointQuery() {}
 
@@ -88,7 +88,7 @@ public final class EndpointQuery {
             throws InterruptedException {
         List<Endpoint> late =
                 replies.stream().filter(Reply::late).map(Reply::endpoint).toList();
-        return ask(late, LONGEST_PROBE, client::listens).stream()
+        return ask(late, MAX_PROBE_TIME, client::listens).stream()
                 .filter(reply -> reply.value().orElseGet(() -> reply.late() && isTunnel(reply.endpoint())))
                 .map(Reply::endpoint)
                 .toList();

@@ -26,7 +26,7 @@ public record NamedMembers(Sessions sessions, Connections connections) implement
     public static final String ALL = "cluster";
 
     /** Fewer digits could be a mistyped name, such as {@code e1} or {@code db2}. */
-    private static final int SHORTEST_PREFIX = 4;
+    private static final int MIN_PREFIX_LENGTH = 4;
 
     @Override
     public List<String> of(List<String> names) throws InterruptedException {
@@ -124,7 +124,7 @@ public record NamedMembers(Sessions sessions, Connections connections) implement
     public static Optional<Member> find(String word, List<Member> members) {
         String digits = word.toLowerCase(Locale.ROOT);
         List<Member> byId = members.stream()
-                .filter(member -> digits.length() < SHORTEST_PREFIX
+                .filter(member -> digits.length() < MIN_PREFIX_LENGTH
                         ? member.hexId().equals(digits)
                         : member.hexId().startsWith(digits))
                 .toList();

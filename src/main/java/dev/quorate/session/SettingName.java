@@ -269,8 +269,8 @@ public enum SettingName {
     /** Parses the timeouts for the network, from one millisecond to one year. */
     static final class Timing {
 
-        private static final Duration SHORTEST = Duration.ofMillis(1);
-        private static final Duration LONGEST = Duration.ofDays(365);
+        private static final Duration MIN_DURATION = Duration.ofMillis(1);
+        private static final Duration MAX_DURATION = Duration.ofDays(365);
 
         /** Also accepts zero, which etcdctl takes for no limit of its own. */
         static Duration parseOrZero(String word) throws BadValueException {
@@ -279,7 +279,7 @@ public enum SettingName {
 
         static Duration parse(String word) throws BadValueException {
             Duration time = ValueTypes.DURATION.parser().parse(word);
-            if (time.compareTo(SHORTEST) < 0 || time.compareTo(LONGEST) > 0) {
+            if (time.compareTo(MIN_DURATION) < 0 || time.compareTo(MAX_DURATION) > 0) {
                 throw new BadValueException("must be from 1ms to 8760h");
             }
             return time;

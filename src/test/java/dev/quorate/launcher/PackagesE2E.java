@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 class PackagesE2E {
 
     private static final Path CHECKOUT = Path.of("").toAbsolutePath();
-    private static final long MOST_BYTES = 72_000_000;
+    private static final long MAX_BYTES = 72_000_000;
     /** The JVM does not start if it cannot use the class cache. */
     private static final String CACHED = "QUORATE_JAVA_OPTIONS=-XX:AOTMode=on ";
 
@@ -62,7 +62,7 @@ class PackagesE2E {
                 + " && mount --bind -o ro /opt /opt && rm /usr/bin/apt-get");
         host.export("PATH='/opt/a b/quorate-1.0.0/bin':$PATH");
 
-        assertThat(List.of(Files.size(archive), Files.size(packed("quorate_")))).allMatch(size -> size <= MOST_BYTES);
+        assertThat(List.of(Files.size(archive), Files.size(packed("quorate_")))).allMatch(size -> size <= MAX_BYTES);
         assertThat(host.run(CACHED + "quorate --version; test ! -e .cache")).isEqualTo("quorate 1.0.0\n");
         host.run("quorate version");
         await().atMost(Duration.ofMinutes(2))

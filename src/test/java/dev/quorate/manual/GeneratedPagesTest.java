@@ -77,7 +77,7 @@ class GeneratedPagesTest {
 
     @Test
     void aSettingAtItsListedDefaultChangesNothing() throws IOException {
-        String least = "name: prod\nmembers: [{name: etcd1, address: 10.0.0.1}]\n";
+        String min = "name: prod\nmembers: [{name: etcd1, address: 10.0.0.1}]\n";
 
         assertThat(settings())
                 .filteredOn(row -> row.byDefault().matches("`[^`]+`"))
@@ -85,7 +85,7 @@ class GeneratedPagesTest {
                 .allSatisfy(row -> {
                     String set =
                             SettingsTables.yaml(row.setting(), row.byDefault().replace("`", ""));
-                    assertThat(read(least + set.substring(1, set.length() - 1))).isEqualTo(read(least));
+                    assertThat(read(min + set.substring(1, set.length() - 1))).isEqualTo(read(min));
                 });
     }
 

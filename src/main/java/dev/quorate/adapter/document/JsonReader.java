@@ -20,11 +20,11 @@ import java.util.regex.Pattern;
 public final class JsonReader {
 
     /** A token takes many times its length in memory. */
-    private static final int MOST_TOKENS = 2_000_000;
+    private static final int MAX_TOKENS = 2_000_000;
 
     private static final JsonFactory JSON = JsonFactory.builder()
             .streamReadConstraints(
-                    StreamReadConstraints.builder().maxTokenCount(MOST_TOKENS).build())
+                    StreamReadConstraints.builder().maxTokenCount(MAX_TOKENS).build())
             .build();
 
     private static final Pattern ARRAY = Pattern.compile("\\[\\s*+[{\\]\"\\[]");

@@ -40,7 +40,7 @@ public record Endpoint(String text) implements Comparable<Endpoint> {
      * not a valid endpoint and stays invalid.
      */
     static String withoutUser(String text) {
-        if (text.length() > EndpointAddress.LONGEST) {
+        if (text.length() > EndpointAddress.MAX_LENGTH) {
             int user = text.lastIndexOf('@');
             return user < 0 ? text : "***" + text.substring(user);
         }

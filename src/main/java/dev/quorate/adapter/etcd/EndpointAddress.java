@@ -21,7 +21,7 @@ record EndpointAddress(String scheme, String host, int port, Optional<Path> sock
     /**
      * Maximum length of an endpoint, longer than any real URL. It limits the cost of parsing what members advertise.
      */
-    static final int LONGEST = 2048;
+    static final int MAX_LENGTH = 2048;
 
     private static final int CLIENT_PORT = 2379;
     private static final String THIS_MACHINE = "127.0.0.1";
@@ -59,8 +59,8 @@ record EndpointAddress(String scheme, String host, int port, Optional<Path> sock
         if (text.isEmpty()) {
             throw new BadUrlException("it is empty");
         }
-        if (text.length() > LONGEST) {
-            throw new BadUrlException("it is longer than " + LONGEST + " characters");
+        if (text.length() > MAX_LENGTH) {
+            throw new BadUrlException("it is longer than " + MAX_LENGTH + " characters");
         }
         if (text.chars().anyMatch(Character::isISOControl)) {
             throw new BadUrlException("it contains control characters");

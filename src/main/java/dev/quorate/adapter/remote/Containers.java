@@ -18,7 +18,7 @@ public record Containers(Host host) implements Services {
 
     public static final ShellScript SCRIPT = ShellScript.file("container", "manage a container");
 
-    private static final Duration LONGEST_JOB = Duration.ofMinutes(4);
+    private static final Duration MAX_JOB_TIME = Duration.ofMinutes(4);
 
     /** The exit statuses of an etcd that was stopped on purpose. */
     private static final Set<String> STOPPED = Set.of("0", "143");
@@ -138,7 +138,7 @@ public record Containers(Host host) implements Services {
             throws InterruptedException {
         host.run(SCRIPT.changes(arguments(container, "extract", image, program, target))
                         .called("copy " + program + " out of the image of " + container.name())
-                        .within(LONGEST_JOB))
+                        .within(MAX_JOB_TIME))
                 .orThrow();
     }
 
@@ -168,7 +168,7 @@ public record Containers(Host host) implements Services {
             throws InterruptedException {
         host.run(SCRIPT.changes(arguments(container, verb, more))
                         .called(action + " the container " + container.name())
-                        .within(LONGEST_JOB))
+                        .within(MAX_JOB_TIME))
                 .orThrow();
     }
 }

@@ -22,7 +22,7 @@ public record StaticPods(Host host) implements Services {
     public static final ShellScript SCRIPT =
             ShellScript.file("static-pod", "manage a static pod").withProcessFunctions();
 
-    private static final Duration LONGEST_JOB = Duration.ofMinutes(7);
+    private static final Duration MAX_JOB_TIME = Duration.ofMinutes(7);
 
     /**
      * Where the manifest of a pod is.
@@ -56,7 +56,7 @@ public record StaticPods(Host host) implements Services {
     public CommandResult extract(String pod, String image, Path program, Path target) throws InterruptedException {
         return host.run(SCRIPT.changes(pod, "extract", image, program, target)
                 .called("copy " + program.getFileName() + " out of its image")
-                .within(LONGEST_JOB));
+                .within(MAX_JOB_TIME));
     }
 
     /** A pod with a manifest and no process has died: the kubelet will start it again. */
@@ -131,7 +131,7 @@ public record StaticPods(Host host) implements Services {
     private void change(String verb, String pod, Object... arguments) throws InterruptedException {
         Object[] words = Stream.concat(Stream.of(pod), Stream.of(arguments)).toArray();
         CommandResult result = host.run(
-                SCRIPT.changes(words).called(verb + " the pod of " + pod).within(LONGEST_JOB));
+                SCRIPT.changes(words).called(verb + " the pod of " + pod).within(MAX_JOB_TIME));
         if (!result.succeeded()) {
             throw OperatorException.of(
                     ExitCode.ERROR,

@@ -13,7 +13,7 @@ public final class CertificateChecks {
 
     private static final int SOON_DAYS = 30;
     private static final int VERY_SOON_DAYS = 7;
-    private static final int LEAST_RSA_BITS = 2048;
+    private static final int MIN_RSA_BITS = 2048;
 
     private final String name;
     private final Certificate certificate;
@@ -97,7 +97,7 @@ public final class CertificateChecks {
                     name + " has a key that etcd cannot use: " + key,
                     "reissue the certificate with an ec-p256 or rsa-2048 key");
         }
-        if (key.startsWith("RSA-") && Integer.parseInt(key.substring("RSA-".length())) < LEAST_RSA_BITS) {
+        if (key.startsWith("RSA-") && Integer.parseInt(key.substring("RSA-".length())) < MIN_RSA_BITS) {
             findings.blocker(
                     name + " has a key of only " + key.substring("RSA-".length()) + " bits",
                     "reissue the certificate with a new key");

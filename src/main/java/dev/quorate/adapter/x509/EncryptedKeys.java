@@ -177,9 +177,9 @@ public final class EncryptedKeys {
     private static final class KeyDerivation {
 
         /** About 20 s. openssl's default is 2,048, ours is 600,000. */
-        private static final BigInteger MOST_ROUNDS = BigInteger.valueOf(20_000_000);
+        private static final BigInteger MAX_ROUNDS = BigInteger.valueOf(20_000_000);
 
-        private static final BigInteger MOST_MEMORY = BigInteger.valueOf(256 << 20);
+        private static final BigInteger MAX_MEMORY = BigInteger.valueOf(256 << 20);
         private static final BigInteger SCRYPT_BLOCK = BigInteger.valueOf(128);
 
         static boolean isBearable(AlgorithmIdentifier encryption) {
@@ -197,7 +197,7 @@ public final class EncryptedKeys {
                 ScryptParams scrypt = ScryptParams.getInstance(function.getParameters());
                 BigInteger memory =
                         SCRYPT_BLOCK.multiply(scrypt.getCostParameter()).multiply(scrypt.getBlockSize());
-                return memory.compareTo(MOST_MEMORY) <= 0 && isFew(scrypt.getParallelizationParameter());
+                return memory.compareTo(MAX_MEMORY) <= 0 && isFew(scrypt.getParallelizationParameter());
             }
             boolean usual = function.getAlgorithm().equals(PKCSObjectIdentifiers.id_PBKDF2);
             return !usual
@@ -205,7 +205,7 @@ public final class EncryptedKeys {
         }
 
         private static boolean isFew(BigInteger rounds) {
-            return rounds.signum() > 0 && rounds.compareTo(MOST_ROUNDS) <= 0;
+            return rounds.signum() > 0 && rounds.compareTo(MAX_ROUNDS) <= 0;
         }
     }
 }

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 public final class BackupAgent {
 
     private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
-    private static final Duration LONGEST_SNAPSHOT_PAUSE = Duration.ofMinutes(1);
+    private static final Duration MAX_SNAPSHOT_PAUSE = Duration.ofMinutes(1);
 
     private final Supplier<DestinationWriter> targets;
     private final BackupAgentSettings settings;
@@ -199,7 +199,7 @@ public final class BackupAgent {
             throws InterruptedException {
         long saved = from.position().revision();
         long backlog = header().revision() - saved;
-        if (caughtUp || backlog < SnapshotBacklog.LEAST_REVISIONS || history.isCompacted(saved)) {
+        if (caughtUp || backlog < SnapshotBacklog.MIN_REVISIONS || history.isCompacted(saved)) {
             return false;
         }
         pauseBeforeSnapshot();
@@ -220,7 +220,7 @@ public final class BackupAgent {
     /** Repeated failures must not make the cluster send one snapshot after another. */
     private void pauseBeforeSnapshot() throws InterruptedException {
         Sleeper.real().sleep(snapshotPause);
-        snapshotPause = Collections.min(List.of(snapshotPause.multipliedBy(2).plusSeconds(1), LONGEST_SNAPSHOT_PAUSE));
+        snapshotPause = Collections.min(List.of(snapshotPause.multipliedBy(2).plusSeconds(1), MAX_SNAPSHOT_PAUSE));
     }
 
     private ChangeFeed feed(Continuation from) {

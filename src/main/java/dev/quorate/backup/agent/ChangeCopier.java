@@ -106,12 +106,12 @@ record ChangeCopier(
      */
     private static final class HeapLimit {
 
-        private static final long MOST_GARBAGE = 24 << 20;
+        private static final long MAX_GARBAGE = 24 << 20;
 
         private long live;
 
         void enforce() {
-            if (used() > live + MOST_GARBAGE) {
+            if (used() > live + MAX_GARBAGE) {
                 System.gc();
                 live = used();
             }

@@ -16,7 +16,7 @@ import java.util.function.Function;
 final class ChangeFileWriter {
 
     private static final long LARGEST_FILE = 4 << 20;
-    private static final Duration LONGEST_FILE = Duration.ofMinutes(5);
+    private static final Duration MAX_FILE_TIME = Duration.ofMinutes(5);
 
     private final DestinationWriter target;
     private final Function<ChangeFileName, ChangeHeader> headers;
@@ -48,7 +48,7 @@ final class ChangeFileWriter {
         ChangeFileName former = file;
         long formerSize = size;
         boolean full = begun
-                && (size >= LARGEST_FILE || file.begun().plus(LONGEST_FILE).isBefore(clock.instant()));
+                && (size >= LARGEST_FILE || file.begun().plus(MAX_FILE_TIME).isBefore(clock.instant()));
         if (full || !begun) {
             begin(batch);
         }

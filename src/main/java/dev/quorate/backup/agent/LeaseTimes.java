@@ -17,10 +17,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /** Asks for the TTL of each lease that a key is put with, which a watch does not report. */
 final class LeaseTimes {
 
-    private static final int MOST_LEASES = 20_000;
+    private static final int MAX_LEASES = 20_000;
 
     private final Leases leases;
-    private final BlockingQueue<Long> unknown = new ArrayBlockingQueue<>(MOST_LEASES);
+    private final BlockingQueue<Long> unknown = new ArrayBlockingQueue<>(MAX_LEASES);
     private final SequencedSet<Long> asked = new LinkedHashSet<>();
     private final Queue<Long> listed = new ArrayDeque<>();
     private final AtomicBoolean missed = new AtomicBoolean();
@@ -39,7 +39,7 @@ final class LeaseTimes {
             } else if (id != 0) {
                 askForAll();
             }
-            if (asked.size() > MOST_LEASES) {
+            if (asked.size() > MAX_LEASES) {
                 asked.removeFirst();
             }
         }

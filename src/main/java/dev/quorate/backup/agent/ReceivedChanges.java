@@ -24,11 +24,11 @@ import java.util.concurrent.TimeUnit;
  */
 final class ReceivedChanges {
 
-    static final long MOST_BYTES = 2_500_000;
-    private static final Duration LONGEST_STALL = Duration.ofSeconds(20);
+    static final long MAX_BYTES = 2_500_000;
+    private static final Duration MAX_STALL = Duration.ofSeconds(20);
 
     /** The time that etcd needs for a fragment grows with the square of its events. Larger ones do not count as progress. */
-    private static final int MOST_EVENTS_OF_FAST_FRAGMENT = 10_000;
+    private static final int MAX_EVENTS_OF_FAST_FRAGMENT = 10_000;
 
     private final long clusterId;
     private final Clock clock;
@@ -81,7 +81,7 @@ final class ReceivedChanges {
         if (!answer.fragment() && !unfinished.isEmpty()) {
             finish(seen);
         }
-        if (answer.fragment() && answer.events().size() <= MOST_EVENTS_OF_FAST_FRAGMENT) {
+        if (answer.fragment() && answer.events().size() <= MAX_EVENTS_OF_FAST_FRAGMENT) {
             active = seen;
         }
     }
@@ -106,7 +106,7 @@ final class ReceivedChanges {
         fingerprint = next.fingerprint();
         active = clock.instant();
         settle();
-        if (bytes >= MOST_BYTES) {
+        if (bytes >= MAX_BYTES) {
             notifyAll();
         }
     }
@@ -121,7 +121,7 @@ final class ReceivedChanges {
 
     private void awaitRoom() {
         try {
-            while (bytes >= MOST_BYTES && failure.isEmpty()) {
+            while (bytes >= MAX_BYTES && failure.isEmpty()) {
                 wait();
             }
         } catch (InterruptedException e) {
@@ -146,7 +146,7 @@ final class ReceivedChanges {
         if (awaited.isEmpty()) {
             awaited = Optional.of(new Reading(header.revision(), asked));
             active = asked;
-        } else if (revisions.isEmpty() && active.plus(LONGEST_STALL).isBefore(asked)) {
+        } else if (revisions.isEmpty() && active.plus(MAX_STALL).isBefore(asked)) {
             stalled = true;
             throw OperatorException.of(ExitCode.ERROR, "the watch has delivered nothing since revision " + revision);
         }
@@ -166,7 +166,7 @@ final class ReceivedChanges {
     }
 
     synchronized boolean isFull() {
-        return bytes >= MOST_BYTES;
+        return bytes >= MAX_BYTES;
     }
 
     /** Ends the receiving. What has come so far can still be taken. The first failure counts. */
@@ -189,7 +189,7 @@ final class ReceivedChanges {
     synchronized void await(Duration pause) throws InterruptedException {
         long end = System.nanoTime() + pause.toNanos();
         for (long left = pause.toNanos();
-                left > 0 && bytes < MOST_BYTES && failure.isEmpty();
+                left > 0 && bytes < MAX_BYTES && failure.isEmpty();
                 left = end - System.nanoTime()) {
             TimeUnit.NANOSECONDS.timedWait(this, left);
         }

@@ -20,7 +20,7 @@ import java.util.Map;
  */
 final class SnapshotBacklog {
     /** A shorter backlog costs etcd less than a snapshot. */
-    static final long LEAST_REVISIONS = 5_000;
+    static final long MIN_REVISIONS = 5_000;
 
     private final ChangeFileWriter writer;
     private final BackupPosition saved;
@@ -77,7 +77,7 @@ final class SnapshotBacklog {
         revisions.add(new SavedRevision(revision, saved.complete(), seen, events));
         bytes += revisions.getLast().size();
         events.clear();
-        if (bytes >= ReceivedChanges.MOST_BYTES) {
+        if (bytes >= ReceivedChanges.MAX_BYTES) {
             write();
         }
     }

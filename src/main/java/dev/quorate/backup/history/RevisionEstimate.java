@@ -18,7 +18,7 @@ import java.util.List;
 record RevisionEstimate(Instant time, RevisionBounds last, long highest) {
 
     /** A snapshot gets its time when it is complete, so it can seem to be later than higher revisions. */
-    private static final Duration LONGEST_SAVE = Duration.ofMinutes(10);
+    private static final Duration MAX_SAVE_TIME = Duration.ofMinutes(10);
 
     /**
      * @param present the last sighting of the cluster whose history is read
@@ -29,7 +29,7 @@ record RevisionEstimate(Instant time, RevisionBounds last, long highest) {
                 .filter(seen -> !seen.from().isAfter(time))
                 .max(Comparator.comparing(RevisionBounds::from).thenComparingLong(RevisionBounds::revision))
                 .orElseThrow(() -> unknown(time, sightings));
-        Instant clearlyLater = last.from().plus(LONGEST_SAVE);
+        Instant clearlyLater = last.from().plus(MAX_SAVE_TIME);
         if (present.revision() < last.revision()
                 || sightings.stream()
                         .anyMatch(seen -> seen.until().isAfter(clearlyLater) && seen.revision() < last.revision())) {

@@ -27,7 +27,7 @@ final class RcloneLog {
                     + "|not an encrypted file.*|gzip: invalid \\w+|flate: corrupt input.*)$");
 
     /** A cause may quote the whole answer of a server. */
-    private static final int LONGEST_CAUSE = 500;
+    private static final int MAX_CAUSE_LENGTH = 500;
 
     private RcloneLog() {}
 
@@ -42,7 +42,7 @@ final class RcloneLog {
                         .strip())
                 .filter(entry -> !entry.isEmpty() && !ONLY_COUNTS.matcher(entry).find())
                 .reduce((_, later) -> later)
-                .map(entry -> Excerpt.within(OPERATION.matcher(entry).replaceFirst(""), LONGEST_CAUSE))
+                .map(entry -> Excerpt.within(OPERATION.matcher(entry).replaceFirst(""), MAX_CAUSE_LENGTH))
                 .orElse("");
     }
 

@@ -19,7 +19,7 @@ public final class NamedFile {
 
     private static final int TIMEOUT_SECONDS = 3;
 
-    private static final int MOST_LINKS = 40;
+    private static final int MAX_LINKS = 40;
 
     /** The directory in {@code /proc} of the process that named the file, if that is another one. */
     private static final ScopedValue<Path> CALLER = ScopedValue.newInstance();
@@ -34,7 +34,7 @@ public final class NamedFile {
     /** Whether {@code file} is another one in each process, as {@code /dev/stdin} and {@code /dev/fd/63} are. */
     public static boolean belongsToProcess(Path file) throws IOException {
         Path step = file;
-        for (int links = 0; links < MOST_LINKS; links++) {
+        for (int links = 0; links < MAX_LINKS; links++) {
             Path directory = step.resolveSibling(".").toRealPath();
             if (directory.startsWith("/proc") || step.startsWith("/proc/self")) {
                 return true;

@@ -7,12 +7,12 @@ public final class Excerpt {
 
     private Excerpt() {}
 
-    /** At most {@code longest} characters, before the dots. */
-    public static String of(String text, int longest) {
-        if (text.length() <= longest) {
+    /** At most {@code maxLength} characters, before the dots. */
+    public static String of(String text, int maxLength) {
+        if (text.length() <= maxLength) {
             return text;
         }
-        int end = longest > 0 && Character.isHighSurrogate(text.charAt(longest - 1)) ? longest - 1 : longest;
+        int end = maxLength > 0 && Character.isHighSurrogate(text.charAt(maxLength - 1)) ? maxLength - 1 : maxLength;
         return text.substring(0, end) + REST;
     }
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public final class ProgressMeter implements AutoCloseable {
 
     /** The speed of a shorter time says little. */
-    private static final Duration SHORTEST = Duration.ofSeconds(1);
+    private static final Duration MIN_DURATION = Duration.ofSeconds(1);
 
     private final Clock real;
     private final Clock working;
@@ -49,7 +49,7 @@ public final class ProgressMeter implements AutoCloseable {
 
     private Optional<Instant> expectedEnd(double part) {
         Duration spent = Duration.between(begin, working.instant());
-        if (part < 0.01 || spent.compareTo(SHORTEST) < 0) {
+        if (part < 0.01 || spent.compareTo(MIN_DURATION) < 0) {
             return Optional.empty();
         }
         return Optional.of(real.instant().plusMillis(Math.round(spent.toMillis() * (1 - part) / part)));

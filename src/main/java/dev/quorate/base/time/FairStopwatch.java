@@ -21,9 +21,9 @@ public final class FairStopwatch {
     private static final String[] NONE = {};
 
     /** At least a third of the real time counts, so that every timeout is reached in the end. */
-    private static final int LEAST_PART = 3;
+    private static final int MIN_PART = 3;
 
-    private static final int LEAST_PART_WHILE_STARTING = 30;
+    private static final int MIN_PART_WHILE_STARTING = 30;
 
     /** The CPU time after which the classes for a connection have certainly been loaded. */
     private static final Duration START = Duration.ofSeconds(4);
@@ -59,8 +59,8 @@ public final class FairStopwatch {
         boolean starting = now.values().stream().mapToLong(ThreadTime::ran).sum() < START.toNanos();
         return Duration.ofNanos(
                 starting
-                        ? Math.max(all - waited - increase(now, ThreadTime::ran), all / LEAST_PART_WHILE_STARTING)
-                        : Math.max(all - waited, all / LEAST_PART));
+                        ? Math.max(all - waited - increase(now, ThreadTime::ran), all / MIN_PART_WHILE_STARTING)
+                        : Math.max(all - waited, all / MIN_PART));
     }
 
     /** The sum over all threads, because work moves from one to the next. It is too high if several were busy at the same time. */

@@ -12,7 +12,7 @@ public final class GoDuration {
 
     private static final long SECOND = 1_000_000_000L;
     private static final Pattern PART = Pattern.compile("(\\d+(?:\\.\\d*)?|\\.\\d+)(ns|us|µs|μs|ms|s|m|h)");
-    private static final int LONGEST = 200;
+    private static final int MAX_LENGTH = 200;
 
     private GoDuration() {}
 
@@ -26,7 +26,7 @@ public final class GoDuration {
         if (digits.equals("0")) {
             return Optional.of(Duration.ZERO);
         }
-        if (digits.isEmpty() || digits.length() > LONGEST) {
+        if (digits.isEmpty() || digits.length() > MAX_LENGTH) {
             return Optional.empty();
         }
         Matcher part = PART.matcher(digits);

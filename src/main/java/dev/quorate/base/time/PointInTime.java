@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
 /** A time in the past, as an operator types it: {@code 10:42}, {@code 2026-03-01 10:42 UTC} or {@code 20m ago}. */
 public final class PointInTime {
 
-    private static final int LONGEST = 100;
+    private static final int MAX_LENGTH = 100;
     private static final Pattern AGO = Pattern.compile("(?i)(.+) ago");
     private static final Pattern EPOCH = Pattern.compile("@(\\d{1,11})");
     private static final Pattern UNIT_WORD = Pattern.compile("(s)ec(?:ond)?s?|(m)in(?:ute)?s?|(h)(?:ou)?rs?|(d)ays?");
@@ -40,7 +40,7 @@ public final class PointInTime {
 
     /** @throws DateTimeException if {@code text} is not a time; the message says why */
     public static PointInTime parse(String text) {
-        if (text.length() > LONGEST) {
+        if (text.length() > MAX_LENGTH) {
             throw ClockTime.notATime();
         }
         String words = text.replaceAll("[\\s\\p{Z}]+", " ").strip();

@@ -28,7 +28,7 @@ import java.util.Set;
  */
 record CheckServed(HostCertificates files, Polling polling) implements Step {
 
-    private static final Duration LONGEST = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     /** A port and the certificate that it should serve. */
     private record Port(String name, Endpoint endpoint, Certificate expected) {}
@@ -52,7 +52,7 @@ record CheckServed(HostCertificates files, Polling polling) implements Step {
         List<String> silent = new ArrayList<>();
         for (Port port : ports(staying)) {
             try {
-                if (!Handshake.chain(port.endpoint(), LONGEST).leaf().equals(port.expected())) {
+                if (!Handshake.chain(port.endpoint(), TIMEOUT).leaf().equals(port.expected())) {
                     return StepState.needed(port.endpoint().authority() + " presents a different certificate");
                 }
             } catch (OperatorException e) {

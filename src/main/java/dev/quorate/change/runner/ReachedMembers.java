@@ -26,7 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 record ReachedMembers(EtcdClientFactory clients, Map<Endpoint, Endpoint> others, Map<Endpoint, Endpoint> reached)
         implements EtcdClientFactory {
 
-    private static final Duration LONGEST = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     /** The result of trying to connect to a port. */
     private enum Answer {
@@ -97,7 +97,7 @@ record ReachedMembers(EtcdClientFactory clients, Map<Endpoint, Endpoint> others,
 
     private static Answer knock(Endpoint endpoint) {
         try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(endpoint.host(), endpoint.port()), (int) LONGEST.toMillis());
+            socket.connect(new InetSocketAddress(endpoint.host(), endpoint.port()), (int) TIMEOUT.toMillis());
             return Answer.OPEN;
         } catch (ConnectException e) {
             return Answer.REFUSED;

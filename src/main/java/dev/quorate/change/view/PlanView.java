@@ -35,7 +35,7 @@ public record PlanView(PlanReport report, OwnNames names, PlanDetail detail, Opt
     private static final List<String> COLUMNS = List.of("step", "target", "state", "why");
 
     /** For longer new files, only the number of lines is shown. */
-    private static final int MOST_LINES = 8;
+    private static final int MAX_LINES = 8;
 
     public PlanView(PlanReport report, OwnNames names, PlanDetail detail) {
         this(report, names, detail, Optional.empty());
@@ -191,7 +191,7 @@ public record PlanView(PlanReport report, OwnNames names, PlanDetail detail, Opt
 
     static boolean isNewAndLong(AlikeRows alike) {
         List<Change> changes = alike.first().changes();
-        return changes.size() > MOST_LINES
+        return changes.size() > MAX_LINES
                 && changes.stream().allMatch(change -> change instanceof Change.LineChange line && line.added());
     }
 

@@ -71,10 +71,10 @@ public final class ProgressLine implements PlanListener, AutoCloseable {
                 .flatMap(step -> step.progress().stream())
                 .map(text -> ", " + text)
                 .collect(Collectors.joining());
-        Duration longest = since(Collections.min(applying.values()));
-        return longest.compareTo(LONG) < 0
+        Duration maxDuration = since(Collections.min(applying.values()));
+        return maxDuration.compareTo(LONG) < 0
                 ? "%s%s (%d s)".formatted(steps, progress, since(start).toSeconds())
-                : "%s: running for %d s%s".formatted(steps, longest.toSeconds(), progress);
+                : "%s: running for %d s%s".formatted(steps, maxDuration.toSeconds(), progress);
     }
 
     private Duration since(Instant begin) {

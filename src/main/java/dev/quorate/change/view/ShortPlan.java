@@ -34,7 +34,7 @@ public final class ShortPlan implements View {
     private static final int FEW_LINES = 10;
 
     private static final int MAX_STEPS = 14;
-    private static final int MOST_EDITED_LINES = 6;
+    private static final int MAX_EDITED_LINES = 6;
 
     private final PlanView plan;
     private final List<PlanRow> open;
@@ -168,7 +168,7 @@ public final class ShortPlan implements View {
                 .filter(Change.LineChange.class::isInstance)
                 .distinct()
                 .toList();
-        if (edited.size() > MOST_EDITED_LINES) {
+        if (edited.size() > MAX_EDITED_LINES) {
             out.words("%d lines will change in files.".formatted(edited.size()));
         } else if (!edited.isEmpty()) {
             out.words("These lines will change in files:");

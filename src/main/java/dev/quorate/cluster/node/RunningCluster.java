@@ -35,7 +35,7 @@ public record RunningCluster(String name, EtcdClientFactory clients, EtcdSetting
     /** Members that have not answered within this time are reported as unreachable. */
     public static final Duration PROBE_TIMEOUT = Duration.ofSeconds(10);
 
-    private static final int MOST_ATTEMPTS = 3;
+    private static final int MAX_ATTEMPTS = 3;
     private static final Duration TO_APPLY = Duration.ofSeconds(2);
 
     public RunningCluster with(Polling newPolling) {
@@ -112,7 +112,7 @@ public record RunningCluster(String name, EtcdClientFactory clients, EtcdSetting
                 change.run();
                 return;
             } catch (OperatorException e) {
-                if (attempt == MOST_ATTEMPTS || e.failure().refusal() != Refusal.IN_DOUBT) {
+                if (attempt == MAX_ATTEMPTS || e.failure().refusal() != Refusal.IN_DOUBT) {
                     throw e;
                 }
             }

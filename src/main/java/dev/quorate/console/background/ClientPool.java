@@ -30,12 +30,12 @@ import java.util.stream.Stream;
 final class ClientPool {
 
     /** etcd checks a certificate, and a client resolves a name, only for a new connection. */
-    private static final Duration LONGEST_USE = Duration.ofSeconds(30);
+    private static final Duration MAX_USE_TIME = Duration.ofSeconds(30);
 
     /** A member that has hung since the last line would leave a write in doubt, where a new client would choose another. */
     private static final Duration CHECK_TIMEOUT = Duration.ofMillis(250);
 
-    private static final int MOST_KEPT = 32;
+    private static final int MAX_KEPT = 32;
 
     private final EtcdClientFactory clients;
     private final Map<Key, Entry> kept = new HashMap<>();
@@ -70,7 +70,7 @@ final class ClientPool {
         }
 
         boolean isOld() {
-            return System.nanoTime() - created > LONGEST_USE.toNanos();
+            return System.nanoTime() - created > MAX_USE_TIME.toNanos();
         }
     }
 
@@ -131,7 +131,7 @@ final class ClientPool {
     private synchronized Entry acquire(Optional<Key> key, EtcdSettings settings) {
         closeOld();
         Entry entry = key.map(kept::get).orElseGet(() -> new Entry(clients.connect(settings)));
-        if (key.isPresent() && kept.size() < MOST_KEPT) {
+        if (key.isPresent() && kept.size() < MAX_KEPT) {
             kept.put(key.get(), entry);
         }
         entry.users++;

@@ -47,8 +47,8 @@ final class LauncherDescriptors implements Descriptors, Closeable {
 
             @Override
             public void write(byte[] bytes, int offset, int length) throws IOException {
-                for (int done = 0; done < length; done += RelayedOutput.LONGEST_PRINT) {
-                    int part = Math.min(RelayedOutput.LONGEST_PRINT, length - done);
+                for (int done = 0; done < length; done += RelayedOutput.MAX_PRINT_LENGTH) {
+                    int part = Math.min(RelayedOutput.MAX_PRINT_LENGTH, length - done);
                     if (!link.ask("note " + RelayedOutput.format(bytes, offset + done, part))
                             .equals("0")) {
                         throw new IOException("Broken pipe");

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class RelayedOutput extends OutputStream {
 
     /** In bytes. A shell reads a message byte by byte, and a pipe takes 4096 bytes in one piece, with four for an escape. */
-    static final int LONGEST_PRINT = 1000;
+    static final int MAX_PRINT_LENGTH = 1000;
 
     private final LauncherLink link;
     private final SlotFiles slot;
@@ -58,7 +58,7 @@ final class RelayedOutput extends OutputStream {
     public synchronized void write(byte[] bytes, int offset, int length) throws IOException {
         try {
             repeatFailure();
-            if (pipe == null && prints && length <= LONGEST_PRINT) {
+            if (pipe == null && prints && length <= MAX_PRINT_LENGTH) {
                 print(format(bytes, offset, length));
             } else {
                 (pipe == null ? startCopy() : pipe).write(bytes, offset, length);

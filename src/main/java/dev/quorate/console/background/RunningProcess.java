@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
  */
 public record RunningProcess(Path file, ProcessHandle process) {
 
-    private static final int MOST = 4;
+    private static final int MAX_COUNT = 4;
 
     /** Those that a launcher with {@code environment} would use. */
     public static List<RunningProcess> all(Map<String, String> environment) throws IOException {
@@ -32,7 +32,7 @@ public record RunningProcess(Path file, ProcessHandle process) {
         if (!belongsTo(directory, user)) {
             return List.of();
         }
-        return IntStream.rangeClosed(1, MOST)
+        return IntStream.rangeClosed(1, MAX_COUNT)
                 .mapToObj(number -> announcedBy(directory.resolve(Integer.toString(number))))
                 .flatMap(Optional::stream)
                 .toList();

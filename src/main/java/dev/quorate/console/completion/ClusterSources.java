@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 /** The completion sources that use the session and its cluster. */
 public final class ClusterSources {
 
-    private static final Duration LONGEST = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final Sessions sessions;
     private final Connections connections;
@@ -113,7 +113,7 @@ public final class ClusterSources {
 
     /** The newest revision, according to the first member that answers. */
     private static List<Proposal> newestRevision(EtcdClient client) throws InterruptedException {
-        return NewestRevision.of(client, LONGEST).stream()
+        return NewestRevision.of(client, TIMEOUT).stream()
                 .map(revision -> Proposal.of(Long.toString(revision), "the newest revision"))
                 .toList();
     }

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 final class FileSource implements CompletionSource {
 
     /** Of files whose names begin as typed, no more than this are examined. */
-    private static final int MOST = 2000;
+    private static final int MAX_COUNT = 2000;
 
     private final CompletionKind kind;
 
@@ -35,13 +35,13 @@ final class FileSource implements CompletionSource {
         String name = typed.substring(directory.length());
         try (Stream<Path> files = Files.list(Path.of(directory.isEmpty() ? "." : directory))) {
             List<Path> named =
-                    files.filter(file -> isNamed(file, name)).limit(MOST).toList();
+                    files.filter(file -> isNamed(file, name)).limit(MAX_COUNT).toList();
             List<Proposal> proposals = named.stream()
                     .filter(file -> Files.isDirectory(file) || fits(file))
                     .map(file -> proposal(directory, file))
                     .sorted()
                     .toList();
-            return new Proposals(proposals, named.size() < MOST);
+            return new Proposals(proposals, named.size() < MAX_COUNT);
         } catch (IOException | UncheckedIOException | InvalidPathException e) {
             return Proposals.NONE;
         }

@@ -26,12 +26,12 @@ import java.util.stream.Collectors;
  */
 final class KeyScan {
 
-    private static final int MOST_CALLS = 40;
-    private static final int MOST_SEGMENTS = 120;
-    private static final int MOST_CONFIRMED = 4;
+    private static final int MAX_CALLS = 40;
+    private static final int MAX_SEGMENTS = 120;
+    private static final int MAX_CONFIRMED = 4;
     private static final int MANY_KEYS = 20_000;
     private static final int NAMES_PER_CALL = 16;
-    private static final Duration LONGEST = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     /** The bytes at which a new slice begins, chosen from those that key names usually contain. */
     private static final byte[] CUTS = {'-', '0', '5', ':', 'A', 'N', 'a', 'd', 'g', 'k', 'n', 'p', 'q', 's', 'u', '{'};
@@ -76,7 +76,7 @@ final class KeyScan {
                 .values()
                 .stream()
                 .sorted(Comparator.comparingInt(directory -> -directory.size()))
-                .limit(MOST_CONFIRMED)
+                .limit(MAX_CONFIRMED)
                 .map(List::getLast)
                 .toList();
         for (Bytes key : samples) {
@@ -103,7 +103,7 @@ final class KeyScan {
     private record Step(Bytes next, long count) {}
 
     private Step probe(Bytes from, Bytes to) {
-        if (calls >= MOST_CALLS || segments.size() >= MOST_SEGMENTS || System.nanoTime() - begin > LONGEST.toNanos()) {
+        if (calls >= MAX_CALLS || segments.size() >= MAX_SEGMENTS || System.nanoTime() - begin > TIMEOUT.toNanos()) {
             cut = true;
             return new Step(to, 0);
         }

@@ -71,7 +71,7 @@ public final class LineCompletion {
                 .orElse(Proposals.NONE);
         found.addAll(words.list());
         if (found.isEmpty() && line.typed().isEmpty() && words.all()) {
-            return expected.argument().filter(argument -> argument.least() > 0).isPresent()
+            return expected.argument().filter(argument -> argument.min() > 0).isPresent()
                     ? Proposals.NONE
                     : Proposals.all(ownFlags(expected));
         }

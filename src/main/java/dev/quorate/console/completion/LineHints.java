@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 /** Hints for a line while it is typed, without a query to the cluster: what is missing, and which word is wrong. */
 public record LineHints(Binder binder) {
 
-    private static final int LONGEST = 200;
+    private static final int MAX_LENGTH = 200;
 
     /** The value or arguments that follow {@code line}, as a synopsis: {@code <value>}. Empty inside a word. */
     public String missing(String line) {
@@ -57,7 +57,7 @@ public record LineHints(Binder binder) {
 
     /** The first word of {@code text} that is not a command or flag and cannot become one by further typing. */
     public Optional<Word> unknown(String text) {
-        if (text.length() > LONGEST) {
+        if (text.length() > MAX_LENGTH) {
             return Optional.empty();
         }
         for (SourceText line : Lexer.lex(text).lines()) {

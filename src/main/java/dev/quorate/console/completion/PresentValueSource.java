@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /** Proposes the value that a key has, so that it can be edited on the line, or files after {@code @./}. */
 final class PresentValueSource implements CompletionSource {
     /** In characters. A longer value is better changed with {@code edit}. */
-    private static final int LONGEST = 1000;
+    private static final int MAX_LENGTH = 1000;
 
     private final Sessions sessions;
     private final Connections connections;
@@ -75,7 +75,7 @@ final class PresentValueSource implements CompletionSource {
 
     private static boolean fitsALine(String value) {
         return !value.isEmpty()
-                && value.length() <= LONGEST
+                && value.length() <= MAX_LENGTH
                 && RawText.isUnicode(value)
                 && value.indexOf('\0') < 0
                 && !ValueFile.isPath(value);

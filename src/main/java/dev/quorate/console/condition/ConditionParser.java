@@ -20,15 +20,15 @@ final class ConditionParser {
                     + " members == N, $name == 'text'";
 
     /** Each operator nests the condition one level deeper. */
-    private static final int MOST_WORDS = 1_000;
+    private static final int MAX_WORDS = 1_000;
 
     private final List<Word> words;
     private int next;
 
     private ConditionParser(List<Word> words) throws BindException {
-        if (words.size() > MOST_WORDS) {
+        if (words.size() > MAX_WORDS) {
             throw new BindException(
-                    words.get(MOST_WORDS), "a condition can have at most 1,000 words", "split the condition");
+                    words.get(MAX_WORDS), "a condition can have at most 1,000 words", "split the condition");
         }
         this.words = words;
     }

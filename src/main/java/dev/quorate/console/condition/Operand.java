@@ -18,12 +18,12 @@ sealed interface Operand {
     /** A text that is written in the condition, or the value of a variable. */
     record Text(Word word) implements Operand {
 
-        private static final int LONGEST_SHOWN = 60;
+        private static final int MAX_SHOWN_LENGTH = 60;
 
         /** The text of {@code word}. The value of a variable is shortened if it is long. */
         static String shown(Word word) {
             String text = word.text();
-            return word.data() ? Excerpt.of(text, LONGEST_SHOWN) : text;
+            return word.data() ? Excerpt.of(text, MAX_SHOWN_LENGTH) : text;
         }
 
         @Override

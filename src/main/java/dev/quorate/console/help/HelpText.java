@@ -31,7 +31,7 @@ final class HelpText {
     private static final int GROUP_COLUMN = 13;
 
     /** Minimum width of descriptions. A narrower terminal wraps them itself. */
-    private static final int LEAST = 20;
+    private static final int MIN_WIDTH = 20;
 
     private final List<String> lines = new ArrayList<>();
     private final int width;
@@ -234,7 +234,7 @@ final class HelpText {
             lines.add("  " + left);
             label = "";
         }
-        for (String line : Folding.fold(right, Math.max(LEAST, width - column - 3))) {
+        for (String line : Folding.fold(right, Math.max(MIN_WIDTH, width - column - 3))) {
             lines.add("  " + label + " ".repeat(column + 1 - label.length()) + line);
             label = "";
         }

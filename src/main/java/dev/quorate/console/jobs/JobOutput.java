@@ -15,7 +15,7 @@ import java.util.concurrent.ExecutionException;
 /** What a job has written or asked and the operator has not seen yet. Only the newest output is kept. */
 final class JobOutput extends OutputStream implements Questions {
 
-    static final int MOST_BYTES = 1 << 20;
+    static final int MAX_BYTES = 1 << 20;
 
     /** The memory that an entry takes besides its content. */
     private static final int OVERHEAD = 32;
@@ -52,7 +52,7 @@ final class JobOutput extends OutputStream implements Questions {
     @Override
     public synchronized void write(byte[] bytes, int offset, int length) {
         try {
-            while (followed && size > 0 && size + length > MOST_BYTES / 2) {
+            while (followed && size > 0 && size + length > MAX_BYTES / 2) {
                 wait();
             }
         } catch (InterruptedException e) {
@@ -71,7 +71,7 @@ final class JobOutput extends OutputStream implements Questions {
     private synchronized void add(Text text) {
         texts.add(text);
         size += text.bytes().length + OVERHEAD;
-        while (size > MOST_BYTES && texts.size() > 1) {
+        while (size > MAX_BYTES && texts.size() > 1) {
             dropped += removeOldest().bytes().length;
         }
         notifyAll();

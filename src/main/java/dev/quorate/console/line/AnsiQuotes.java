@@ -79,8 +79,8 @@ final class AnsiQuotes {
     }
 
     /** @param skip number of characters before the digits */
-    private void oneByte(int skip, int most, int radix) {
-        int end = digits(position + skip, most, radix);
+    private void oneByte(int skip, int max, int radix) {
+        int end = digits(position + skip, max, radix);
         if (end == position + skip) {
             slip("no digits after \\x", "write a byte as \\xHH");
             return;
@@ -90,8 +90,8 @@ final class AnsiQuotes {
         position = end;
     }
 
-    private void character(int most) {
-        int end = digits(position + 2, most, 16);
+    private void character(int max) {
+        int end = digits(position + 2, max, 16);
         if (end == position + 2) {
             slip("no digits after " + source.substring(position, end), "write a character as \\uHHHH or \\UHHHHHHHH");
             return;
@@ -138,9 +138,9 @@ final class AnsiQuotes {
     }
 
     /** The end of the digits that start at {@code begin}. */
-    private int digits(int begin, int most, int radix) {
+    private int digits(int begin, int max, int radix) {
         int end = Math.min(begin, source.length());
-        while (end < source.length() && end < begin + most && isDigit(source.charAt(end), radix)) {
+        while (end < source.length() && end < begin + max && isDigit(source.charAt(end), radix)) {
             end++;
         }
         return end;

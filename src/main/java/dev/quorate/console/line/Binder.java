@@ -255,7 +255,7 @@ public final class Binder {
         int next = 0;
         for (Argument<?> argument : command.arguments()) {
             int end = next + argument.takes(words.size() - next);
-            if (end - next < argument.least()) {
+            if (end - next < argument.min()) {
                 throw BindFaults.missingArgument(last, command, argument);
             }
             values.put(argument, value(command, argument, words.subList(next, end), last));

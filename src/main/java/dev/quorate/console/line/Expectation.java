@@ -91,10 +91,10 @@ public record Expectation(
         }
         int position = scan.positionals().size();
         for (Argument<?> argument : command.get().arguments()) {
-            if (argument.most() == Integer.MAX_VALUE || position < argument.most()) {
+            if (argument.max() == Integer.MAX_VALUE || position < argument.max()) {
                 return Optional.of(argument);
             }
-            position -= argument.most();
+            position -= argument.max();
         }
         return Optional.empty();
     }

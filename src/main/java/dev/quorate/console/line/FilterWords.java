@@ -128,13 +128,13 @@ public final class FilterWords {
         return new TableFilter.Head(Integer.parseInt(words.get(1).text()));
     }
 
-    private static void require(List<Word> words, int least, int most, Usage usage) throws BindException {
+    private static void require(List<Word> words, int min, int max, Usage usage) throws BindException {
         String hint = "usage: " + (usage.word + " " + usage.arguments).strip();
-        if (words.size() < least) {
+        if (words.size() < min) {
             throw new BindException(words.getLast(), "| " + usage.word + " is incomplete", hint);
         }
-        if (words.size() > most) {
-            Word surplus = words.get(most);
+        if (words.size() > max) {
+            Word surplus = words.get(max);
             throw new BindException(
                     surplus,
                     "unexpected \"" + surplus.text() + "\" after | " + usage.word,

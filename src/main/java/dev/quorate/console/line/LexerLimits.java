@@ -7,8 +7,8 @@ import java.util.Locale;
 /** Ends the splitting of a text before its words, which take many times its size, fill the memory. */
 final class LexerLimits {
 
-    private static final int MOST_WORDS = 100_000;
-    private static final int MOST_ON_ONE_LINE = 100_000;
+    private static final int MAX_WORDS = 100_000;
+    private static final int MAX_ON_ONE_LINE = 100_000;
 
     private int line;
     private int commands;
@@ -19,11 +19,11 @@ final class LexerLimits {
             commands = word.line() == line ? commands + 1 : 1;
             line = word.line();
         }
-        if (before >= MOST_WORDS) {
-            throw refusal(word, String.format(Locale.ROOT, "a command can have at most %,d words", MOST_WORDS));
+        if (before >= MAX_WORDS) {
+            throw refusal(word, String.format(Locale.ROOT, "a command can have at most %,d words", MAX_WORDS));
         }
-        if (commands > MOST_ON_ONE_LINE) {
-            throw refusal(word, String.format(Locale.ROOT, "a line can have at most %,d commands", MOST_ON_ONE_LINE));
+        if (commands > MAX_ON_ONE_LINE) {
+            throw refusal(word, String.format(Locale.ROOT, "a line can have at most %,d commands", MAX_ON_ONE_LINE));
         }
     }
 

@@ -20,8 +20,8 @@ public final class Usage {
     }
 
     public static String of(Argument<?> argument) {
-        String more = argument.most() > 1 ? "..." : "";
-        if (argument.least() == 0) {
+        String more = argument.max() > 1 ? "..." : "";
+        if (argument.min() == 0) {
             return "[" + argument.name() + more + "]";
         }
         return "<" + argument.name() + ">" + more;

@@ -7,7 +7,7 @@ import java.io.ByteArrayOutputStream;
 /** What a repeated line prints. Its length is limited, because two results are kept in memory to compare them. */
 final class RepeatedOutput extends ByteArrayOutputStream {
 
-    private static final int LONGEST = 1 << 22;
+    private static final int MAX_LENGTH = 1 << 22;
 
     @Override
     public synchronized void write(int single) {
@@ -23,7 +23,7 @@ final class RepeatedOutput extends ByteArrayOutputStream {
 
     /** Discards the result if it is too long, so that the reason is all that the screen shows. */
     private void requireRoom(int length) {
-        if (length > LONGEST - size()) {
+        if (length > MAX_LENGTH - size()) {
             reset();
             throw OperatorException.of(
                     ExitCode.ERROR,

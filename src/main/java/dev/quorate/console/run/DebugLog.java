@@ -15,7 +15,7 @@ import java.time.Clock;
  */
 public final class DebugLog {
 
-    private static final long MOST_BYTES = 1 << 20;
+    private static final long MAX_BYTES = 1 << 20;
     private static final int DEEPEST = 40;
 
     private final Path file;
@@ -29,7 +29,7 @@ public final class DebugLog {
     public synchronized void note(Throwable thrown) {
         try {
             PrivateFiles.create(file);
-            if (Files.size(file) < MOST_BYTES) {
+            if (Files.size(file) < MAX_BYTES) {
                 Files.writeString(file, entry(thrown), StandardCharsets.UTF_8, StandardOpenOption.APPEND);
             }
         } catch (IOException e) {

@@ -18,7 +18,7 @@ public final class ScriptEnvironment {
     private static final ScopedValue<Map<String, String>> SCRIPT = ScopedValue.newInstance();
 
     /** Linux starts no process with a longer variable. */
-    private static final int MOST_BYTES = 1 << 17;
+    private static final int MAX_BYTES = 1 << 17;
 
     private ScriptEnvironment() {}
 
@@ -49,7 +49,7 @@ public final class ScriptEnvironment {
     private static boolean isPossible(String name, String value) {
         return RawText.isUnicode(value)
                 && value.indexOf('\0') < 0
-                && RawText.bytes(name + "=" + value).length < MOST_BYTES;
+                && RawText.bytes(name + "=" + value).length < MAX_BYTES;
     }
 
     private static boolean mentions(String text, String name) {

@@ -13,7 +13,7 @@ import java.nio.charset.StandardCharsets;
 /** Reads answers from standard input, typed or piped in. At a terminal the prompt is shown and secrets are hidden. */
 public final class StreamQuestions implements Questions {
 
-    private static final int LONGEST_LINE = 32 << 20;
+    private static final int MAX_LINE_LENGTH = 32 << 20;
 
     private final InputStream in;
     private final boolean terminal;
@@ -130,9 +130,10 @@ public final class StreamQuestions implements Questions {
     }
 
     private static void refuseEndless(ByteArrayOutputStream line) {
-        if (line.size() > LONGEST_LINE) {
+        if (line.size() > MAX_LINE_LENGTH) {
             throw OperatorException.of(
-                    ExitCode.INVALID_INPUT, "a line of standard input is longer than " + (LONGEST_LINE >> 20) + " MiB");
+                    ExitCode.INVALID_INPUT,
+                    "a line of standard input is longer than " + (MAX_LINE_LENGTH >> 20) + " MiB");
         }
     }
 }

@@ -17,7 +17,7 @@ final class Scope {
     static final Set<String> UNKNOWN = Set.of();
 
     /** How many combinations of values a line is checked with. */
-    private static final int MOST_SAMPLES = 64;
+    private static final int MAX_SAMPLES = 64;
 
     /** Only what differs from {@link #outer}, so that a block costs nothing for the variables that it leaves alone. */
     private final Map<String, Set<String>> values = new HashMap<>();
@@ -80,7 +80,7 @@ final class Scope {
         }
         Set<String> both = new LinkedHashSet<>(one);
         both.addAll(other);
-        return both.size() > MOST_SAMPLES ? UNKNOWN : both;
+        return both.size() > MAX_SAMPLES ? UNKNOWN : both;
     }
 
     /** The combinations of values that {@code names} can have, without those that are not known; none if too many. */
@@ -90,7 +90,7 @@ final class Scope {
             if (find(name).orElse(UNKNOWN).isEmpty()) {
                 continue;
             }
-            if ((long) samples.size() * find(name).orElse(UNKNOWN).size() > MOST_SAMPLES) {
+            if ((long) samples.size() * find(name).orElse(UNKNOWN).size() > MAX_SAMPLES) {
                 return List.of();
             }
             samples = extended(samples, name);

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  */
 final class ScriptBytes {
 
-    private static final int MOST = 32 << 20;
+    private static final int MAX_BYTES = 32 << 20;
 
     /** How a shell names a pipe that it has opened for us: {@code run <(…)}. */
     private static final Pattern OPEN_FILE = Pattern.compile("/dev/fd/\\d+|/dev/stdin|/proc/self/fd/\\d+");
@@ -36,7 +36,7 @@ final class ScriptBytes {
             if (!attributes.isRegularFile()) {
                 requireOpenPipe(file);
             }
-            if (attributes.size() > MOST) {
+            if (attributes.size() > MAX_BYTES) {
                 throw tooLarge(file.toString());
             }
             try (InputStream in = Files.newInputStream(file)) {
@@ -66,8 +66,8 @@ final class ScriptBytes {
 
     /** Reads all of {@code in}. Errors refer to it as {@code name}. */
     static byte[] of(String name, InputStream in) throws IOException {
-        byte[] bytes = in.readNBytes(MOST + 1);
-        if (bytes.length > MOST) {
+        byte[] bytes = in.readNBytes(MAX_BYTES + 1);
+        if (bytes.length > MAX_BYTES) {
             throw tooLarge(name);
         }
         return bytes;
@@ -76,7 +76,7 @@ final class ScriptBytes {
     private static OperatorException tooLarge(String name) {
         return OperatorException.of(
                 ExitCode.IO,
-                "script " + name + " is larger than the limit of " + (MOST >> 20) + " MiB",
+                "script " + name + " is larger than the limit of " + (MAX_BYTES >> 20) + " MiB",
                 "split the script");
     }
 }

@@ -16,7 +16,7 @@ import java.util.Set;
 /** Collects the errors of a script and of the files it includes. */
 final class ScriptFaults {
 
-    private static final int MOST_SHOWN = 100;
+    private static final int MAX_SHOWN = 100;
 
     private final Map<String, List<Finding>> byFile = new LinkedHashMap<>();
     private final Map<String, Set<Integer>> unreadable = new LinkedHashMap<>();
@@ -36,7 +36,7 @@ final class ScriptFaults {
     }
 
     void warn(String file, Finding warning) {
-        if (warnings.size() < MOST_SHOWN) {
+        if (warnings.size() < MAX_SHOWN) {
             warnings.add("Warning: " + line(file, warning));
         }
     }
@@ -58,7 +58,7 @@ final class ScriptFaults {
             count += entry.getValue().size();
             entry.getValue().stream()
                     .sorted(Comparator.comparing(Finding::position))
-                    .limit(MOST_SHOWN - lines.size())
+                    .limit(MAX_SHOWN - lines.size())
                     .map(fault -> line(entry.getKey(), fault))
                     .forEach(lines::add);
         }

@@ -13,12 +13,12 @@ import java.util.Map;
  */
 final class ScriptLimits {
 
-    private static final int MOST_LINES = 1_000_000;
-    private static final int MOST_CHARACTERS = 32 << 20;
-    private static final int MOST_INCLUDES = 1_000;
+    private static final int MAX_LINES = 1_000_000;
+    private static final int MAX_CHARACTERS = 32 << 20;
+    private static final int MAX_INCLUDES = 1_000;
     private static final int DEEPEST = 200;
-    private static final int MOST_IN_LINE = 16 << 20;
-    private static final int MOST_IN_VARIABLES = 64 << 20;
+    private static final int MAX_IN_LINE = 16 << 20;
+    private static final int MAX_IN_VARIABLES = 64 << 20;
 
     private long lines;
     private long characters;
@@ -34,13 +34,13 @@ final class ScriptLimits {
     /** Counts a file before it is split into words, which takes many times its size. */
     void beforeLexing(String name, String text) {
         characters += text.length();
-        if (includes > 0 && characters > MOST_CHARACTERS) {
+        if (includes > 0 && characters > MAX_CHARACTERS) {
             throw refusal(
-                    "including " + name + " makes the script larger than the limit of " + (MOST_CHARACTERS >> 20)
+                    "including " + name + " makes the script larger than the limit of " + (MAX_CHARACTERS >> 20)
                             + " MiB",
                     "split the script");
         }
-        if (lines + text.length() > MOST_LINES) {
+        if (lines + text.length() > MAX_LINES) {
             requireLines(
                     name,
                     text.lines()
@@ -56,20 +56,19 @@ final class ScriptLimits {
     }
 
     private void requireLines(String name, long count) {
-        if (lines + count > MOST_LINES) {
+        if (lines + count > MAX_LINES) {
             String what = lines == 0 ? name : "together with " + name + ", the script";
             throw refusal(
-                    String.format(Locale.ROOT, "%s has %,d lines; the limit is %,d", what, lines + count, MOST_LINES),
+                    String.format(Locale.ROOT, "%s has %,d lines; the limit is %,d", what, lines + count, MAX_LINES),
                     "split the script");
         }
     }
 
     /** Counts an {@code include} at {@code place}. */
     void include(String place) {
-        if (++includes > MOST_INCLUDES) {
+        if (++includes > MAX_INCLUDES) {
             throw refusal(
-                    String.format(
-                            Locale.ROOT, "%s: a script can include files at most %,d times", place, MOST_INCLUDES),
+                    String.format(Locale.ROOT, "%s: a script can include files at most %,d times", place, MAX_INCLUDES),
                     "use a for loop to repeat commands, or use run FILE");
         }
     }
@@ -98,14 +97,14 @@ final class ScriptLimits {
         for (OpenVariable variable : used) {
             length += values.getOrDefault(variable.name(), "").length();
         }
-        return length <= MOST_IN_LINE;
+        return length <= MAX_IN_LINE;
     }
 
     static void requireFitIntoLine(List<OpenVariable> used, Map<String, String> values) {
         if (!fitIntoLine(used, values)) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
-                    "the variables in this command are larger than the limit of " + (MOST_IN_LINE >> 20)
+                    "the variables in this command are larger than the limit of " + (MAX_IN_LINE >> 20)
                             + " MiB per command",
                     "keep large values in files: write a file with > FILE, and read it with put --from-file");
         }
@@ -113,10 +112,10 @@ final class ScriptLimits {
 
     /** @param length of the values of all variables */
     static void requireFitIntoMemory(long length) {
-        if (length > MOST_IN_VARIABLES) {
+        if (length > MAX_IN_VARIABLES) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
-                    "the variables would exceed the limit of " + (MOST_IN_VARIABLES >> 20) + " MiB per script",
+                    "the variables would exceed the limit of " + (MAX_IN_VARIABLES >> 20) + " MiB per script",
                     "set the variables that you no longer need to ''");
         }
     }

@@ -262,7 +262,7 @@ final class ScriptRun {
     /** Collects what a line prints, as the value of a variable. */
     private static final class CapturedOutput extends OutputStream {
 
-        private static final int MOST = 16 << 20;
+        private static final int MAX_COUNT = 16 << 20;
 
         private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
 
@@ -278,10 +278,10 @@ final class ScriptRun {
 
         @Override
         public void write(byte[] more, int offset, int length) {
-            if (bytes.size() + length > MOST) {
+            if (bytes.size() + length > MAX_COUNT) {
                 throw OperatorException.of(
                         ExitCode.INVALID_INPUT,
-                        "the result is larger than " + (MOST >> 20) + " MiB, the maximum for let",
+                        "the result is larger than " + (MAX_COUNT >> 20) + " MiB, the maximum for let",
                         "request less data, for example with --limit");
             }
             bytes.write(more, offset, length);

@@ -60,14 +60,14 @@ final class ConsoleReader extends LineReaderImpl {
     };
 
     /** After this time the cluster is assumed not to answer. */
-    private static final Duration LONGEST_SEARCH = Duration.ofSeconds(10);
+    private static final Duration MAX_SEARCH_TIME = Duration.ofSeconds(10);
 
     /** A longer line, such as a paste, is not measured and read again for a hint. */
-    private static final int LONGEST_WITH_HINT = 2000;
+    private static final int MAX_LENGTH_WITH_HINT = 2000;
 
     private static final int GLANCE_MILLISECONDS = 20;
 
-    private static final int LONGEST_KEY_MILLISECONDS = 500;
+    private static final int MAX_KEY_MILLISECONDS = 500;
 
     private final ReaderHistory ownHistory;
     private final WordSearch search;
@@ -177,7 +177,7 @@ final class ConsoleReader extends LineReaderImpl {
     /** Waits briefly for the reader's lock. Keys are handled quickly, except Tab, which may wait for names. */
     private boolean locked() {
         try {
-            return lock.tryLock(LONGEST_KEY_MILLISECONDS, TimeUnit.MILLISECONDS);
+            return lock.tryLock(MAX_KEY_MILLISECONDS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
@@ -192,7 +192,7 @@ final class ConsoleReader extends LineReaderImpl {
         if (finished || !style.colour() || post != null || buf.length() == 0 || buf.cursor() < buf.length()) {
             return shown;
         }
-        if (buf.length() > LONGEST_WITH_HINT) {
+        if (buf.length() > MAX_LENGTH_WITH_HINT) {
             return shown;
         }
         int room = size.getColumns() - columnAfter(shown) - 1;
@@ -278,7 +278,7 @@ final class ConsoleReader extends LineReaderImpl {
      */
     private boolean lookedLongEnough() {
         Optional<TypedLine> line = fence.guard(() -> TypedLine.of(buf.upToCursor()), Optional.<TypedLine>empty());
-        long end = System.nanoTime() + LONGEST_SEARCH.toNanos();
+        long end = System.nanoTime() + MAX_SEARCH_TIME.toNanos();
         try {
             while (line.isPresent() && isPending(line.get()) && System.nanoTime() < end) {
                 post = () -> new AttributedString(style.choose("looking…", "looking..."));

@@ -103,9 +103,9 @@ final class HealthWatch implements AutoCloseable {
                 && health().filter(ClusterHealth.class::isInstance).isEmpty();
     }
 
-    /** Waits for {@code longest}, or until a check is requested. */
-    private void await(Duration longest) throws InterruptedException {
-        if (wanted.tryAcquire(longest.toMillis(), TimeUnit.MILLISECONDS)) {
+    /** Waits for {@code maxDuration}, or until a check is requested. */
+    private void await(Duration maxDuration) throws InterruptedException {
+        if (wanted.tryAcquire(maxDuration.toMillis(), TimeUnit.MILLISECONDS)) {
             wanted.drainPermits();
         }
     }

@@ -18,7 +18,7 @@ import org.jline.utils.AttributedStyle;
 record LineHighlighter(LineHints hints, Fence fence, TerminalStyle terminalStyle) implements Highlighter {
 
     /** A longer text, such as a paste, is not read again at every key. */
-    private static final int LONGEST = 2000;
+    private static final int MAX_LENGTH = 2000;
 
     @Override
     public AttributedString highlight(LineReader reader, String buffer) {
@@ -27,7 +27,7 @@ record LineHighlighter(LineHints hints, Fence fence, TerminalStyle terminalStyle
 
     private AttributedString highlighted(String buffer) {
         Map<Word, AttributedStyle> styles = new TreeMap<>(Comparator.comparingInt(Word::start));
-        if (terminalStyle.colour() && buffer.length() <= LONGEST) {
+        if (terminalStyle.colour() && buffer.length() <= MAX_LENGTH) {
             for (SourceText line : Lexer.lex(buffer).lines()) {
                 line.words().forEach(word -> styles.put(word, style(word)));
                 line.parts().forEach(part -> styles.put(part.operator(), AttributedStyle.BOLD));

@@ -38,7 +38,7 @@ import org.jline.utils.AttributedString;
 /** The interactive console: reads lines at the terminal and runs them, until the operator leaves. */
 public final class ReplRunner implements InteractiveConsole {
 
-    private static final int MOST_FAILURES = 3;
+    private static final int MAX_FAILURES = 3;
 
     private final CommandExecutor executor;
     private final LineAssistance assistance;
@@ -204,7 +204,7 @@ public final class ReplRunner implements InteractiveConsole {
             } catch (EndOfFileException e) {
                 return Optional.empty();
             } catch (RuntimeException e) {
-                if (failures++ >= MOST_FAILURES) {
+                if (failures++ >= MAX_FAILURES) {
                     throw e;
                 }
                 fence.note(e);

@@ -9,8 +9,8 @@ final class WaitingText {
     /** JLine reads with a timeout on another thread, which takes a hundred times as long for each byte. */
     private static final long NO_TIMEOUT = 0;
 
-    private static final long SHORTEST_TIMEOUT = 1;
-    private static final int MOST_BYTES_OF_CHARACTER = 4;
+    private static final long MIN_TIMEOUT = 1;
+    private static final int MAX_BYTES_OF_CHARACTER = 4;
 
     private WaitingText() {}
 
@@ -18,8 +18,8 @@ final class WaitingText {
         StringBuilder text = new StringBuilder();
         int certain = 0;
         while (true) {
-            certain = certain > 1 ? certain - 1 : StandardStreams.bytesWaiting() / MOST_BYTES_OF_CHARACTER;
-            int next = keys.peekCharacter(certain > 0 ? NO_TIMEOUT : SHORTEST_TIMEOUT);
+            certain = certain > 1 ? certain - 1 : StandardStreams.bytesWaiting() / MAX_BYTES_OF_CHARACTER;
+            int next = keys.peekCharacter(certain > 0 ? NO_TIMEOUT : MIN_TIMEOUT);
             if (next < 0 || Character.isISOControl(next)) {
                 return text.toString();
             }

@@ -74,7 +74,7 @@ public record EvidenceCollector(
     private static final Duration LOGIN = Duration.ofMillis(400);
 
     /** To read all files of the log of a member that is down: as a rule five, of 64 MB each. */
-    private static final Duration LONGEST = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     public ClusterEvidence of(AssessedCluster assessed) throws InterruptedException {
         if (assessed.known().isEmpty()) {
@@ -116,7 +116,7 @@ public record EvidenceCollector(
                 HostEvidence first = answer(found, layout).value().orElseThrow();
                 return MemberFindings.of(layout, first.service(), cluster, answering, clock);
             })) {
-                Map<String, Answer<MemberFindings>> findings = closer.within(LONGEST);
+                Map<String, Answer<MemberFindings>> findings = closer.within(TIMEOUT);
                 List<MemberEvidence> members = layouts.stream()
                         .map(layout -> layout.member().name())
                         .map(name -> member(

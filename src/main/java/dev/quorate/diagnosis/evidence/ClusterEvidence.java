@@ -160,9 +160,9 @@ public record ClusterEvidence(
                 .flatMap(member -> member.data().stream())
                 .filter(DataDirectory::startable)
                 .collect(Collectors.groupingBy(DataDirectory::clusterId, Collectors.counting()));
-        long most = counts.values().stream().mapToLong(Long::longValue).max().orElse(0);
+        long max = counts.values().stream().mapToLong(Long::longValue).max().orElse(0);
         List<Long> ids = counts.keySet().stream()
-                .filter(id -> counts.getOrDefault(id, 0L) == most)
+                .filter(id -> counts.getOrDefault(id, 0L) == max)
                 .toList();
         return ids.size() == 1 ? Optional.of(ids.getFirst()) : Optional.empty();
     }

@@ -39,12 +39,12 @@ public record MassDeletion(long revision, int keys, Bytes prefix) {
     private static final long LOOK_BACK = 1000;
 
     /** Each takes two requests that count keys. */
-    private static final int MOST_CHECKED = 5;
+    private static final int MAX_CHECKED = 5;
 
     /** Longer than etcd waits to send past events: older releases report progress before them. */
     private static final Duration ASK_EVERY = Duration.ofMillis(250);
 
-    private static final int MOST_QUESTIONS = 12;
+    private static final int MAX_QUESTIONS = 12;
 
     /**
      * The result of a search.
@@ -66,7 +66,7 @@ public record MassDeletion(long revision, int keys, Bytes prefix) {
         Optional<MassDeletion> latest = (compacted > 0 ? from(compacted + 1, client) : answer)
                 .stream()
                         .flatMap(deletions -> latestFirst(deletions.events()))
-                        .limit(MOST_CHECKED)
+                        .limit(MAX_CHECKED)
                         .filter(found -> count(client, found.prefix, 0) <= count(client, found.prefix, found.revision))
                         .findFirst();
         if (answer.isEmpty()) {
@@ -100,7 +100,7 @@ public record MassDeletion(long revision, int keys, Bytes prefix) {
         };
         try (var watch =
                 client.watches().open(new WatchRequest(KeyRange.all(), revision, false, false, true), listener)) {
-            for (int asked = 0; asked < MOST_QUESTIONS; asked++) {
+            for (int asked = 0; asked < MAX_QUESTIONS; asked++) {
                 WatchResponse answer = answers.poll(ASK_EVERY.toMillis(), TimeUnit.MILLISECONDS);
                 if (answer != null) {
                     return Optional.of(answer);

@@ -43,7 +43,7 @@ public record ServingEvidence(
     /** Seconds for a sync of the log: as long as etcd's default interval between heartbeats. */
     public static final double SLOW_SYNC = 0.1;
 
-    private static final int MOST_PERIODS = 4;
+    private static final int MAX_PERIODS = 4;
     private static final String SYNC = "etcd_disk_wal_fsync_duration_seconds";
     private static final Duration PERIOD = Duration.ofSeconds(1);
     private static final int FEWEST_SYNCS = 3;
@@ -64,7 +64,7 @@ public record ServingEvidence(
         do {
             Sleeper.real().sleep(PERIOD);
             after = metrics(client, state, deadline);
-        } while (++periods < MOST_PERIODS && needsMoreSyncs(before, after));
+        } while (++periods < MAX_PERIODS && needsMoreSyncs(before, after));
         Map<String, Double> syncs = new TreeMap<>();
         for (int i = 0; i < after.size(); i++) {
             String name = state.members().get(i).name();

@@ -32,7 +32,7 @@ public record StrayFiles(Map<String, Long> sizes, Optional<String> failure) {
     private static final long PLENTY_FREE = 1L << 30;
 
     /** Deleting less than this, in bytes, does not help. */
-    private static final long LEAST_REPORTED = 16L << 20;
+    private static final long MIN_REPORTED = 16L << 20;
 
     private static final int SHOWN = 3;
 
@@ -54,7 +54,7 @@ public record StrayFiles(Map<String, Long> sizes, Optional<String> failure) {
             return new StrayFiles(Map.of(), Optional.of("the data directory cannot be listed"));
         }
         StrayFiles found = parse(listing.text(), node.dataDirectory(), node.logDirectory());
-        return found.total() >= Math.max(free, LEAST_REPORTED) ? found : NONE;
+        return found.total() >= Math.max(free, MIN_REPORTED) ? found : NONE;
     }
 
     static StrayFiles parse(String listing, Path directory, Path logDirectory) {

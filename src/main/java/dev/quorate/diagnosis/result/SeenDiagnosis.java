@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * @param members what the endpoints said of the members then
  */
 public record SeenDiagnosis(Instant checked, ClusterCondition condition, Severity severity, String members) {
-    private static final Duration LONGEST = Duration.ofHours(1);
+    private static final Duration MAX_DURATION = Duration.ofHours(1);
 
     public static SeenDiagnosis found(ClusterState state, ClusterCondition condition, Severity severity, Instant now) {
         return new SeenDiagnosis(now, condition, severity, members(state, condition));
@@ -85,7 +85,7 @@ public record SeenDiagnosis(Instant checked, ClusterCondition condition, Severit
         }
         return members.equals(members(state, condition))
                 && !checked.isAfter(now)
-                && checked.plus(LONGEST).isAfter(now);
+                && checked.plus(MAX_DURATION).isAfter(now);
     }
 
     private static List<String> ids(String members) {

@@ -37,13 +37,13 @@ final class LostDataRules {
                 || able.stream().anyMatch(member -> member.data().isEmpty())) {
             return Optional.empty();
         }
-        long most = able.stream()
+        long max = able.stream()
                 .flatMap(member -> member.data().stream())
                 .mapToLong(DataDirectory::highestRevision)
                 .max()
                 .orElse(0);
         Optional<RevisionRecord> seen =
-                evidence.past().highest().filter(record -> record.exact() && record.isLostAt(most));
+                evidence.past().highest().filter(record -> record.exact() && record.isLostAt(max));
         if (seen.isEmpty() || evidence.survivor().isEmpty()) {
             return Optional.empty();
         }
@@ -62,7 +62,7 @@ final class LostDataRules {
         String text = ("the members that can start have at most revision %d, but the cluster had reached revision"
                         + " %d at %s")
                 .formatted(
-                        most, seen.get().revision(), AdviceText.time(seen.get().time()));
+                        max, seen.get().revision(), AdviceText.time(seen.get().time()));
         return Verdict.of(ClusterCondition.ROLLED_BACK, List.of(Cause.fact(Cause.Kind.REVISION_FELL, text)), advice);
     }
 

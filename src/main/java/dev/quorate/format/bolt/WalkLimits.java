@@ -10,7 +10,7 @@ final class WalkLimits {
     private static final int DEEPEST = 64;
 
     /** Maximum size in bytes of all pages from the root to the current one. The largest page may take half of it. */
-    private static final long MOST_MEMORY = 256L << 20;
+    private static final long MAX_MEMORY = 256L << 20;
 
     private final long bytes;
     private int depth;
@@ -28,7 +28,7 @@ final class WalkLimits {
         if (depth > DEEPEST) {
             throw new DamagedException("has pages more than " + DEEPEST + " levels deep");
         }
-        if (held > MOST_MEMORY) {
+        if (held > MAX_MEMORY) {
             throw new DamagedException("has pages of " + (held >> 20) + " MiB on one path to a key");
         }
     }

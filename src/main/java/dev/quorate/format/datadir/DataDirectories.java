@@ -22,7 +22,7 @@ import java.util.OptionalLong;
 /** Reads data directories of members. */
 public final class DataDirectories {
 
-    private static final int MOST_READINGS = 4;
+    private static final int MAX_READINGS = 4;
 
     private final DirectoryFiles files;
 
@@ -173,7 +173,7 @@ public final class DataDirectories {
         Optional<DataDirectory> found = reading(dataDirectory, once);
         for (int readings = 1; found.isPresent() && !found.get().startable(); readings++) {
             DataDirectory before = found.get();
-            if (readings == MOST_READINGS) {
+            if (readings == MAX_READINGS) {
                 return Optional.of(new DataDirectory(before.log(), before.database(), Optional.empty()));
             }
             found = reading(dataDirectory, once);

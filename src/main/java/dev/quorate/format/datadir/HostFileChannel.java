@@ -13,7 +13,7 @@ import java.nio.file.Path;
 final class HostFileChannel implements SeekableByteChannel {
 
     private static final int BLOCK = 1 << 16;
-    private static final int MOST_BLOCKS = 64;
+    private static final int MAX_BLOCKS = 64;
 
     private final Host host;
     private final Path file;
@@ -50,7 +50,7 @@ final class HostFileChannel implements SeekableByteChannel {
 
     private void fill() throws IOException {
         boolean goesOn = buffer.length > 0 && position == bufferStart + buffer.length;
-        blocks = goesOn ? Math.min(2 * blocks, MOST_BLOCKS) : 1;
+        blocks = goesOn ? Math.min(2 * blocks, MAX_BLOCKS) : 1;
         long block = position / BLOCK;
         ShellCommand command = ShellCommand.reads("dd", "if=" + file, "bs=" + BLOCK, "skip=" + block, "count=" + blocks)
                 .called("read " + file);

@@ -22,7 +22,7 @@ public record LogEnd(Path file, long position, int checksum) {
 
     private static final int CONFIGURATION_CHANGE = 1;
     private static final int ADD_VOTER = 0;
-    private static final int LONGEST_VARINT = 10;
+    private static final int MAX_VARINT_BYTES = 10;
 
     /** A record with this state, followed by the zeros that end a log. */
     byte[] record(long term, long vote, long commitIndex) {
@@ -75,7 +75,7 @@ public record LogEnd(Path file, long position, int checksum) {
 
     /** A protobuf message whose fields are numbers, from 1 on. */
     static byte[] numbers(long... values) {
-        ByteBuffer message = ByteBuffer.allocate(values.length * (1 + LONGEST_VARINT));
+        ByteBuffer message = ByteBuffer.allocate(values.length * (1 + MAX_VARINT_BYTES));
         for (int i = 0; i < values.length; i++) {
             message.put((byte) (i + 1 << 3));
             long rest = values[i];

@@ -15,7 +15,7 @@ import java.util.zip.CRC32C;
  */
 public final class Contents implements BoltDatabase.Visitor {
 
-    private static final int LONGEST_VERSION = 40;
+    private static final int MAX_VERSION_LENGTH = 40;
 
     private final CRC32C hash = new CRC32C();
     private final LiveKeys live = new LiveKeys();
@@ -55,9 +55,9 @@ public final class Contents implements BoltDatabase.Visitor {
         entries++;
         if (amongKeys) {
             change(key, value);
-        } else if (aboutCluster && key.is("clusterVersion") && value.length() <= LONGEST_VERSION) {
+        } else if (aboutCluster && key.is("clusterVersion") && value.length() <= MAX_VERSION_LENGTH) {
             clusterVersion = value.text();
-        } else if (aboutDatabase && key.is("storageVersion") && value.length() <= LONGEST_VERSION) {
+        } else if (aboutDatabase && key.is("storageVersion") && value.length() <= MAX_VERSION_LENGTH) {
             storageVersion = value.text();
         }
     }

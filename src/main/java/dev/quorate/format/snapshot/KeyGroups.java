@@ -13,7 +13,7 @@ import java.util.TreeMap;
 public final class KeyGroups {
 
     /** Maximum number of groups. If two-level prefixes give more, as with one per user, one-level prefixes are used. */
-    private static final int MOST = 30;
+    private static final int MAX_COUNT = 30;
 
     private KeyGroups() {}
 
@@ -32,10 +32,10 @@ public final class KeyGroups {
     /** The largest groups, in descending order of size. */
     static List<Group> of(Collection<StoredKey> keys) {
         Collection<Group> groups = grouped(keys, 2);
-        return (groups.size() > MOST ? grouped(keys, 1) : groups)
+        return (groups.size() > MAX_COUNT ? grouped(keys, 1) : groups)
                 .stream()
                         .sorted(Comparator.comparingLong(Group::size).reversed().thenComparing(Group::prefix))
-                        .limit(MOST)
+                        .limit(MAX_COUNT)
                         .toList();
     }
 

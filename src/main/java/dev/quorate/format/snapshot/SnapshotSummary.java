@@ -18,7 +18,7 @@ import java.util.Map;
  */
 public record SnapshotSummary(SnapshotStatus status, StoredCluster cluster, List<Bytes> prefixes) {
 
-    private static final int MOST_PREFIXES = 10_000;
+    private static final int MAX_PREFIXES = 10_000;
 
     public SnapshotSummary {
         prefixes = List.copyOf(prefixes);
@@ -49,7 +49,7 @@ public record SnapshotSummary(SnapshotStatus status, StoredCluster cluster, List
     private static void count(Map<Bytes, Integer> keys, Bytes key, int change) {
         for (int levels = 2; levels >= 1; levels--) {
             Bytes prefix = KeyGroups.prefix(key, levels);
-            if (keys.containsKey(prefix) || keys.size() < MOST_PREFIXES * (3 - levels)) {
+            if (keys.containsKey(prefix) || keys.size() < MAX_PREFIXES * (3 - levels)) {
                 keys.merge(prefix, change, Integer::sum);
                 return;
             }

@@ -14,7 +14,7 @@ import java.util.TreeSet;
 /** A protobuf message, with its fields by number. */
 public final class StoredMessage {
 
-    private static final int LONGEST_VARINT = 10;
+    private static final int MAX_VARINT_BYTES = 10;
 
     private final byte[] bytes;
     private final int end;
@@ -51,7 +51,7 @@ public final class StoredMessage {
 
     private long varint() throws DamagedException {
         long value = 0;
-        for (int part = 0; part < LONGEST_VARINT && position < end; part++) {
+        for (int part = 0; part < MAX_VARINT_BYTES && position < end; part++) {
             byte next = bytes[position++];
             value |= (long) (next & 0x7f) << 7 * part;
             if (next >= 0) {

@@ -14,8 +14,8 @@ public final class Argument<T> {
     private final String name;
     private final String description;
     private final ValueType<?> type;
-    private final int least;
-    private final int most;
+    private final int min;
+    private final int max;
     private final boolean verbatim;
     private final Collector<T> collector;
 
@@ -24,23 +24,23 @@ public final class Argument<T> {
         T collect(List<String> words) throws BadValueException;
     }
 
-    private Argument(String name, String description, ValueType<?> type, int least, int most, Collector<T> collector) {
-        this(name, description, type, least, most, false, collector);
+    private Argument(String name, String description, ValueType<?> type, int min, int max, Collector<T> collector) {
+        this(name, description, type, min, max, false, collector);
     }
 
     private Argument(
             String name,
             String description,
             ValueType<?> type,
-            int least,
-            int most,
+            int min,
+            int max,
             boolean verbatim,
             Collector<T> collector) {
         this.name = name;
         this.description = description;
         this.type = type;
-        this.least = least;
-        this.most = most;
+        this.min = min;
+        this.max = max;
         this.verbatim = verbatim;
         this.collector = collector;
     }
@@ -73,8 +73,8 @@ public final class Argument<T> {
         return new Argument<>(name, description, ValueTypes.LINE, 1, Integer.MAX_VALUE, true, List::copyOf);
     }
 
-    private static <T> Argument<List<T>> list(String name, ValueType<T> type, int least, String description) {
-        return new Argument<>(name, description, type, least, Integer.MAX_VALUE, words -> {
+    private static <T> Argument<List<T>> list(String name, ValueType<T> type, int min, String description) {
+        return new Argument<>(name, description, type, min, Integer.MAX_VALUE, words -> {
             List<T> values = new ArrayList<>();
             for (String word : words) {
                 values.add(type.parse(word));
@@ -96,13 +96,13 @@ public final class Argument<T> {
     }
 
     /** The minimum number of words. */
-    public int least() {
-        return least;
+    public int min() {
+        return min;
     }
 
     /** The maximum number of words; {@link Integer#MAX_VALUE} for all remaining ones. */
-    public int most() {
-        return most;
+    public int max() {
+        return max;
     }
 
     /** Whether its words are another line, so that flags among them are not flags of this command. */
@@ -112,7 +112,7 @@ public final class Argument<T> {
 
     /** How many of the {@code left} remaining words it takes. */
     public int takes(int left) {
-        return Math.min(most, left);
+        return Math.min(max, left);
     }
 
     /** Converts {@code words} to the value. */

@@ -23,20 +23,20 @@ record CellText(List<String> lines) {
     }
 
     /** The width of the longest part that must not be split. */
-    int leastWidth() {
-        return lines.stream().mapToInt(Folding::leastWidth).max().orElse(0);
+    int minWidth() {
+        return lines.stream().mapToInt(Folding::minWidth).max().orElse(0);
     }
 
     /**
-     * The lines, wrapped at {@code width}. If there are more than {@code most}, the rest is replaced by a line with
+     * The lines, wrapped at {@code width}. If there are more than {@code max}, the rest is replaced by a line with
      * {@code ...}.
      */
-    List<String> within(int width, int most) {
+    List<String> within(int width, int max) {
         List<String> broken = new ArrayList<>();
         for (String line : lines) {
-            breakLine(line, width, broken, most);
-            if (broken.size() > most) {
-                broken.subList(most - 1, broken.size()).clear();
+            breakLine(line, width, broken, max);
+            if (broken.size() > max) {
+                broken.subList(max - 1, broken.size()).clear();
                 broken.add(".".repeat(Math.min(3, width)));
                 return broken;
             }
@@ -58,9 +58,9 @@ record CellText(List<String> lines) {
         return filled;
     }
 
-    private static void breakLine(String line, int width, List<String> broken, int most) {
+    private static void breakLine(String line, int width, List<String> broken, int max) {
         String rest = line;
-        while (broken.size() <= most && DisplayWidth.of(rest) > width) {
+        while (broken.size() <= max && DisplayWidth.of(rest) > width) {
             int end = Folding.endKeepingNames(rest, width);
             if (end == rest.length()) {
                 break;

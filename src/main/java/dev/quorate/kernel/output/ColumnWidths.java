@@ -16,19 +16,19 @@ final class ColumnWidths {
     static int[] of(List<List<CellText>> rows, Surface surface) {
         int columns = rows.getFirst().size();
         int[] widths = new int[columns];
-        int[] least = new int[columns];
+        int[] min = new int[columns];
         for (List<CellText> row : rows) {
             for (int i = 0; i < columns; i++) {
                 widths[i] = Math.max(widths[i], row.get(i).width());
-                least[i] = Math.max(least[i], row.get(i).leastWidth());
+                min[i] = Math.max(min[i], row.get(i).minWidth());
             }
         }
         if (surface.terminal()) {
             if (columns == 2 && surface.width() >= USUAL_TERMINAL) {
                 // One cell per line would not make room for a long path either, so it may run over the border.
-                least[1] = Math.min(least[1], surface.width() / 2);
+                min[1] = Math.min(min[1], surface.width() / 2);
             }
-            shrink(widths, least, surface.width());
+            shrink(widths, min, surface.width());
         }
         return widths;
     }
@@ -38,10 +38,10 @@ final class ColumnWidths {
         return !surface.terminal() || taken(widths) <= surface.width();
     }
 
-    private static void shrink(int[] widths, int[] least, int available) {
+    private static void shrink(int[] widths, int[] min, int available) {
         int taken = taken(widths);
         while (taken > available) {
-            int widest = widest(widths, least);
+            int widest = widest(widths, min);
             if (widest < 0) {
                 return;
             }
@@ -59,10 +59,10 @@ final class ColumnWidths {
     }
 
     /** The index of the widest column that may shrink, -1 if none may. */
-    private static int widest(int[] widths, int[] least) {
+    private static int widest(int[] widths, int[] min) {
         int widest = -1;
         for (int i = 0; i < widths.length; i++) {
-            if (widths[i] > least[i] && (widest < 0 || widths[i] > widths[widest])) {
+            if (widths[i] > min[i] && (widest < 0 || widths[i] > widths[widest])) {
                 widest = i;
             }
         }

@@ -18,11 +18,11 @@ public final class Folding {
 
     private static final Pattern INDENTATION = Pattern.compile(" *+(?:\\d{1,3}\\. |(?:do|or|then): )?");
 
-    private static final int LONGEST_NAME = 255;
+    private static final int MAX_NAME_LENGTH = 255;
     private static final String WORD_ENDS = " ,";
 
     /** A longer word that is not a name is treated as data, which may be split. */
-    private static final int LONGEST_WORD = 40;
+    private static final int MAX_WORD_LENGTH = 40;
 
     /** Text up to this width, such as {@code 20 kB}, is not wrapped. */
     private static final int SHORT = 8;
@@ -30,32 +30,32 @@ public final class Folding {
     private Folding() {}
 
     /** The smallest possible width of a column that shows {@code line}. */
-    static int leastWidth(String line) {
+    static int minWidth(String line) {
         int width = DisplayWidth.of(line);
         if (width <= SHORT) {
             return width;
         }
-        int least = 0;
+        int min = 0;
         int start = 0;
         for (int index = 1; index <= line.length(); index++) {
             if (index == line.length() || endsAt(line, index, WORD_ENDS)) {
                 String word = line.substring(start, index).strip();
                 int own = DisplayWidth.of(word);
-                least = Math.max(least, own > LONGEST_WORD && !isName(word) ? SHORT : own);
+                min = Math.max(min, own > MAX_WORD_LENGTH && !isName(word) ? SHORT : own);
                 start = index;
             }
         }
-        return least;
+        return min;
     }
 
     private static boolean isName(String word) {
-        return word.length() <= LONGEST_NAME && NAME.matcher(word).matches();
+        return word.length() <= MAX_NAME_LENGTH && NAME.matcher(word).matches();
     }
 
     /** Like {@link #end}, but a name at the beginning of {@code line} stays whole, even if it is wider. */
     static int endKeepingNames(String line, int width) {
         int first = 1;
-        while (first < Math.min(line.length(), LONGEST_NAME + 2) && !endsAt(line, first, WORD_ENDS)) {
+        while (first < Math.min(line.length(), MAX_NAME_LENGTH + 2) && !endsAt(line, first, WORD_ENDS)) {
             first++;
         }
         int end = end(line, width);

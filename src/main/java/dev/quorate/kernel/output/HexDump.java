@@ -6,7 +6,7 @@ import java.util.HexFormat;
 public final class HexDump {
 
     private static final int BYTES_PER_ROW = 16;
-    private static final int MOST_BYTES = 256;
+    private static final int MAX_BYTES = 256;
 
     /** Control characters from BEL on, such as tab and escape, also occur in text. */
     private static final int FIRST_TEXT_CHARACTER = 7;
@@ -29,7 +29,7 @@ public final class HexDump {
     /** Writes the size of {@code bytes}, and a dump of the first of them. */
     public static void write(byte[] bytes, LineSink out) {
         out.line("(binary value, %,d %s)", bytes.length, bytes.length == 1 ? "byte" : "bytes");
-        for (int start = 0; start < Math.min(bytes.length, MOST_BYTES); start += BYTES_PER_ROW) {
+        for (int start = 0; start < Math.min(bytes.length, MAX_BYTES); start += BYTES_PER_ROW) {
             int end = Math.min(bytes.length, start + BYTES_PER_ROW);
             StringBuilder text = new StringBuilder();
             for (int index = start; index < end; index++) {
@@ -37,8 +37,8 @@ public final class HexDump {
             }
             out.line("%08x  %-47s  |%s|", start, HexFormat.ofDelimiter(" ").formatHex(bytes, start, end), text);
         }
-        if (bytes.length > MOST_BYTES) {
-            out.line("(the first %d bytes are shown; add --hex to see all of them)", MOST_BYTES);
+        if (bytes.length > MAX_BYTES) {
+            out.line("(the first %d bytes are shown; add --hex to see all of them)", MAX_BYTES);
         }
     }
 }

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 final class TableRenderer {
 
     private static final int MEASURED_ROWS = 1000;
-    private static final int MOST_LINES = 12;
+    private static final int MAX_LINES = 12;
 
     private final LineSink out;
     private final Surface surface;
@@ -158,7 +158,7 @@ final class TableRenderer {
             List<CellText> cells = only(shown, all);
             List<List<String>> columns = new ArrayList<>();
             for (int i = 0; i < cells.size(); i++) {
-                columns.add(cells.get(i).within(widths[i], surface.terminal() ? MOST_LINES : Integer.MAX_VALUE));
+                columns.add(cells.get(i).within(widths[i], surface.terminal() ? MAX_LINES : Integer.MAX_VALUE));
             }
             int height = Math.max(1, columns.stream().mapToInt(List::size).max().orElse(1));
             for (int line = 0; line < height; line++) {
@@ -194,7 +194,7 @@ final class TableRenderer {
                 for (String line : cells.get(i)
                         .within(
                                 Math.max(1, surface.width() - label - 2),
-                                surface.expands() ? Integer.MAX_VALUE : MOST_LINES)) {
+                                surface.expands() ? Integer.MAX_VALUE : MAX_LINES)) {
                     out.line((name + " ".repeat(label - DisplayWidth.of(name) + 2) + line).stripTrailing());
                     name = "";
                 }

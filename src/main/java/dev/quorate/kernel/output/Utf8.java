@@ -40,7 +40,7 @@ final class Utf8 {
         return INVALID;
     }
 
-    private static int sequence(byte[] bytes, int offset, int head, int more, int least) {
+    private static int sequence(byte[] bytes, int offset, int head, int more, int min) {
         int codePoint = head;
         for (int i = 1; i <= more; i++) {
             if (offset + i >= bytes.length || (bytes[offset + i] & 0xc0) != 0x80) {
@@ -49,7 +49,7 @@ final class Utf8 {
             codePoint = (codePoint << 6) | (bytes[offset + i] & 0x3f);
         }
         boolean surrogate = codePoint >= 0xd800 && codePoint <= 0xdfff;
-        return codePoint < least || codePoint > 0x10ffff || surrogate ? INVALID : codePoint;
+        return codePoint < min || codePoint > 0x10ffff || surrogate ? INVALID : codePoint;
     }
 
     /** How many bytes {@code codePoint}, as returned by {@link #decode}, takes. */

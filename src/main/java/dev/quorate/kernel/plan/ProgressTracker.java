@@ -40,19 +40,19 @@ final class ProgressTracker {
     /** The running steps and the longest duration, if a report is due. */
     synchronized Optional<String> due() {
         Instant now = clock.instant();
-        Duration longest = since.values().stream()
+        Duration maxDuration = since.values().stream()
                 .map(began -> Duration.between(began, now))
                 .max(Duration::compareTo)
                 .orElse(Duration.ZERO);
-        if (longest.compareTo(next) < 0) {
+        if (maxDuration.compareTo(next) < 0) {
             return Optional.empty();
         }
         String progress = since.keySet().stream()
                 .flatMap(step -> step.progress().stream())
                 .map(text -> ", " + text)
                 .collect(Collectors.joining());
-        next = progress.isEmpty() ? longest.multipliedBy(2) : longest.plus(LONG);
+        next = progress.isEmpty() ? maxDuration.multipliedBy(2) : maxDuration.plus(LONG);
         return Optional.of(
-                "%s: running for %d s%s".formatted(detail.describe(since.keySet()), longest.toSeconds(), progress));
+                "%s: running for %d s%s".formatted(detail.describe(since.keySet()), maxDuration.toSeconds(), progress));
     }
 }

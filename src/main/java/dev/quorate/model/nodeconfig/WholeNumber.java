@@ -11,7 +11,7 @@ final class WholeNumber {
 
     private static final Pattern NUMBER = Pattern.compile("([-+]?)(0[xX]_?(?<hexadecimal>\\p{XDigit}+(_\\p{XDigit}+)*)"
             + "|0[bB]_?(?<binary>[01]+(_[01]+)*)|0[oO]?_?(?<octal>[0-7]+(_[0-7]+)*)|(?<decimal>0|[1-9]\\d*(_\\d+)*))");
-    private static final int LONGEST = 400;
+    private static final int MAX_LENGTH = 400;
     private static final int BITS = 64;
 
     private WholeNumber() {}
@@ -30,7 +30,7 @@ final class WholeNumber {
     /** A number of any size; empty if {@code text} is not a whole number. */
     static Optional<BigInteger> parse(String text) {
         Matcher number = NUMBER.matcher(text);
-        if (text.length() > LONGEST || !number.matches()) {
+        if (text.length() > MAX_LENGTH || !number.matches()) {
             return Optional.empty();
         }
         String sign = number.group(1);

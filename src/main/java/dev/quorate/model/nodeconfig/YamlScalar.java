@@ -31,7 +31,7 @@ record YamlScalar(String text, boolean quoted) {
             Set.of("n", "N", "no", "No", "NO", "false", "False", "FALSE", "off", "Off", "OFF");
     private static final Pattern DECIMAL = Pattern.compile("[-+]?(\\.\\d+|\\d+(\\.\\d*)?)([eE][-+]?\\d{1,3})?");
     private static final Pattern ENDLESS = Pattern.compile("[-+]?\\.(inf|Inf|INF)|\\.(nan|NaN|NAN)");
-    private static final int LONGEST_NUMBER = 400;
+    private static final int MAX_NUMBER_LENGTH = 400;
 
     Kind kind() {
         if (quoted) {
@@ -50,7 +50,7 @@ record YamlScalar(String text, boolean quoted) {
     }
 
     private boolean isNumber() {
-        return text.length() < LONGEST_NUMBER
+        return text.length() < MAX_NUMBER_LENGTH
                 && !text.startsWith("_")
                 && (WholeNumber.parse(digits()).isPresent() || isDecimal());
     }

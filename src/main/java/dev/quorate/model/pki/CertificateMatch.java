@@ -13,7 +13,7 @@ import java.util.HashSet;
 final class CertificateMatch {
 
     /** At least 1/3 of a certificate's lifetime must be left. */
-    private static final int LEAST_SHARE = 3;
+    private static final int MIN_SHARE = 3;
 
     private CertificateMatch() {}
 
@@ -46,6 +46,6 @@ final class CertificateMatch {
 
     private static boolean holdsLongEnough(Validity validity, Instant now) {
         Duration life = Duration.between(validity.notBefore(), validity.notAfter());
-        return validity.holdsAt(now.plus(life.dividedBy(LEAST_SHARE)));
+        return validity.holdsAt(now.plus(life.dividedBy(MIN_SHARE)));
     }
 }

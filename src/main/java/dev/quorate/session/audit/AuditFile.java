@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 public record AuditFile(Path path) {
 
     /** In bytes. A longer line is damaged, and the rest of it is not kept in memory. */
-    private static final int LONGEST_LINE = 16 << 20;
+    private static final int MAX_LINE_LENGTH = 16 << 20;
 
     /** Passes the entries to {@code reader} in the order in which they ended. Returns the number of damaged lines. */
     public long read(Consumer<AuditEntry> reader) {
@@ -154,7 +154,7 @@ public record AuditFile(Path path) {
             if (bytes[index] == '\n') {
                 reader.accept(line.toString());
                 line.setLength(0);
-            } else if (line.length() < LONGEST_LINE) {
+            } else if (line.length() < MAX_LINE_LENGTH) {
                 line.append((char) (bytes[index] & 0xff));
             }
         }

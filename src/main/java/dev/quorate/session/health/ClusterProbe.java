@@ -53,7 +53,7 @@ public final class ClusterProbe {
     private static final EtcdVersion FIRST_THAT_ASKS = new EtcdVersion(3, 5, 0);
 
     /** With etcd's default timeout, a round takes up to 2 s, and a second one is needed if the votes are split. */
-    private static final Duration LONGEST_ELECTION = Duration.ofSeconds(5);
+    private static final Duration MAX_ELECTION_TIME = Duration.ofSeconds(5);
 
     /** A new leader sends its first heartbeat at once, and then ten times a second. */
     private static final Duration FIRST_HEARTBEAT = Duration.ofSeconds(1);
@@ -111,9 +111,9 @@ public final class ClusterProbe {
         long first = System.nanoTime();
         while (found instanceof ClusterState state
                 && (state.electing()
-                        ? System.nanoTime() - start < LONGEST_ELECTION.toNanos()
+                        ? System.nanoTime() - start < MAX_ELECTION_TIME.toNanos()
                         : lacksHeartbeat(state) && System.nanoTime() - first < FIRST_HEARTBEAT.toNanos())) {
-            sleeper.sleep(LONGEST_ELECTION.dividedBy(20));
+            sleeper.sleep(MAX_ELECTION_TIME.dividedBy(20));
             found = new ClusterProbe(client, time).probe();
             first = state.electing() ? System.nanoTime() : first;
         }

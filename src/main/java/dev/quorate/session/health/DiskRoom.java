@@ -4,12 +4,12 @@ package dev.quorate.session.health;
 public final class DiskRoom {
 
     /** etcd allocates a file of this size for its write-ahead log, and ends if it cannot. */
-    private static final long LEAST_FREE = 64L << 20;
+    private static final long MIN_FREE = 64L << 20;
 
     private DiskRoom() {}
 
     /** @param free in bytes */
     public static boolean isFull(long free) {
-        return free < LEAST_FREE;
+        return free < MIN_FREE;
     }
 }

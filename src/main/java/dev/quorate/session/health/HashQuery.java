@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 /** Asks members for their hashes, and keeps track of each member that cannot be compared. */
 final class HashQuery {
 
-    private static final Duration SHORTEST = Duration.ofSeconds(10);
+    private static final Duration MIN_TIMEOUT = Duration.ofSeconds(10);
     private static final long LARGE = 500_000_000;
 
     /** Hashes are comparable only if they cover the same revisions of the same cluster. */
@@ -73,7 +73,7 @@ final class HashQuery {
 
     /** How long a member may take to read a database of {@code bytes}. */
     static Duration deadline(Duration atLeast, long bytes) {
-        return (atLeast.compareTo(SHORTEST) > 0 ? atLeast : SHORTEST).plus(DataTime.of(bytes));
+        return (atLeast.compareTo(MIN_TIMEOUT) > 0 ? atLeast : MIN_TIMEOUT).plus(DataTime.of(bytes));
     }
 
     void add(MemberState member) {
@@ -139,7 +139,7 @@ final class HashQuery {
     /** Older releases hash the revision of a compaction only as "the newest", which is comparable while nobody writes. */
     private Round askAgain(long compacted, Duration deadline) throws InterruptedException {
         List<EndpointStatus> now =
-                EndpointQuery.ask(List.copyOf(asked.keySet()), SHORTEST, client.maintenance()::status).stream()
+                EndpointQuery.ask(List.copyOf(asked.keySet()), MIN_TIMEOUT, client.maintenance()::status).stream()
                         .flatMap(reply -> reply.value().stream())
                         .toList();
         return ask(oldestRevision(now).filter(revision -> revision > compacted).orElse(0L), deadline);

@@ -26,7 +26,7 @@ public final class SizeLog {
     private static final Duration INTERVAL = Duration.ofMinutes(5);
 
     /** The entries of about a month in which a console is always open. */
-    private static final int MOST_ENTRIES = 10_000;
+    private static final int MAX_ENTRIES = 10_000;
 
     private final StateDirectory home;
     private final Clock clock;
@@ -112,8 +112,8 @@ public final class SizeLog {
 
     private static void shorten(Path file) throws IOException {
         List<String> lines = Files.readAllLines(file);
-        if (lines.size() > MOST_ENTRIES) {
-            AtomicFile.write(file, String.join("\n", lines.subList(MOST_ENTRIES / 2, lines.size())) + "\n");
+        if (lines.size() > MAX_ENTRIES) {
+            AtomicFile.write(file, String.join("\n", lines.subList(MAX_ENTRIES / 2, lines.size())) + "\n");
         }
     }
 

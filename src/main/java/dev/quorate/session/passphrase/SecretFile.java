@@ -15,7 +15,7 @@ import java.nio.file.Path;
 /** Reads secrets from files. */
 public final class SecretFile {
 
-    private static final int LONGEST = 4096;
+    private static final int MAX_LENGTH = 4096;
 
     private SecretFile() {}
 
@@ -27,7 +27,7 @@ public final class SecretFile {
      */
     public static char[] firstLine(String what, Path path) {
         try (InputStream in = NamedFile.open(path)) {
-            CharBuffer text = StandardCharsets.UTF_8.decode(ByteBuffer.wrap(in.readNBytes(LONGEST)));
+            CharBuffer text = StandardCharsets.UTF_8.decode(ByteBuffer.wrap(in.readNBytes(MAX_LENGTH)));
             int end = 0;
             while (end < text.length() && text.charAt(end) != '\n' && text.charAt(end) != '\r') {
                 end++;
@@ -53,11 +53,11 @@ public final class SecretFile {
                             : "the %s file %s begins with an empty line".formatted(what, path),
                     "write the %s on the first line of the file".formatted(what));
         }
-        if (end == text.length() && end >= LONGEST) {
+        if (end == text.length() && end >= MAX_LENGTH) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
                     "the first line of %s is longer than %d bytes, which is too long for a %s"
-                            .formatted(path, LONGEST, what));
+                            .formatted(path, MAX_LENGTH, what));
         }
     }
 }

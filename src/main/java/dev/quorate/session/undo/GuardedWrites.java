@@ -32,12 +32,12 @@ import java.util.Set;
 final class GuardedWrites {
 
     /** etcd allows 128 operations per transaction by default. */
-    private static final int MOST_KEYS = 100;
+    private static final int MAX_KEYS = 100;
 
     /** etcd allows requests of 1.5 MiB by default. A larger value is written in a transaction of its own. */
-    private static final int MOST_BYTES = 1 << 20;
+    private static final int MAX_BYTES = 1 << 20;
 
-    private static final int LONGEST_KEY_SHOWN = 80;
+    private static final int MAX_KEY_SHOWN_LENGTH = 80;
 
     private final Keys keys;
     private final Set<Long> leases;
@@ -56,7 +56,7 @@ final class GuardedWrites {
 
     void add(KeyChange change) {
         int size = change.size();
-        if (batch.size() == MOST_KEYS || bytes + size > MOST_BYTES) {
+        if (batch.size() == MAX_KEYS || bytes + size > MAX_BYTES) {
             flush();
         }
         batch.add(change);
@@ -68,7 +68,7 @@ final class GuardedWrites {
      * transaction whose condition is never true.
      */
     void requireAccepted(KeyChange change) {
-        if (change.size() <= MOST_BYTES) {
+        if (change.size() <= MAX_BYTES) {
             return;
         }
         Compare never = new Compare.OfNumber(change.key(), Operator.EQUAL, NumberTarget.MODIFY, -1);
@@ -77,7 +77,7 @@ final class GuardedWrites {
         } catch (OperatorException e) {
             String what = "nothing was changed, because %s (%s) cannot be written: %s"
                     .formatted(
-                            Excerpt.of(Quoting.of(change.key().unsafeArray()), LONGEST_KEY_SHOWN),
+                            Excerpt.of(Quoting.of(change.key().unsafeArray()), MAX_KEY_SHOWN_LENGTH),
                             ByteSize.text(change.size()),
                             e.failure().what());
             throw new OperatorException(

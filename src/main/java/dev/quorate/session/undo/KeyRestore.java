@@ -193,7 +193,7 @@ public record KeyRestore(Connections connections, UndoJournal journal) {
     static final class ChangePreview {
 
         private static final int SHOWN = 10;
-        private static final int LONGEST_LINE = 160;
+        private static final int MAX_LINE_LENGTH = 160;
 
         private final List<KeyChange> first = new ArrayList<>();
         private final Set<Long> leases = new TreeSet<>();
@@ -251,7 +251,7 @@ public record KeyRestore(Connections connections, UndoJournal journal) {
 
             @Override
             public void change(String text) {
-                note.accept(Excerpt.of(text, LONGEST_LINE));
+                note.accept(Excerpt.of(text, MAX_LINE_LENGTH));
             }
         }
 

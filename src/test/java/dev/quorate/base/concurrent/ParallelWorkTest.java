@@ -19,17 +19,17 @@ class ParallelWorkTest {
     @Test
     void givesTheResultsInTheOrderOfTheItemsAndKeepsToItsWidth() throws Exception {
         AtomicInteger atOnce = new AtomicInteger();
-        AtomicInteger most = new AtomicInteger();
+        AtomicInteger max = new AtomicInteger();
 
         List<Integer> doubled = new ParallelWork(3).all(ITEMS, item -> {
-            most.accumulateAndGet(atOnce.incrementAndGet(), Math::max);
+            max.accumulateAndGet(atOnce.incrementAndGet(), Math::max);
             Thread.onSpinWait();
             atOnce.decrementAndGet();
             return item * 2;
         });
 
         assertThat(doubled).isEqualTo(ITEMS.stream().map(item -> item * 2).toList());
-        assertThat(most.get()).isBetween(1, 3);
+        assertThat(max.get()).isBetween(1, 3);
     }
 
     @Test

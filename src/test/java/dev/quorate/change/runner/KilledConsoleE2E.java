@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("hosts")
 class KilledConsoleE2E {
 
-    private static final int MOST_RUNS = 60;
+    private static final int MAX_RUNS = 60;
     private static final Pattern CHANGED = Pattern.compile("(?m)^\\[ *\\d+%] ([a-z ]+) on \\S+.*: done");
     private static final Set<String> STEPS = Set.of(
             "issue certificates",
@@ -123,7 +123,7 @@ class KilledConsoleE2E {
         for (Optional<String> step = runAndKill(kills); step.isPresent(); step = runAndKill(kills)) {
             killedAfter.add(step.get());
             runs++;
-            assertThat(runs).as("runs that were killed").isLessThan(MOST_RUNS);
+            assertThat(runs).as("runs that were killed").isLessThan(MAX_RUNS);
         }
         return killedAfter;
     }

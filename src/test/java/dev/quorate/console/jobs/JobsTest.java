@@ -136,7 +136,7 @@ class JobsTest {
             }
         }));
 
-        assertThat(console.out()).hasSizeLessThanOrEqualTo(JobOutput.MOST_BYTES).endsWith(" 3000\n");
+        assertThat(console.out()).hasSizeLessThanOrEqualTo(JobOutput.MAX_BYTES).endsWith(" 3000\n");
         assertThat(console.error().getLast()).contains("of older output were discarded");
     }
 

@@ -245,14 +245,14 @@ class PlanRunnerTest {
     @Test
     void keepsToTheWidth() throws Exception {
         AtomicInteger busy = new AtomicInteger();
-        AtomicInteger most = new AtomicInteger();
+        AtomicInteger max = new AtomicInteger();
         CyclicBarrier pair = new CyclicBarrier(2);
         List<String> targets = List.of("a", "b", "c", "d", "e", "f");
-        Stage stage = Stage.parallel(targets, target -> new Busy(target, busy, most, pair));
+        Stage stage = Stage.parallel(targets, target -> new Busy(target, busy, max, pair));
 
         runner.run(plan(stage), PlanListener.NONE);
 
-        assertThat(most).hasValue(2);
+        assertThat(max).hasValue(2);
     }
 
     @Test
@@ -305,7 +305,7 @@ class PlanRunnerTest {
     }
 
     /** Is busy until another is, too, and for an instant more, in which a third would be seen. */
-    private record Busy(String target, AtomicInteger busy, AtomicInteger most, CyclicBarrier pair) implements Step {
+    private record Busy(String target, AtomicInteger busy, AtomicInteger max, CyclicBarrier pair) implements Step {
 
         @Override
         public StepLabel label() {
@@ -322,7 +322,7 @@ class PlanRunnerTest {
 
         @Override
         public StepState inspect() throws InterruptedException {
-            most.accumulateAndGet(busy.incrementAndGet(), Math::max);
+            max.accumulateAndGet(busy.incrementAndGet(), Math::max);
             meet();
             Thread.sleep(30);
             busy.decrementAndGet();

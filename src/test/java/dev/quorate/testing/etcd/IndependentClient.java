@@ -36,7 +36,7 @@ import org.awaitility.Awaitility;
  */
 public final class IndependentClient implements AutoCloseable {
 
-    private static final Duration LONGEST_READ = Duration.ofSeconds(90);
+    private static final Duration MAX_READ_TIME = Duration.ofSeconds(90);
 
     /** By the content of their files. Making one takes far longer than a call. */
     private static final Map<List<String>, SslContext> CONTEXTS = new ConcurrentHashMap<>();
@@ -55,7 +55,7 @@ public final class IndependentClient implements AutoCloseable {
             Set<String> present = Awaitility.await("a read of all keys")
                     .pollInSameThread()
                     .pollDelay(Duration.ZERO)
-                    .atMost(LONGEST_READ)
+                    .atMost(MAX_READ_TIME)
                     .ignoreException(IOException.class)
                     .until(reader::keys, _ -> true);
             return keys.stream().filter(key -> !present.contains(key)).toList();

@@ -11,12 +11,12 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An {@link IndependentClient} that writes while a cluster is changed, at most {@link #MOST} keys. What was acknowledged must be there
+ * An {@link IndependentClient} that writes while a cluster is changed, at most {@link #MAX_COUNT} keys. What was acknowledged must be there
  * afterwards.
  */
 public final class SteadyWriter implements AutoCloseable {
 
-    private static final int MOST = 100_000;
+    private static final int MAX_COUNT = 100_000;
     /** Often enough to meet every step of a change. Without a pause, the writes would take a whole processor. */
     private static final Duration USUAL_INTERVAL = Duration.ofMillis(20);
 
@@ -63,7 +63,7 @@ public final class SteadyWriter implements AutoCloseable {
         long start = System.nanoTime();
         long last = start;
         try (IndependentClient client = new IndependentClient(settings)) {
-            for (int number = 0; number < MOST && !ended; number++) {
+            for (int number = 0; number < MAX_COUNT && !ended; number++) {
                 String key = prefix + number;
 
                 boolean atOnce = put(client, key);

@@ -21,7 +21,7 @@ final class FuzzMain {
     }
 
     private static boolean run(FuzzOptions options) {
-        var runner = new FuzzRunner(options.seed(), options.rounds(), options.longest());
+        var runner = new FuzzRunner(options.seed(), options.rounds(), options.maxDuration());
         boolean clean = true;
         for (Fuzzer fuzzer : options.fuzzers(Fuzzers.all())) {
             try (fuzzer) {

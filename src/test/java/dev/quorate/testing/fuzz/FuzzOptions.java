@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** What {@code scripts/dev/fuzz} was called with. */
-record FuzzOptions(List<String> names, int rounds, long seed, Duration longest) {
+record FuzzOptions(List<String> names, int rounds, long seed, Duration maxDuration) {
 
     static final String USAGE = """
         Usage: scripts/dev/fuzz [NAME...] [--rounds N] [--seed S] [--minutes M]

@@ -33,13 +33,13 @@ public final class FuzzRunner {
 
     private final long seed;
     private final int rounds;
-    private final Duration longest;
+    private final Duration maxDuration;
 
-    /** @param longest after which no further round begins */
-    public FuzzRunner(long seed, int rounds, Duration longest) {
+    /** @param maxDuration after which no further round begins */
+    public FuzzRunner(long seed, int rounds, Duration maxDuration) {
         this.seed = seed;
         this.rounds = rounds;
-        this.longest = longest;
+        this.maxDuration = maxDuration;
     }
 
     public FuzzReport run(Fuzzer fuzzer) {
@@ -62,7 +62,7 @@ public final class FuzzRunner {
         int faults = 0;
         int hangs = 0;
         int done = 0;
-        while (done < rounds && System.nanoTime() - began < longest.toNanos()) {
+        while (done < rounds && System.nanoTime() - began < maxDuration.toNanos()) {
             Optional<FuzzFault> fault = round(fuzzer, seed + done);
             if (fault.filter(FuzzFault::hang).isPresent()) {
                 fault = round(fuzzer, seed + done); // a machine with too much to do is slow once, a hang is one again

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 public final class Mutations {
 
     private static final Pattern PEM = Pattern.compile("(-----BEGIN [^-]+-----\n)([A-Za-z0-9+/=\n]+)(-----END)");
-    private static final int MOST = 4;
+    private static final int MAX_COUNT = 4;
 
     private final Random random;
 
@@ -22,7 +22,7 @@ public final class Mutations {
     /** With one to four bits, bytes or stretches changed, lost, doubled or moved. */
     public byte[] of(byte[] whole) {
         byte[] damaged = whole;
-        for (int count = 1 + random.nextInt(MOST); count > 0; count--) {
+        for (int count = 1 + random.nextInt(MAX_COUNT); count > 0; count--) {
             damaged = once(damaged);
         }
         return damaged;

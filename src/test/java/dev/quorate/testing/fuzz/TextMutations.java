@@ -66,7 +66,7 @@ public final class TextMutations {
             "<",
             ">");
 
-    private static final int LONGEST_RUN = 3_000;
+    private static final int MAX_RUN_LENGTH = 3_000;
 
     private final Random random;
 
@@ -94,7 +94,7 @@ public final class TextMutations {
             case 4 -> text.substring(0, at) + text.substring(Math.min(text.length(), at + random.nextInt(20)));
             case 5 ->
                 text.substring(0, at)
-                        + WORDS.get(random.nextInt(WORDS.size())).repeat(random.nextInt(LONGEST_RUN) / 3)
+                        + WORDS.get(random.nextInt(WORDS.size())).repeat(random.nextInt(MAX_RUN_LENGTH) / 3)
                         + text.substring(at);
             default ->
                 new String(new Mutations(random).of(text.getBytes(StandardCharsets.UTF_8)), StandardCharsets.UTF_8);

@@ -39,7 +39,7 @@ final class ChannelMaker implements AutoCloseable {
     private static final int FLOW_CONTROL_WINDOW = 8 << 20;
 
     /** In bytes. With netty's 64 KiB, many TLS records of a snapshot arrive in two parts that must be joined. */
-    private static final int LONGEST_READ = 1 << 20;
+    private static final int MAX_READ_BYTES = 1 << 20;
 
     private static final String STAND_IN = "localhost";
 
@@ -64,7 +64,7 @@ final class ChannelMaker implements AutoCloseable {
                 .eventLoopGroup(eventLoop())
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int)
                         settings.timeouts().dial().toMillis())
-                .withOption(ChannelOption.RECVBUF_ALLOCATOR, new AdaptiveRecvByteBufAllocator(64, 2048, LONGEST_READ))
+                .withOption(ChannelOption.RECVBUF_ALLOCATOR, new AdaptiveRecvByteBufAllocator(64, 2048, MAX_READ_BYTES))
                 .directExecutor()
                 .offloadExecutor(task -> Daemons.start("etcd handshake", task))
                 .disableRetry()

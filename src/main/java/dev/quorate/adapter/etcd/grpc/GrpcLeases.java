@@ -38,7 +38,7 @@ final class GrpcLeases implements Leases {
     private static final Rpc<LeaseKeepAliveRequest, LeaseKeepAliveResponse> KEEP_ALIVE =
             Rpc.read(io.etcd.jetcd.api.LeaseGrpc.getLeaseKeepAliveMethod());
 
-    private static final Duration SHORTEST_PAUSE = Duration.ofMillis(500);
+    private static final Duration MIN_PAUSE = Duration.ofMillis(500);
     private static final Duration BETWEEN_TRIES = Duration.ofMillis(250);
 
     private final Calls calls;
@@ -98,7 +98,7 @@ final class GrpcLeases implements Leases {
         while (listener.test(kept) && kept.ttl() > 0) {
             Deadline expiry = Deadline.after(kept.ttl(), TimeUnit.SECONDS);
             Duration third = Duration.ofSeconds(kept.ttl()).dividedBy(3);
-            pause.sleep(third.compareTo(SHORTEST_PAUSE) < 0 ? SHORTEST_PAUSE : third);
+            pause.sleep(third.compareTo(MIN_PAUSE) < 0 ? MIN_PAUSE : third);
             kept = keepAliveBefore(expiry, id);
         }
     }

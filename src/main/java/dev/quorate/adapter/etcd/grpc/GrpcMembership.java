@@ -33,7 +33,7 @@ record GrpcMembership(Calls calls) implements Membership {
     private static final Rpc<MemberPromoteRequest, MemberPromoteResponse> PROMOTE =
             Rpc.write(io.etcd.jetcd.api.ClusterGrpc.getMemberPromoteMethod()).since("3.4", "member promote");
 
-    private static final int MOST_MEMBERS_AND_URLS = 1000;
+    private static final int MAX_MEMBERS_AND_URLS = 1000;
 
     @Override
     public MemberList list(boolean linearizable) {
@@ -101,7 +101,7 @@ record GrpcMembership(Calls calls) implements Membership {
                 .mapToLong(member ->
                         1L + member.peerUrls().size() + member.clientUrls().size())
                 .sum();
-        if (all > MOST_MEMBERS_AND_URLS) {
+        if (all > MAX_MEMBERS_AND_URLS) {
             throw OperatorException.of(
                     ExitCode.BAD_CONNECTION,
                     "the member list has %d members and %d URLs, which is not plausible for an etcd cluster"

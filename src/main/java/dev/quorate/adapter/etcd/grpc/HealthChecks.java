@@ -35,7 +35,7 @@ record HealthChecks(HttpPages pages) {
     private static final int OK = 200;
     private static final int NOT_FOUND = 404;
     private static final int UNAVAILABLE = 503;
-    private static final int LONGEST_PAGE = 1 << 16;
+    private static final int MAX_PAGE_BYTES = 1 << 16;
 
     /** The result of reading one page. */
     private record Page(Outcome outcome, String text) {
@@ -107,7 +107,7 @@ record HealthChecks(HttpPages pages) {
             return CompletableFuture.failedFuture(e);
         }
         HttpRequest request = HttpRequest.newBuilder(page).build();
-        return client.sendAsync(request, BodyHandlers.limiting(BodyHandlers.ofString(), LONGEST_PAGE));
+        return client.sendAsync(request, BodyHandlers.limiting(BodyHandlers.ofString(), MAX_PAGE_BYTES));
     }
 
     private static Page await(CompletableFuture<HttpResponse<String>> answer, long end) {

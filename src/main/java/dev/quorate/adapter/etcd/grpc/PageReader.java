@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 final class PageReader implements AutoCloseable {
 
     /** In bytes; far more than etcd sends. */
-    private static final int LONGEST_PAGE = 1 << 26;
+    private static final int MAX_PAGE_BYTES = 1 << 26;
 
     private static final int NOT_FOUND = 404;
     private static final int HTTP_PORT = 80;
@@ -66,7 +66,7 @@ final class PageReader implements AutoCloseable {
                     .header("Accept-Encoding", "gzip")
                     .build();
             HttpResponse<byte[]> answer =
-                    client(endpoint).send(request, BodyHandlers.limiting(BodyHandlers.ofByteArray(), LONGEST_PAGE));
+                    client(endpoint).send(request, BodyHandlers.limiting(BodyHandlers.ofByteArray(), MAX_PAGE_BYTES));
             if (answer.statusCode() == NOT_FOUND) {
                 return Optional.empty();
             }
@@ -97,7 +97,7 @@ final class PageReader implements AutoCloseable {
             return new String(answer.body(), StandardCharsets.UTF_8);
         }
         try (InputStream content = new GZIPInputStream(new ByteArrayInputStream(answer.body()))) {
-            return new String(content.readNBytes(LONGEST_PAGE), StandardCharsets.UTF_8);
+            return new String(content.readNBytes(MAX_PAGE_BYTES), StandardCharsets.UTF_8);
         }
     }
 

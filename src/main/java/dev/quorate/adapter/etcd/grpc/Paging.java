@@ -56,8 +56,8 @@ record Paging(
         return bytes > LARGE_BYTES ? large.apply(rest) : new FetchedPages(fetch, rest);
     }
 
-    private static long capped(long limit, long most) {
-        return most > 0 ? Math.min(limit, most) : limit;
+    private static long capped(long limit, long max) {
+        return max > 0 ? Math.min(limit, max) : limit;
     }
 
     private static Iterator<KeyValue> converted(List<io.etcd.jetcd.api.KeyValue> page) {

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 final class ResponseStream<Q, A extends MessageLite> implements AutoCloseable {
 
     /** No further answer is requested while so many bytes wait to be read. It is enough that neither side waits for the other. */
-    private static final int MOST_WAITING = 2 << 20;
+    private static final int MAX_WAITING = 2 << 20;
 
     /** What an answer takes in memory besides its content. */
     private static final int OVERHEAD = 256;
@@ -126,14 +126,14 @@ final class ResponseStream<Q, A extends MessageLite> implements AutoCloseable {
 
     private synchronized boolean hasRoomAfter(long size) {
         waiting += size;
-        paused = waiting >= MOST_WAITING;
+        paused = waiting >= MAX_WAITING;
         return !paused;
     }
 
     /** Waits until half of the room is free, because the reader's request wakes the thread of the connection. */
     private synchronized boolean resumesWithout(long size) {
         waiting -= size;
-        boolean resumes = paused && waiting <= MOST_WAITING / 2;
+        boolean resumes = paused && waiting <= MAX_WAITING / 2;
         paused &= !resumes;
         return resumes;
     }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class RunningWatch implements Watches.Watch {
 
     private static final long FIRST_PAUSE_MILLIS = 50;
-    private static final long LONGEST_PAUSE_MILLIS = 1000;
+    private static final long MAX_PAUSE_MILLIS = 1000;
     private static final Rpc<?, ?> RPC = WatchStream.RPC;
 
     private final Calls calls;
@@ -196,7 +196,7 @@ final class RunningWatch implements Watches.Watch {
             endForGood(last);
             calls.channels().suspect(last.endpoint());
             pause(pause);
-            pause = Math.min(pause * 2, LONGEST_PAUSE_MILLIS);
+            pause = Math.min(pause * 2, MAX_PAUSE_MILLIS);
             try {
                 position.restart();
                 stream = open(Set.of(last));

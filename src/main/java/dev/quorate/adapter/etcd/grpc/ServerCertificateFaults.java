@@ -19,7 +19,7 @@ record ServerCertificateFaults(List<X509Certificate> shown, List<X509Certificate
 
     private static final String RENEW =
             "issue a new server certificate; etcd loads it on the next connection, without a restart";
-    private static final int LONGEST = 10;
+    private static final int MAX_LENGTH = 10;
 
     ServerCertificateFaults {
         shown = List.copyOf(shown);
@@ -41,7 +41,7 @@ record ServerCertificateFaults(List<X509Certificate> shown, List<X509Certificate
     Optional<EndpointProblem> besidesTheChain() {
         Optional<EndpointProblem> weak = Optional.empty();
         Optional<X509Certificate> next = Optional.of(shown.getFirst());
-        for (int length = 0; weak.isEmpty() && next.isPresent() && length < LONGEST; length++) {
+        for (int length = 0; weak.isEmpty() && next.isPresent() && length < MAX_LENGTH; length++) {
             X509Certificate certificate = next.get();
             weak = weakness(certificate);
             next = trusted.stream().anyMatch(authority -> Certificates.issued(authority, certificate))
@@ -110,7 +110,7 @@ record ServerCertificateFaults(List<X509Certificate> shown, List<X509Certificate
         Optional<X509Certificate> next = shown.stream()
                 .filter(other -> !other.equals(certificate) && Certificates.issued(other, certificate))
                 .findFirst();
-        if (next.isPresent() && length < LONGEST) {
+        if (next.isPresent() && length < MAX_LENGTH) {
             return dates(next.get(), now)
                     .or(() -> weakness(next.get()))
                     .or(() -> forbiddenIntermediate(next.get()))

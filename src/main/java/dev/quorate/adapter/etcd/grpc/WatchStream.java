@@ -32,7 +32,7 @@ final class WatchStream implements AutoCloseable {
     private static final CallOptions OPTIONS = CallOptions.DEFAULT.withMaxInboundMessageSize(MAX_ANSWER);
 
     private static final int LARGE_ANSWER = 4 << 20;
-    private static final int MOST_UNCOLLECTED = 64 << 20;
+    private static final int MAX_UNCOLLECTED = 64 << 20;
 
     private static final Status INVALID_TOKEN =
             Status.UNAUTHENTICATED.withDescription("etcdserver: invalid auth token");
@@ -88,7 +88,7 @@ final class WatchStream implements AutoCloseable {
 
     /** Large answers go to the old generation, which the serial collector lets grow to its limit before it collects. */
     private void collectLargeAnswers() {
-        if (uncollected >= MOST_UNCOLLECTED) {
+        if (uncollected >= MAX_UNCOLLECTED) {
             uncollected = 0;
             System.gc();
         }

@@ -198,15 +198,15 @@ public final class Supervisor implements Services {
     /** Reads the last lines of a log without reading the whole file. */
     private static final class LogTail {
 
-        private static final int MOST_BYTES = 64 * 1024;
+        private static final int MAX_BYTES = 64 * 1024;
 
         static List<String> of(Path log, int count) throws IOException {
             if (!Files.exists(log)) {
                 return List.of();
             }
             try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "r")) {
-                file.seek(Math.max(0, file.length() - MOST_BYTES));
-                byte[] end = new byte[(int) Math.min(file.length(), MOST_BYTES)];
+                file.seek(Math.max(0, file.length() - MAX_BYTES));
+                byte[] end = new byte[(int) Math.min(file.length(), MAX_BYTES)];
                 int read = Math.max(0, file.read(end));
                 List<String> lines =
                         new String(end, 0, read, StandardCharsets.UTF_8).lines().toList();

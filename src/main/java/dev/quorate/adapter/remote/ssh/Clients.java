@@ -159,9 +159,9 @@ final class Clients {
     private static final class ShortBannerSocket extends Socket {
 
         /** The same limit as in OpenSSH. sshj scans the whole line again for each byte. */
-        private static final int LONGEST_LINE = 8 << 10;
+        private static final int MAX_LINE_LENGTH = 8 << 10;
 
-        private static final int LONGEST_BANNER = 64 << 10;
+        private static final int MAX_BANNER_BYTES = 64 << 10;
 
         private final Socket socket;
 
@@ -189,7 +189,7 @@ final class Clients {
                 int read = super.read();
                 length++;
                 line = read == '\n' ? 0 : line + 1;
-                if (length > LONGEST_BANNER || line > LONGEST_LINE) {
+                if (length > MAX_BANNER_BYTES || line > MAX_LINE_LENGTH) {
                     throw new IOException("the server sent too much text without an SSH version string");
                 }
                 return read;

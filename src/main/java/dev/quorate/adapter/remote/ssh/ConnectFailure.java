@@ -15,7 +15,7 @@ import java.util.Optional;
 /** Explains why a server could not be reached. */
 final class ConnectFailure {
 
-    private static final int LONGEST_REASON = 300;
+    private static final int MAX_REASON_LENGTH = 300;
 
     private ConnectFailure() {}
 
@@ -86,7 +86,7 @@ final class ConnectFailure {
         if (words == null) {
             return "the server closed the connection";
         }
-        return Excerpt.of(words, LONGEST_REASON);
+        return Excerpt.of(words, MAX_REASON_LENGTH);
     }
 
     /** {@code refusal} of a loopback address, which may be meant as this machine or as a tunnel. */

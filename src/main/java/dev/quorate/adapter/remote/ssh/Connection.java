@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
 final class Connection implements Transport {
 
     /** One below OpenSSH's default of MaxSessions. */
-    private static final int MOST_COMMANDS = 9;
+    private static final int MAX_COMMANDS = 9;
 
     private static final Duration CLOSING = Duration.ofSeconds(1);
 
     private final String host;
     private final List<SSHClient> clients = new ArrayList<>();
-    private final Semaphore places = new Semaphore(MOST_COMMANDS);
+    private final Semaphore places = new Semaphore(MAX_COMMANDS);
     private @Nullable SshHop end;
 
     Connection(String host) {

@@ -13,7 +13,7 @@ final class GroupMark {
 
     static final String WORD = "quorate-process-group";
 
-    private static final int LONGEST_WAIT = 16 * 1024;
+    private static final int MAX_WAITING_BYTES = 16 * 1024;
 
     private final Consumer<byte[]> rest;
     private final ByteArrayOutputStream held = new ByteArrayOutputStream();
@@ -36,7 +36,7 @@ final class GroupMark {
         if (end >= 0) {
             group = number(text.substring(begin + WORD.length() + 1, end).strip());
             release(text.substring(0, begin) + text.substring(end + 1));
-        } else if (held.size() > LONGEST_WAIT) {
+        } else if (held.size() > MAX_WAITING_BYTES) {
             release(text);
         }
     }

@@ -22,16 +22,16 @@ final class HelperProgram {
     /** How long to wait for the output of a program that has ended: a child of it may keep the pipe open. */
     private static final Duration LAST_OUTPUT = Duration.ofSeconds(2);
 
-    private static final int MOST_OUTPUT = 16 << 20;
-    private static final int MOST_ERRORS = 8 << 10;
-    private static final int LONGEST_REASON = 300;
+    private static final int MAX_OUTPUT = 16 << 20;
+    private static final int MAX_ERRORS = 8 << 10;
+    private static final int MAX_REASON_LENGTH = 300;
 
     private final Process process;
     private final Capture errors;
 
     private HelperProgram(Process process) {
         this.process = process;
-        errors = new Capture(process.getErrorStream(), MOST_ERRORS);
+        errors = new Capture(process.getErrorStream(), MAX_ERRORS);
     }
 
     /** @param errors the end of its standard error, in one line */
@@ -66,7 +66,7 @@ final class HelperProgram {
         HelperProgram program = start(command, environment);
         try {
             program.process.getOutputStream().close();
-            Capture output = new Capture(program.process.getInputStream(), MOST_OUTPUT);
+            Capture output = new Capture(program.process.getInputStream(), MAX_OUTPUT);
             if (!program.process.waitFor(TIMEOUT)) {
                 throw new IOException("it did not finish within %d s".formatted(TIMEOUT.toSeconds()));
             }
@@ -83,7 +83,7 @@ final class HelperProgram {
     /** The end of what the program wrote to its standard error, in one line. For a program that has ended. */
     String errors() throws InterruptedException {
         String line = errors.text().strip().replaceAll("\\s*\\R\\s*", "; ").replaceAll("\\p{Cntrl}", " ");
-        return line.length() <= LONGEST_REASON ? line : "..." + line.substring(line.length() - LONGEST_REASON);
+        return line.length() <= MAX_REASON_LENGTH ? line : "..." + line.substring(line.length() - MAX_REASON_LENGTH);
     }
 
     /** Ends the program and its children. Its output stays readable. */
@@ -101,15 +101,15 @@ final class HelperProgram {
         private final ByteArrayOutputStream kept = new ByteArrayOutputStream();
         private final Thread reader;
 
-        Capture(InputStream stream, int most) {
-            reader = Daemons.start("ssh helper output", () -> read(stream, most));
+        Capture(InputStream stream, int max) {
+            reader = Daemons.start("ssh helper output", () -> read(stream, max));
         }
 
-        private void read(InputStream stream, int most) {
+        private void read(InputStream stream, int max) {
             byte[] block = new byte[4096];
             try (stream) {
                 for (int count = stream.read(block); count >= 0; count = stream.read(block)) {
-                    kept.write(block, 0, Math.min(count, most - kept.size()));
+                    kept.write(block, 0, Math.min(count, max - kept.size()));
                 }
             } catch (IOException _) {
                 return;

@@ -27,7 +27,7 @@ import net.schmizz.sshj.userauth.password.Resource;
 record KeyFile(Path path, State state, Optional<KeyProvider> provider, String trouble) {
 
     private static final String OPENSSH_MAGIC = "openssh-key-v1\0";
-    private static final int LONGEST_FILE = 1 << 20;
+    private static final int MAX_FILE_BYTES = 1 << 20;
 
     enum State {
         READY,
@@ -140,7 +140,7 @@ record KeyFile(Path path, State state, Optional<KeyProvider> provider, String tr
 
     private static String text(Path file) {
         try {
-            return Files.isRegularFile(file) && Files.size(file) <= LONGEST_FILE
+            return Files.isRegularFile(file) && Files.size(file) <= MAX_FILE_BYTES
                     ? Files.readString(file, StandardCharsets.ISO_8859_1)
                     : "";
         } catch (IOException e) {

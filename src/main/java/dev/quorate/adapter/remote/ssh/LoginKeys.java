@@ -206,7 +206,7 @@ final class LoginKeys {
         private static final byte SIGN_REQUEST = 13;
         private static final byte SIGN_RESPONSE = 14;
         private static final int RSA_SHA2_512 = 4;
-        private static final int LONGEST_ANSWER = 1 << 20;
+        private static final int MAX_ANSWER_BYTES = 1 << 20;
 
         /**
          * A public key the agent can sign with.
@@ -247,7 +247,7 @@ final class LoginKeys {
                     channel.write(message);
                 }
                 int length = read(channel, Integer.BYTES).getInt();
-                if (length < 1 || length > LONGEST_ANSWER) {
+                if (length < 1 || length > MAX_ANSWER_BYTES) {
                     throw new IOException("the SSH agent sent a response of invalid length (" + length + " bytes)");
                 }
                 Buffer.PlainBuffer answer =

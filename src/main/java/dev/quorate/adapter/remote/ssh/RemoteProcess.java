@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class RemoteProcess implements HostProcess {
 
     private static final Duration STATUS = Duration.ofSeconds(5);
-    private static final int MOST_OPENINGS = 50;
+    private static final int MAX_OPENINGS = 50;
     private static final Duration BETWEEN_OPENINGS = Duration.ofMillis(20);
     private static final int SIGNALLED = 128;
 
@@ -52,7 +52,7 @@ final class RemoteProcess implements HostProcess {
             try {
                 return CommandChannel.open(connection.client());
             } catch (OpenFailException e) {
-                if (tries == MOST_OPENINGS) {
+                if (tries == MAX_OPENINGS) {
                     throw e;
                 }
                 Sleeper.real().sleep(BETWEEN_OPENINGS);

@@ -10,7 +10,7 @@ import java.util.Optional;
 /** Finds the route to a host: completes its settings from {@code ~/.ssh/config} and finds its jump hosts. */
 final class Routes {
 
-    private static final int MOST_JUMPS = 8;
+    private static final int MAX_JUMPS = 8;
 
     private final SshConfigResolver config;
 
@@ -27,7 +27,7 @@ final class Routes {
 
     private void append(SshSettings settings, boolean jumpHost, List<SshHop> stops, int depth)
             throws InterruptedException {
-        if (depth > MOST_JUMPS) {
+        if (depth > MAX_JUMPS) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
                     "the jump hosts to %s form a loop".formatted(settings.name()),

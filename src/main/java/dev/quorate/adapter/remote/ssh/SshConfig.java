@@ -253,7 +253,7 @@ final class SshConfig {
     /** Limits what one {@code ssh_config} includes. A few files that each include the next several times would be read for hours. */
     static final class IncludeLimit {
 
-        private static final int MOST_FILES = 5_000;
+        private static final int MAX_FILES = 5_000;
         private static final int MEBIBYTES = 16;
 
         private int files;
@@ -262,13 +262,13 @@ final class SshConfig {
         /** @throws OperatorException if {@code file} is one too many */
         void count(Path file, Setting include) {
             bytes += file.toFile().length();
-            if (++files > MOST_FILES || bytes > (long) MEBIBYTES << 20) {
+            if (++files > MAX_FILES || bytes > (long) MEBIBYTES << 20) {
                 throw OperatorException.of(
                         ExitCode.INVALID_INPUT,
                         String.format(
                                 Locale.ROOT,
                                 "the SSH configuration includes more than %,d files or %d MiB, at %s",
-                                MOST_FILES,
+                                MAX_FILES,
                                 MEBIBYTES,
                                 include),
                         "include each file only once");

@@ -78,7 +78,7 @@ record SshFileWriter(SshHost host) {
     }
 
     private void run(List<Path> paths, ShellCommand script, InputStream content) throws InterruptedException {
-        ShellCommand command = script.called("write " + paths.getFirst()).within(SshFiles.LONGEST_TRANSFER);
+        ShellCommand command = script.called("write " + paths.getFirst()).within(SshFiles.MAX_TRANSFER_TIME);
         var written = new ByteArrayOutputStream();
         var errors = new ByteArrayOutputStream();
         int status = host.stream(command, content, new Told(written, errors));

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 /** The files of a host over SSH. Uses only commands that every Linux has, one command per operation. */
 record SshFiles(SshHost host) implements HostFiles {
 
-    static final Duration LONGEST_TRANSFER = Duration.ofHours(2);
+    static final Duration MAX_TRANSFER_TIME = Duration.ofHours(2);
 
     private static final String RENAME =
             "if [ -e \"$2\" ] || [ -L \"$2\" ]; then echo \"$2 already exists\" >&2; exit 1; fi; mv -T -- \"$1\""
@@ -122,7 +122,7 @@ record SshFiles(SshHost host) implements HostFiles {
     }
 
     private List<String> checksums(List<Path> paths) throws InterruptedException {
-        CommandResult result = host.run(CHECKSUMS.reads(paths.toArray()).within(LONGEST_TRANSFER));
+        CommandResult result = host.run(CHECKSUMS.reads(paths.toArray()).within(MAX_TRANSFER_TIME));
         List<String> sums = CHECKSUM.matcher(
                         succeeded("read", paths.getFirst(), result).text())
                 .results()

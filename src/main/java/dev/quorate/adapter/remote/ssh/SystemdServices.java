@@ -21,7 +21,7 @@ import java.util.Optional;
  */
 record SystemdServices(SshHost host) implements Services {
 
-    private static final Duration LONGEST_JOB = Duration.ofMinutes(3);
+    private static final Duration MAX_JOB_TIME = Duration.ofMinutes(3);
 
     private static final ShellScript INSPECT =
             ShellScript.file("show-service", "query systemd about a unit").withProcessFunctions();
@@ -54,12 +54,12 @@ record SystemdServices(SshHost host) implements Services {
 
     @Override
     public void start(String service) throws InterruptedException {
-        succeeded("start", service, host.run(START.changes("start", service).within(LONGEST_JOB)));
+        succeeded("start", service, host.run(START.changes("start", service).within(MAX_JOB_TIME)));
     }
 
     @Override
     public void stop(String service) throws InterruptedException {
-        CommandResult result = host.run(STOP.changes("stop", service).within(LONGEST_JOB));
+        CommandResult result = host.run(STOP.changes("stop", service).within(MAX_JOB_TIME));
         if (!result.errorText().contains("not loaded")) {
             succeeded("stop", service, result);
         }
@@ -67,7 +67,7 @@ record SystemdServices(SshHost host) implements Services {
 
     @Override
     public void restart(String service) throws InterruptedException {
-        ShellCommand restart = RESTART.changes("restart", service).within(LONGEST_JOB);
+        ShellCommand restart = RESTART.changes("restart", service).within(MAX_JOB_TIME);
         succeeded("restart", service, host.run(restart));
     }
 

@@ -85,13 +85,13 @@ record TrustedKeys(SshHop stop) {
         if (!stop.options().allowsKey("hostkeyalgorithms", type)) {
             throw new OperatorException(HostKeyMessages.forbidden(stop, "type " + type, "HostKeyAlgorithms"));
         }
-        int least = stop.options()
+        int min = stop.options()
                 .value("requiredrsasize")
                 .filter(word -> word.matches("\\d{1,5}"))
                 .map(Integer::parseInt)
                 .orElse(0);
-        int bits = presented.rsaBits().orElse(least);
-        if (bits < least) {
+        int bits = presented.rsaBits().orElse(min);
+        if (bits < min) {
             throw new OperatorException(HostKeyMessages.forbidden(stop, bits + " bits", "RequiredRSASize"));
         }
     }

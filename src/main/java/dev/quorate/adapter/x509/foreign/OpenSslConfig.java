@@ -26,7 +26,7 @@ final class OpenSslConfig {
     private static final String INCLUDE = ".include";
     private static final String PRAGMA = ".pragma";
     private static final int DEEPEST = 8;
-    private static final int MOST_LINES = 100_000;
+    private static final int MAX_LINES = 100_000;
 
     private final Function<String, @Nullable String> environment;
     private final Map<String, Map<String, String>> sections = new LinkedHashMap<>();
@@ -76,10 +76,10 @@ final class OpenSslConfig {
     }
 
     private void line(Path file, String raw, int number, int depth) {
-        if (++lines > MOST_LINES) {
+        if (++lines > MAX_LINES) {
             throw RequestFile.refuse(
                     file,
-                    "the file has more than " + MOST_LINES + " lines",
+                    "the file has more than " + MAX_LINES + " lines",
                     "check that it is an OpenSSL configuration file");
         }
         String line = OpenSslValue.withoutComment(raw).strip();

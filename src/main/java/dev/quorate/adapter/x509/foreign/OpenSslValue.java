@@ -13,7 +13,7 @@ record OpenSslValue(String text, Optional<String> missing) {
     private static final String QUOTES = "\"'`";
     private static final String ESCAPES = "nrtb";
     private static final String ESCAPED = "\n\r\t\b";
-    private static final int LONGEST = 65_536;
+    private static final int MAX_LENGTH = 65_536;
 
     /** @param braces whether {@code $} begins a variable only if the name is in braces */
     static OpenSslValue of(String text, boolean braces, BiFunction<String, String, Optional<String>> variables) {
@@ -114,7 +114,7 @@ record OpenSslValue(String text, Optional<String> missing) {
                     : variables.apply(
                             colons < 0 ? "" : name.substring(0, colons),
                             colons < 0 ? name : name.substring(colons + 2));
-            if (found.isEmpty() || value.length() + found.get().length() > LONGEST) {
+            if (found.isEmpty() || value.length() + found.get().length() > MAX_LENGTH) {
                 missing = Optional.of("the variable " + name + " has no value");
             } else {
                 value.append(found.get());

@@ -78,7 +78,7 @@ record CommandPosition(String path, List<Entry> words, List<String> also, List<E
         }
         for (int index = 0; index < arguments.size(); index++) {
             Argument<?> argument = arguments.get(index);
-            String position = argument.most() == Integer.MAX_VALUE ? "*" : Integer.toString(index + 1);
+            String position = argument.max() == Integer.MAX_VALUE ? "*" : Integer.toString(index + 1);
             kinds.add(position + "=" + kind(argument.type()));
         }
         return kinds;

@@ -34,8 +34,8 @@ import java.util.stream.Stream;
 record ClusterImport(Host local) {
 
     private static final String STANDARD_INPUT = "-";
-    private static final int MOST_TOLD = 10;
-    private static final int MOST_LINES = 500_000;
+    private static final int MAX_TOLD = 10;
+    private static final int MAX_LINES = 500_000;
 
     /**
      * The imported cluster.
@@ -143,11 +143,11 @@ record ClusterImport(Host local) {
                             + " save a spreadsheet as CSV first");
         });
         String text = FileText.of(bytes);
-        if (text.lines().skip(MOST_LINES).findAny().isPresent()) {
+        if (text.lines().skip(MAX_LINES).findAny().isPresent()) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
                     String.format(
-                            Locale.ROOT, "%s has more than %,d lines, the maximum for an import", source, MOST_LINES),
+                            Locale.ROOT, "%s has more than %,d lines, the maximum for an import", source, MAX_LINES),
                     "import only the part that lists the hosts of this cluster");
         }
         return text;
@@ -182,11 +182,11 @@ record ClusterImport(Host local) {
 
     /** Only the first mistakes, if there are many. */
     private static List<String> first(List<String> mistakes) {
-        if (mistakes.size() <= MOST_TOLD) {
+        if (mistakes.size() <= MAX_TOLD) {
             return mistakes;
         }
-        List<String> first = new ArrayList<>(mistakes.subList(0, MOST_TOLD));
-        first.add("and " + (mistakes.size() - MOST_TOLD) + " more that were skipped");
+        List<String> first = new ArrayList<>(mistakes.subList(0, MAX_TOLD));
+        first.add("and " + (mistakes.size() - MAX_TOLD) + " more that were skipped");
         return first;
     }
 

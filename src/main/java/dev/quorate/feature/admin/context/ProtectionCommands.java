@@ -27,7 +27,7 @@ import java.util.Optional;
 public record ProtectionCommands(Sessions sessions, ContextStore contexts, Protection protection)
         implements CommandGroup {
 
-    private static final Duration LONGEST = Duration.ofHours(8);
+    private static final Duration MAX_DURATION = Duration.ofHours(8);
     private static final Argument<Optional<String>> WHICH = Argument.optional(
             "name",
             ValueTypes.TEXT.named("name").completing(CompletionKind.CONTEXT),
@@ -122,7 +122,7 @@ public record ProtectionCommands(Sessions sessions, ContextStore contexts, Prote
 
     private static Duration aWhile(String word) throws BadValueException {
         Duration time = ValueTypes.DURATION.parse(word);
-        if (time.isNegative() || time.isZero() || time.compareTo(LONGEST) > 0) {
+        if (time.isNegative() || time.isZero() || time.compareTo(MAX_DURATION) > 0) {
             throw new BadValueException("must be more than 0 and at most 8h");
         }
         return time;

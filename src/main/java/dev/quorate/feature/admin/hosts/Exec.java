@@ -152,7 +152,7 @@ record Exec(Function<SshSettings, Host> connections, Invocation invocation) {
     private record ExecView(List<CommandResult> results, boolean differences) implements View {
 
         /** A comparison needs memory for each pair of lines. */
-        private static final int MOST_COMPARED_LINES = 3000;
+        private static final int MAX_COMPARED_LINES = 3000;
 
         /** What hosts are grouped by. */
         private record Written(String output, int status) {}
@@ -211,8 +211,8 @@ record Exec(Function<SshSettings, Host> connections, Invocation invocation) {
         }
 
         private static void difference(String usual, String other, LineSink out) {
-            if (Math.max(usual.lines().count(), other.lines().count()) > MOST_COMPARED_LINES) {
-                out.line("(output of more than " + MOST_COMPARED_LINES
+            if (Math.max(usual.lines().count(), other.lines().count()) > MAX_COMPARED_LINES) {
+                out.line("(output of more than " + MAX_COMPARED_LINES
                         + " lines is not compared; run the command without --diff)");
                 return;
             }

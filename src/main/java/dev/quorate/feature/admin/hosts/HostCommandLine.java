@@ -10,7 +10,7 @@ import java.util.List;
  */
 record HostCommandLine(List<String> words) {
 
-    private static final Duration LONGEST = Duration.ofHours(24);
+    private static final Duration MAX_DURATION = Duration.ofHours(24);
 
     HostCommandLine {
         words = List.copyOf(words);
@@ -26,7 +26,7 @@ record HostCommandLine(List<String> words) {
         ShellCommand command = onlyInspects()
                 ? ShellCommand.reads(whole.getFirst(), arguments)
                 : ShellCommand.changes(whole.getFirst(), arguments);
-        return command.within(LONGEST).called(toString());
+        return command.within(MAX_DURATION).called(toString());
     }
 
     @Override

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /** The journals of several hosts, merged by time. */
 record Journals(SshHosts connections, Invocation invocation, List<SshSettings> hosts) {
 
-    private static final Duration LONGEST = Duration.ofDays(30);
+    private static final Duration MAX_DURATION = Duration.ofDays(30);
 
     /**
      * Which entries to show.
@@ -54,7 +54,7 @@ record Journals(SshHosts connections, Invocation invocation, List<SshSettings> h
                     .orElseGet(this::wanted);
             List<Object> following =
                     Stream.concat(wanted.stream(), Stream.of("-f")).toList();
-            return JournalAccess.READ.reads(journalctl("export", following)).within(LONGEST);
+            return JournalAccess.READ.reads(journalctl("export", following)).within(MAX_DURATION);
         }
 
         private List<Object> wanted() {

@@ -63,10 +63,10 @@ final class PodLog {
         }
     }
 
-    private List<LogEntry> after(Instant time, int most) throws InterruptedException {
+    private List<LogEntry> after(Instant time, int max) throws InterruptedException {
         MemberRuntime.ServiceLog own = request.ownLogs().get(host.name());
         List<PodLogLine> lines =
-                own != null ? own.last(host, most) : new StaticPods(host).log(request.unit() + StaticPods.SUFFIX, most);
+                own != null ? own.last(host, max) : new StaticPods(host).log(request.unit() + StaticPods.SUFFIX, max);
         last = lines.stream()
                 .map(PodLogLine::time)
                 .max(Comparator.naturalOrder())

@@ -43,7 +43,7 @@ final class TargetSources {
     /** etcd's default name for a member. */
     private static final String NAMELESS = "default";
 
-    private static final long LONGEST = 1 << 20;
+    private static final long MAX_BYTES = 1 << 20;
 
     private final KnownMembers members;
     private final Stores stores;
@@ -186,10 +186,10 @@ final class TargetSources {
 
     private static String text(Path file) {
         try {
-            if (Files.size(file) > LONGEST) {
+            if (Files.size(file) > MAX_BYTES) {
                 throw OperatorException.of(
                         ExitCode.INVALID_INPUT,
-                        file + " is larger than " + (LONGEST >> 20) + " MiB, the maximum for a configuration");
+                        file + " is larger than " + (MAX_BYTES >> 20) + " MiB, the maximum for a configuration");
             }
             byte[] bytes = SmallFile.read(file);
             if (TextFile.lineWithNul(bytes).isPresent()) {

@@ -20,7 +20,7 @@ final class CompactHistory implements Step {
     static final String TITLE = "compact history";
 
     /** Time limit of the compaction, which takes long if there are many old revisions. */
-    private static final Duration LONGEST = Duration.ofHours(1);
+    private static final Duration TIMEOUT = Duration.ofHours(1);
 
     private final RunningCluster cluster;
     private final long keep;
@@ -65,7 +65,7 @@ final class CompactHistory implements Step {
     public void apply() throws InterruptedException {
         ClusterState state = cluster.probe();
         long revision = revision(state);
-        Timeouts timeouts = new Timeouts(cluster.settings().timeouts().dial(), LONGEST);
+        Timeouts timeouts = new Timeouts(cluster.settings().timeouts().dial(), TIMEOUT);
         try (EtcdClient longTimeoutClient =
                 cluster.clients().connect(cluster.settings().withTimeouts(timeouts))) {
             compact(longTimeoutClient, revision);

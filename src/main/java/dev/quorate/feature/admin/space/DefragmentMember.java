@@ -38,7 +38,7 @@ final class DefragmentMember implements Step {
     private static final String COMMAND = "defrag";
 
     /** Time limit for one member. It does not respond until it is done, which takes long for a large database. */
-    private static final Duration LONGEST = Duration.ofHours(6);
+    private static final Duration TIMEOUT = Duration.ofHours(6);
 
     private static final int LEADERS_TURN = 1;
 
@@ -181,7 +181,7 @@ final class DefragmentMember implements Step {
     }
 
     private void defragment(Endpoint endpoint) {
-        Timeouts timeouts = new Timeouts(cluster.settings().timeouts().dial(), LONGEST);
+        Timeouts timeouts = new Timeouts(cluster.settings().timeouts().dial(), TIMEOUT);
         try (EtcdClient longTimeoutClient =
                 cluster.clients().connect(cluster.settings().withTimeouts(timeouts))) {
             longTimeoutClient.maintenance().defragment(endpoint);

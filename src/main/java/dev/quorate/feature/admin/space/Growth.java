@@ -15,9 +15,9 @@ import java.util.Optional;
 record Growth(SizeLog.Entry since, SizeLog.Entry now) {
 
     /** Minimum time between the entries: a shorter one says little about the growth per day. */
-    private static final Duration SHORTEST = Duration.ofMinutes(10);
+    private static final Duration MIN_DURATION = Duration.ofMinutes(10);
 
-    private static final Duration LONGEST = Duration.ofDays(7);
+    private static final Duration MAX_DURATION = Duration.ofDays(7);
     private static final Duration DAY = Duration.ofDays(1);
 
     /** The growth within the last seven days; empty if the entries span less than ten minutes. */
@@ -27,10 +27,10 @@ record Growth(SizeLog.Entry since, SizeLog.Entry now) {
         }
         SizeLog.Entry last = entries.getLast();
         return entries.stream()
-                .filter(entry -> !entry.time().isBefore(last.time().minus(LONGEST)))
+                .filter(entry -> !entry.time().isBefore(last.time().minus(MAX_DURATION)))
                 .findFirst()
                 .map(first -> new Growth(first, last))
-                .filter(growth -> growth.span().compareTo(SHORTEST) >= 0);
+                .filter(growth -> growth.span().compareTo(MIN_DURATION) >= 0);
     }
 
     private Duration span() {

@@ -28,11 +28,11 @@ record KeyListView(List<KeyGroup> groups, Optional<KeyGroup> rest) implements Vi
             .size("estimated_bytes", KeyGroup::bytes)
             .headed("about");
 
-    /** The level below {@code prefix}, with at most {@code most} entries. */
-    static KeyListView of(Keys keys, Bytes prefix, int most) throws InterruptedException {
+    /** The level below {@code prefix}, with at most {@code max} entries. */
+    static KeyListView of(Keys keys, Bytes prefix, int max) throws InterruptedException {
         PrefixSizes sizes = PrefixSizes.of(keys, prefix);
-        List<KeyGroup> groups = sizes.below(prefix, most);
-        return new KeyListView(groups, groups.size() < most ? Optional.empty() : sizes.rest(prefix, groups.getLast()));
+        List<KeyGroup> groups = sizes.below(prefix, max);
+        return new KeyListView(groups, groups.size() < max ? Optional.empty() : sizes.rest(prefix, groups.getLast()));
     }
 
     @Override

@@ -33,7 +33,7 @@ final class KeyPartition {
 
     private static final int MANY = 250_000;
     private static final int WANTED_PARTS = 48;
-    private static final int MOST_PARTS = 2_000;
+    private static final int MAX_PARTS = 2_000;
     private static final int REQUESTS_AT_ONCE = 4;
     private static final Bytes OPEN_END = KeyRange.all().end();
 
@@ -70,7 +70,7 @@ final class KeyPartition {
         Deque<Part> open = new ArrayDeque<>(List.of(all));
         while (!open.isEmpty()) {
             Part part = open.removeFirst();
-            if (part.count() <= largest || parts.size() + open.size() >= MOST_PARTS) {
+            if (part.count() <= largest || parts.size() + open.size() >= MAX_PARTS) {
                 parts.put(part.first(), part);
             } else {
                 new ParallelWork(REQUESTS_AT_ONCE)

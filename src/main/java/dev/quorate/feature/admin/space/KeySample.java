@@ -26,9 +26,9 @@ import java.util.stream.Stream;
  * @param groups the largest groups by estimated size, largest first
  * @param rewritten the keys of the sample that were written most often since they were created
  * @param stored about what all current keys take in the database
- * @param mostHistory the group with the most old revisions, if one is known
+ * @param maxHistory the group with the most old revisions, if one is known
  */
-record KeySample(List<KeyGroup> groups, List<KeyValue> rewritten, long stored, Optional<KeyGroup> mostHistory) {
+record KeySample(List<KeyGroup> groups, List<KeyValue> rewritten, long stored, Optional<KeyGroup> maxHistory) {
 
     /** The sample if the keys cannot be read. */
     static final KeySample NONE = new KeySample(List.of(), List.of(), Long.MAX_VALUE, Optional.empty());
@@ -49,9 +49,9 @@ record KeySample(List<KeyGroup> groups, List<KeyValue> rewritten, long stored, O
         List<KeyGroup> busiest = largest.by(KeyGroup::rewritten);
         Optional<KeyGroup> deleted =
                 hasMuchHistory.test(largest.stored()) ? deletedIfReadable(keys, now) : Optional.empty();
-        Optional<KeyGroup> mostHistory =
+        Optional<KeyGroup> maxHistory =
                 Stream.concat(busiest.stream(), deleted.stream()).max(Comparator.comparingLong(KeyGroup::rewritten));
-        return new KeySample(groups, rewritten(now, busiest), largest.stored(), mostHistory);
+        return new KeySample(groups, rewritten(now, busiest), largest.stored(), maxHistory);
     }
 
     private static List<KeyValue> rewritten(PrefixSizes all, List<KeyGroup> groups) {
@@ -96,13 +96,13 @@ record KeySample(List<KeyGroup> groups, List<KeyValue> rewritten, long stored, O
                 RangeRequest.of(KeyRange.all()).withCountOnly(true).withSerializable(true);
         RangeResponse newest = keys.range(counting);
         OptionalLong fullest = OptionalLong.empty();
-        long most = newest.count();
+        long max = newest.count();
         try {
             for (long back = 1; back < newest.header().revision(); back *= 2) {
                 long revision = newest.header().revision() - back;
                 long count = keys.range(counting.withRevision(revision)).count();
-                fullest = count > most ? OptionalLong.of(revision) : fullest;
-                most = Math.max(most, count);
+                fullest = count > max ? OptionalLong.of(revision) : fullest;
+                max = Math.max(max, count);
             }
         } catch (OperatorException e) {
             if (e.failure().refusal() != Refusal.COMPACTED) {
@@ -119,8 +119,8 @@ record KeySample(List<KeyGroup> groups, List<KeyValue> rewritten, long stored, O
     private static final class LargestGroups {
 
         private static final int SHOWN = 5;
-        private static final int MOST_GROUPS = 50;
-        private static final int MOST_LEVELS = 5;
+        private static final int MAX_GROUPS = 50;
+        private static final int MAX_LEVELS = 5;
 
         /** Only a group with at least this share of the weight is split. */
         private static final double DOMINANT = 0.5;
@@ -137,7 +137,7 @@ record KeySample(List<KeyGroup> groups, List<KeyValue> rewritten, long stored, O
         /** The heaviest first. Those without weight are left out. */
         List<KeyGroup> by(ToLongFunction<KeyGroup> weight) {
             List<KeyGroup> groups = sorted(parts(Bytes.EMPTY), weight);
-            for (int level = 1; level < MOST_LEVELS && !groups.isEmpty(); level++) {
+            for (int level = 1; level < MAX_LEVELS && !groups.isEmpty(); level++) {
                 KeyGroup first = groups.getFirst();
                 if (!isDirectory(first) || weight.applyAsLong(first) < DOMINANT * sum(groups, weight)) {
                     break;
@@ -192,8 +192,8 @@ record KeySample(List<KeyGroup> groups, List<KeyValue> rewritten, long stored, O
         /** All keys below {@code base}, in groups. If there are too many groups, they are merged by their first letter. */
         private List<KeyGroup> parts(Bytes base) {
             return parts.computeIfAbsent(base, _ -> {
-                List<KeyGroup> groups = sizes.below(base, MOST_GROUPS);
-                return groups.size() < MOST_GROUPS ? groups : byLetter(base);
+                List<KeyGroup> groups = sizes.below(base, MAX_GROUPS);
+                return groups.size() < MAX_GROUPS ? groups : byLetter(base);
             });
         }
 
@@ -203,8 +203,8 @@ record KeySample(List<KeyGroup> groups, List<KeyValue> rewritten, long stored, O
             List<KeyGroup> groups = new ArrayList<>();
             for (KeyGroup letter : letters.subList(0, Math.min(SHOWN, letters.size()))) {
                 List<KeyGroup> within =
-                        letter.range().isSingle() ? List.of(letter) : sizes.below(base, letter, MOST_GROUPS);
-                groups.addAll(within.size() < MOST_GROUPS ? within : List.of(sizes.narrowed(letter)));
+                        letter.range().isSingle() ? List.of(letter) : sizes.below(base, letter, MAX_GROUPS);
+                groups.addAll(within.size() < MAX_GROUPS ? within : List.of(sizes.narrowed(letter)));
             }
             letters.stream().skip(SHOWN).forEach(groups::add);
             return groups;

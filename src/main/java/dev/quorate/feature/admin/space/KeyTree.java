@@ -18,7 +18,7 @@ import java.util.Set;
  */
 record KeyTree(List<Branch> branches) {
 
-    private static final int MOST_CHILDREN = 12;
+    private static final int MAX_CHILDREN = 12;
 
     /**
      * A group of keys in the tree.
@@ -40,19 +40,19 @@ record KeyTree(List<Branch> branches) {
 
     /**
      * @param deepest how many levels to open at most
-     * @param most maximum number of branches
+     * @param max maximum number of branches
      */
-    static KeyTree of(Keys keys, Bytes prefix, int deepest, int most) throws InterruptedException {
+    static KeyTree of(Keys keys, Bytes prefix, int deepest, int max) throws InterruptedException {
         PrefixSizes groups = PrefixSizes.of(keys, prefix);
         List<Branch> branches = new ArrayList<>();
         branches.add(new Branch(groups.group(KeyRange.prefix(prefix)), Bytes.EMPTY, 0, false));
         Set<Branch> visited = new HashSet<>();
         Optional<Branch> largest = largest(branches, visited, deepest);
-        while (largest.isPresent() && branches.size() + 1 < most) {
+        while (largest.isPresent() && branches.size() + 1 < max) {
             Branch branch = largest.get();
             visited.add(branch);
             Bytes base = branch.depth == 0 ? prefix : branch.group.prefix();
-            int room = Math.min(MOST_CHILDREN, most - branches.size() - 1);
+            int room = Math.min(MAX_CHILDREN, max - branches.size() - 1);
             branches.addAll(branches.indexOf(branch) + 1, children(groups, branch, base, room));
             largest = largest(branches, visited, deepest);
         }

@@ -42,7 +42,7 @@ record MemberSpace(String member, long size, long used, Optional<Long> quota) {
 
     /** Size as a percentage of the quota, if that is known. */
     Optional<Double> full() {
-        return quota.map(most -> 100.0 * size / most);
+        return quota.map(max -> 100.0 * size / max);
     }
 
     /** About how long defragmenting takes. */

@@ -19,21 +19,21 @@ record PrefixSizes(KeyPartition keys) {
     private static final int SMALL_VALUES_OF_GROUP = 100;
 
     private static final int SMALL_BYTES = 10_000;
-    private static final int MOST_AT_ONCE = 32;
+    private static final int MAX_AT_ONCE = 32;
 
     /** For the current keys that begin with {@code prefix}. */
     static PrefixSizes of(Keys keys, Bytes prefix) throws InterruptedException {
         return new PrefixSizes(KeyPartition.of(keys, KeyRange.prefix(prefix), 0));
     }
 
-    /** The first {@code most} groups below {@code base}, each up to a slash, in key order. */
-    List<KeyGroup> below(Bytes base, int most) {
-        return within(KeyRange.prefix(base), key -> range(key, base.length()), most);
+    /** The first {@code max} groups below {@code base}, each up to a slash, in key order. */
+    List<KeyGroup> below(Bytes base, int max) {
+        return within(KeyRange.prefix(base), key -> range(key, base.length()), max);
     }
 
     /** Like {@link #below}, for those keys below {@code base} that are in {@code part}. */
-    List<KeyGroup> below(Bytes base, KeyGroup part, int most) {
-        return within(part.range(), key -> range(key, base.length()), most);
+    List<KeyGroup> below(Bytes base, KeyGroup part, int max) {
+        return within(part.range(), key -> range(key, base.length()), max);
     }
 
     /** The keys below {@code base}, grouped by the byte after it. A slash at the beginning of a key does not count. */
@@ -48,12 +48,12 @@ record PrefixSizes(KeyPartition keys) {
     }
 
     /** Single keys that follow each other are read several at a time. */
-    private List<KeyGroup> within(KeyRange whole, Function<Bytes, KeyRange> rangeOf, int most) {
+    private List<KeyGroup> within(KeyRange whole, Function<Bytes, KeyRange> rangeOf, int max) {
         List<KeyGroup> groups = new ArrayList<>();
         KeyRange left = whole;
         int atOnce = 1;
-        while (groups.size() < most) {
-            List<KeyValue> next = keys.first(left, Math.min(atOnce, most - groups.size()), false);
+        while (groups.size() < max) {
+            List<KeyValue> next = keys.first(left, Math.min(atOnce, max - groups.size()), false);
             if (next.isEmpty()) {
                 break;
             }
@@ -62,7 +62,7 @@ record PrefixSizes(KeyPartition keys) {
                     .map(key -> KeyGroup.of(KeyRange.single(key.key()), 1, List.of(key)))
                     .toList();
             groups.addAll(singles);
-            atOnce = Math.min(MOST_AT_ONCE, singles.size() == next.size() ? 2 * atOnce : 1);
+            atOnce = Math.min(MAX_AT_ONCE, singles.size() == next.size() ? 2 * atOnce : 1);
             if (singles.size() < next.size()) {
                 groups.add(group(rangeOf.apply(next.get(singles.size()).key())));
             }
@@ -82,13 +82,13 @@ record PrefixSizes(KeyPartition keys) {
         }
         Bytes key = some.getFirst().key();
         int shared = group.prefix().length();
-        int longest = key.length();
-        while (shared < longest) {
-            int middle = (shared + longest + 1) / 2;
+        int maxLength = key.length();
+        while (shared < maxLength) {
+            int middle = (shared + maxLength + 1) / 2;
             if (keys.count(KeyRange.prefix(first(middle, key))) >= group.count()) {
                 shared = middle;
             } else {
-                longest = middle - 1;
+                maxLength = middle - 1;
             }
         }
         while (shared > group.prefix().length() && Character.isDigit(key.unsafeArray()[shared - 1])) {

@@ -62,7 +62,7 @@ record SpaceView(SpaceReport report, boolean atTerminal) implements View {
         report.historyBytes().ifPresent(bytes -> {
             fields.put("estimated_history_bytes", bytes);
             report.keys()
-                    .mostHistory()
+                    .maxHistory()
                     .ifPresent(
                             group -> fields.put("history_prefix", group.prefix().text()));
         });
@@ -105,7 +105,7 @@ record SpaceView(SpaceReport report, boolean atTerminal) implements View {
 
     private String history(long bytes) {
         String where = report.keys()
-                .mostHistory()
+                .maxHistory()
                 .map(group -> ", probably in " + Quoting.shown(group.prefix().unsafeArray()))
                 .orElse("");
         return "old revisions and deleted keys use about %s%s".formatted(ByteSize.text(bytes), where);

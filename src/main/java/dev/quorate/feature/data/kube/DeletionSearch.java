@@ -32,7 +32,7 @@ record DeletionSearch(EtcdClient client, KubeRegistry now, WantedObject wanted) 
     /** Longer than etcd waits to send past events: older releases report progress before them. */
     private static final Duration ASK_EVERY = Duration.ofMillis(250);
 
-    private static final int MOST_QUESTIONS = 80;
+    private static final int MAX_QUESTIONS = 80;
 
     /**
      * The last revision before its deletion began, within {@code revisions}. A namespace is marked first, then emptied, and
@@ -128,7 +128,7 @@ record DeletionSearch(EtcdClient client, KubeRegistry now, WantedObject wanted) 
 
     /** When there are no more events, etcd answers only if it is asked for its progress. */
     private static WatchResponse next(BlockingQueue<WatchResponse> answers, Watch watch) throws InterruptedException {
-        for (int asked = 0; asked < MOST_QUESTIONS; asked++) {
+        for (int asked = 0; asked < MAX_QUESTIONS; asked++) {
             WatchResponse answer = answers.poll(ASK_EVERY.toMillis(), TimeUnit.MILLISECONDS);
             if (answer != null) {
                 return answer;

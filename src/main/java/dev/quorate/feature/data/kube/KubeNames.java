@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 final class KubeNames {
 
     /** Limits the keys that one Tab reads. */
-    private static final int MOST = 5000;
+    private static final int MAX_COUNT = 5000;
 
     private KubeNames() {}
 
@@ -37,10 +37,10 @@ final class KubeNames {
                 .map(namespace -> namespace + "/" + words.getLast())
                 .orElse("");
         List<KubeRegistry.ObjectName> found =
-                registry.namesBelow(registry.resource(words.getFirst()).path() + "/" + within, MOST);
+                registry.namesBelow(registry.resource(words.getFirst()).path() + "/" + within, MAX_COUNT);
         String resource = typed.substring(0, typed.indexOf('/') + 1);
         return new NameQuery.Names(
-                found.stream().map(object -> resource + object.name()).toList(), found.size() < MOST);
+                found.stream().map(object -> resource + object.name()).toList(), found.size() < MAX_COUNT);
     }
 
     /** Those that have the resource or the object that the line names, or else all. */
@@ -48,19 +48,19 @@ final class KubeNames {
         KubeRegistry registry = registry(client, before);
         List<String> words = split(before.arguments().stream());
         if (words.isEmpty()) {
-            List<KubeRegistry.ObjectName> all = registry.namesBelow("namespaces/" + typed, MOST);
+            List<KubeRegistry.ObjectName> all = registry.namesBelow("namespaces/" + typed, MAX_COUNT);
             return new NameQuery.Names(
-                    all.stream().map(KubeRegistry.ObjectName::name).toList(), all.size() < MOST);
+                    all.stream().map(KubeRegistry.ObjectName::name).toList(), all.size() < MAX_COUNT);
         }
         List<KubeRegistry.ObjectName> found =
-                registry.namesBelow(registry.resource(words.getFirst()).path() + "/" + typed, MOST);
+                registry.namesBelow(registry.resource(words.getFirst()).path() + "/" + typed, MAX_COUNT);
         return new NameQuery.Names(
                 found.stream()
                         .filter(object -> words.size() == 1 || object.name().equals(words.getLast()))
                         .map(KubeRegistry.ObjectName::namespace)
                         .filter(namespace -> !namespace.isEmpty())
                         .toList(),
-                found.size() < MOST);
+                found.size() < MAX_COUNT);
     }
 
     /** {@code pods/web} and {@code pods web} are the same two words. */

@@ -70,9 +70,9 @@ record KubeRegistry(KeyReader keys, String prefix, long revision) {
         return keys.pages(request(range(path)));
     }
 
-    /** The names of the first {@code most} objects whose keys continue with {@code path}. No values are read. */
-    List<ObjectName> namesBelow(String path, int most) {
-        return keys.range(request(range(path)).withLimit(most).withKeysOnly(true)).stream()
+    /** The names of the first {@code max} objects whose keys continue with {@code path}. No values are read. */
+    List<ObjectName> namesBelow(String path, int max) {
+        return keys.range(request(range(path)).withLimit(max).withKeysOnly(true)).stream()
                 .map(this::nameOf)
                 .toList();
     }

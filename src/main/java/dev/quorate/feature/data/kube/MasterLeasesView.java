@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 /** The addresses that API servers have registered for the service {@code kubernetes}. */
 record MasterLeasesView(List<MasterLease> leases) implements TableView {
     /** An API server renews its key every 10 seconds, with a lease of 15. A much longer lease is not from an API server. */
-    private static final long LONGEST_TTL = 120;
+    private static final long MAX_TTL = 120;
 
     private static final RowLayout<MasterLease> COLUMNS = new RowLayout<MasterLease>()
             .text("address", MasterLease::address)
@@ -30,7 +30,7 @@ record MasterLeasesView(List<MasterLease> leases) implements TableView {
     /** @param ttl seconds left; negative if the lease has ended or there is none */
     record MasterLease(String address, KeyValue stored, long ttl) {
         boolean stale() {
-            return ttl < 0 || ttl > LONGEST_TTL;
+            return ttl < 0 || ttl > MAX_TTL;
         }
 
         String state() {

@@ -186,12 +186,12 @@ final class GetArguments {
                 values.get(MIN_MODIFY), values.get(MAX_MODIFY), values.get(MIN_CREATE), values.get(MAX_CREATE));
     }
 
-    private static void requireOrder(Values values, Flag<Long> least, Flag<Long> most) {
-        if (values.get(most) > 0 && values.get(least) > values.get(most)) {
+    private static void requireOrder(Values values, Flag<Long> min, Flag<Long> max) {
+        if (values.get(max) > 0 && values.get(min) > values.get(max)) {
             throw OperatorException.of(
                     ExitCode.BAD_FEATURE,
                     "--%s %d is larger than --%s %d"
-                            .formatted(least.name(), values.get(least), most.name(), values.get(most)),
+                            .formatted(min.name(), values.get(min), max.name(), values.get(max)),
                     "no revision is within these limits; swap the two values");
         }
     }

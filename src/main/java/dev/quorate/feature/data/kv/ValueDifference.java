@@ -10,10 +10,10 @@ import java.util.stream.Stream;
 final class ValueDifference {
 
     /** The comparison takes time and memory by the square of this. */
-    private static final int MOST_COMPARED = 1_000;
+    private static final int MAX_COMPARED = 1_000;
 
-    private static final int MOST_SHOWN = 40;
-    private static final int LONGEST_LINE = 200;
+    private static final int MAX_SHOWN = 40;
+    private static final int MAX_LINE_LENGTH = 200;
 
     private ValueDifference() {}
 
@@ -31,17 +31,17 @@ final class ValueDifference {
         }
         List<String> removed = old.subList(start, old.size() - end);
         List<String> added = fresh.subList(start, fresh.size() - end);
-        if (Math.max(removed.size(), added.size()) > MOST_COMPARED) {
+        if (Math.max(removed.size(), added.size()) > MAX_COMPARED) {
             return List.of("the changes are between line %d and line %d".formatted(start + 1, fresh.size() - end));
         }
         List<String> lines = TextDifference.of(joined(removed), joined(added)).stream()
-                .map(change -> Excerpt.of(change.text(), LONGEST_LINE))
+                .map(change -> Excerpt.of(change.text(), MAX_LINE_LENGTH))
                 .toList();
-        return lines.size() <= MOST_SHOWN
+        return lines.size() <= MAX_SHOWN
                 ? lines
                 : Stream.concat(
-                                lines.stream().limit(MOST_SHOWN),
-                                Stream.of("and " + (lines.size() - MOST_SHOWN) + " more changed lines"))
+                                lines.stream().limit(MAX_SHOWN),
+                                Stream.of("and " + (lines.size() - MAX_SHOWN) + " more changed lines"))
                         .toList();
     }
 

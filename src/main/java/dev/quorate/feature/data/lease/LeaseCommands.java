@@ -81,7 +81,7 @@ public record LeaseCommands(Connections connections, boolean asEtcdctl) implemen
         Leases.LeaseList all = leases().list();
         if (invocation.format() != OutputFormat.AUTO || asEtcdctl) {
             invocation.print(new LeaseListView(all));
-        } else if (all.ids().size() <= LeaseDetailsView.MOST_LEASES) {
+        } else if (all.ids().size() <= LeaseDetailsView.MAX_LEASES) {
             invocation.print(LeaseDetailsView.read(leases(), all));
         } else {
             invocation.print(new LeaseListView(all));

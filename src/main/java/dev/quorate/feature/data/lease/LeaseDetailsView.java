@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 record LeaseDetailsView(Leases.LeaseList leases, List<List<String>> rows) implements TableView {
 
     /** Each lease takes one request. */
-    static final int MOST_LEASES = 2_000;
+    static final int MAX_LEASES = 2_000;
 
     private static final int REQUESTS_AT_ONCE = 16;
     private static final int KEYS_SHOWN = 3;

@@ -11,19 +11,19 @@ import java.util.List;
 /** Collects operations for one transaction, up to a maximum number and size. etcd allows requests of 1.5 MiB by default. */
 final class Batch {
 
-    private static final int MOST_BYTES = 1 << 20;
+    private static final int MAX_BYTES = 1 << 20;
 
-    private final int mostOperations;
+    private final int maxOperations;
     private List<Operation> operations = new ArrayList<>();
     private long bytes;
 
-    Batch(int mostOperations) {
-        this.mostOperations = mostOperations;
+    Batch(int maxOperations) {
+        this.maxOperations = maxOperations;
     }
 
     /** Whether an operation of {@code size} bytes no longer fits. */
     boolean fullFor(long size) {
-        return operations.size() >= mostOperations || (!operations.isEmpty() && bytes + size > MOST_BYTES);
+        return operations.size() >= maxOperations || (!operations.isEmpty() && bytes + size > MAX_BYTES);
     }
 
     boolean isEmpty() {

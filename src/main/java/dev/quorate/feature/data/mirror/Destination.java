@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 public final class Destination {
 
     private static final Duration BETWEEN_ATTEMPTS = Duration.ofMillis(500);
-    private static final int MOST_ATTEMPTS = 600;
+    private static final int MAX_ATTEMPTS = 600;
     private static final List<String> PASSING =
             List.of("etcdserver: request timed out", "etcdserver: leader changed", "etcdserver: too many requests");
 
@@ -46,7 +46,7 @@ public final class Destination {
                 answered();
                 return;
             } catch (OperatorException e) {
-                if (!reached.get() || attempt == MOST_ATTEMPTS || !passes(e.failure())) {
+                if (!reached.get() || attempt == MAX_ATTEMPTS || !passes(e.failure())) {
                     throw e;
                 }
                 tell(e.failure());

@@ -23,16 +23,16 @@ sealed interface CheckResult {
      */
     record OfPerformance(int asked, Summary writes) implements CheckResult {
 
-        private static final double LEAST_SHARE = 0.9;
-        private static final double LONGEST_SECONDS = 0.5;
+        private static final double MIN_SHARE = 0.9;
+        private static final double MAX_SECONDS = 0.5;
         private static final double LARGEST_DEVIATION_SECONDS = 0.1;
 
         private boolean fast() {
-            return writes.rate() / asked > LEAST_SHARE;
+            return writes.rate() / asked > MIN_SHARE;
         }
 
         private boolean prompt() {
-            return writes.slowest() <= LONGEST_SECONDS;
+            return writes.slowest() <= MAX_SECONDS;
         }
 
         private boolean steady() {

@@ -11,14 +11,14 @@ import java.time.Duration;
 /** Connects with a longer command timeout, so that no request of a check fails because responses are slow under load. */
 public record LongTimeoutClient(Sessions sessions, Connections connections) {
 
-    private static final Duration LEAST = Duration.ofSeconds(30);
+    private static final Duration MIN_TIMEOUT = Duration.ofSeconds(30);
 
     /** The client of the current session, with a command timeout of at least 30 s, as etcdctl has for checks. */
     EtcdClient get() throws Exception {
         Session session = sessions.current();
         EtcdSettings etcd = session.etcd();
         Duration given = etcd.timeouts().command();
-        Duration command = given.compareTo(LEAST) > 0 ? given : LEAST;
+        Duration command = given.compareTo(MIN_TIMEOUT) > 0 ? given : MIN_TIMEOUT;
         EtcdSettings longTimeoutSettings =
                 etcd.withTimeouts(new Timeouts(etcd.timeouts().dial(), command));
         Session overlay = new Session(

@@ -26,7 +26,7 @@ record Writers(Keys keys, Bytes prefix, Size size, int clients, IntConsumer prog
     private static final long SECOND = 1_000_000_000L;
 
     /** A shorter pause would take longer than requested. It is left out, and the next write follows at once. */
-    private static final long SHORTEST_PAUSE = SECOND / 1000;
+    private static final long MIN_PAUSE = SECOND / 1000;
 
     private static final int BETWEEN_PROGRESS = 10;
     private static final String ACTIVITY = "write keys";
@@ -46,7 +46,7 @@ record Writers(Keys keys, Bytes prefix, Size size, int clients, IntConsumer prog
             while (due < end && System.nanoTime() < end) {
                 pauseUntil(due);
                 writes.begin(() -> write(latencies));
-                due = Math.max(due, System.nanoTime() - SHORTEST_PAUSE) + SECOND / rate;
+                due = Math.max(due, System.nanoTime() - MIN_PAUSE) + SECOND / rate;
                 meter.report(ACTIVITY, due - start, end - start);
                 ticks.tell(latencies);
             }
@@ -90,7 +90,7 @@ record Writers(Keys keys, Bytes prefix, Size size, int clients, IntConsumer prog
 
     private static void pauseUntil(long due) throws InterruptedException {
         long left = due - System.nanoTime();
-        if (left >= SHORTEST_PAUSE) {
+        if (left >= MIN_PAUSE) {
             Sleeper.real().sleep(Duration.ofNanos(left));
         }
     }

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 /** Says in a few lines what {@code doctor} has checked, what it has not checked, and what was muted. */
 final class CheckSummary {
 
-    private static final int MOST_IDS = 4;
+    private static final int MAX_IDS = 4;
 
     private CheckSummary() {}
 
@@ -57,7 +57,7 @@ final class CheckSummary {
             lines.add("Not checked%s: %s (%s)."
                     .formatted(
                             where.isEmpty() ? "" : " on " + where,
-                            checks.size() > MOST_IDS ? checks.size() + " checks" : String.join(", ", checks),
+                            checks.size() > MAX_IDS ? checks.size() + " checks" : String.join(", ", checks),
                             reason));
         });
         return lines;

@@ -63,8 +63,8 @@ final class MemberMonitor implements AutoCloseable {
 
     /** The second reading comes early, because rates need two. */
     private Duration metricsInterval(Duration chosen, int members) {
-        Duration shortest = METRICS_INTERVAL.multipliedBy(members > FEW_MEMBERS ? 2 : 1);
-        return history.hasRates() && chosen.compareTo(shortest) < 0 ? shortest : chosen;
+        Duration minDuration = METRICS_INTERVAL.multipliedBy(members > FEW_MEMBERS ? 2 : 1);
+        return history.hasRates() && chosen.compareTo(minDuration) < 0 ? minDuration : chosen;
     }
 
     Endpoint endpoint() {
@@ -113,7 +113,7 @@ final class MemberMonitor implements AutoCloseable {
         /** How soon a change of the interval takes effect. */
         private static final Duration GLANCE = Duration.ofSeconds(1);
 
-        private static final Duration LONGEST_AFTER_FAILURE = Duration.ofSeconds(10);
+        private static final Duration MAX_PAUSE_AFTER_FAILURE = Duration.ofSeconds(10);
         private static final int LATENCIES_KEPT = 10;
 
         private final Deque<Optional<Duration>> latencies = new ArrayDeque<>();
@@ -183,7 +183,7 @@ final class MemberMonitor implements AutoCloseable {
         private long next(long begin, long answered) {
             long length = interval.get().toNanos();
             if (last().flatMap(Reply::failure).isPresent()) {
-                length = Math.min(length, LONGEST_AFTER_FAILURE.toNanos());
+                length = Math.min(length, MAX_PAUSE_AFTER_FAILURE.toNanos());
             }
             return begin + ((answered - begin) / length + 1) * length;
         }

@@ -20,7 +20,7 @@ final class MemberTable {
     private static final int BAR_WIDTH = 10;
     private static final int NARROW_BAR_WIDTH = 4;
     private static final int NARROW = 100;
-    private static final int LONGEST_NAME = 24;
+    private static final int MAX_NAME_LENGTH = 24;
     private static final Set<TopColumn> AT_LEFT =
             EnumSet.of(TopColumn.NAME, TopColumn.ROLE, TopColumn.VERSION, TopColumn.LATENCY, TopColumn.DATABASE);
 
@@ -98,7 +98,7 @@ final class MemberTable {
     }
 
     private static String shortened(String name) {
-        return Excerpt.within(Visible.line(name), LONGEST_NAME);
+        return Excerpt.within(Visible.line(name), MAX_NAME_LENGTH);
     }
 
     /** The quota as a bar: what is in use, what a defragmentation would free, and what is left. */

@@ -12,7 +12,7 @@ import java.util.Optional;
 final class RevisionRate {
 
     private static final int QUERIES = 5;
-    private static final Duration SHORTEST = Duration.ofSeconds(1);
+    private static final Duration MIN_DURATION = Duration.ofSeconds(1);
 
     private final Deque<Point> points = new ArrayDeque<>();
 
@@ -25,7 +25,7 @@ final class RevisionRate {
      * @return revisions per second; empty if it is too early to say
      */
     Optional<Double> add(long revision, long nanoseconds, Duration interval) {
-        long step = Math.max(interval.toNanos(), SHORTEST.toNanos());
+        long step = Math.max(interval.toNanos(), MIN_DURATION.toNanos());
         points.addLast(new Point(revision, nanoseconds));
         while (points.size() > 2 && nanoseconds - points.getFirst().nanoseconds > QUERIES * step) {
             points.removeFirst();

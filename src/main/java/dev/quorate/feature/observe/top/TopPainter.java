@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 record TopPainter(ZoneId zone, int width, boolean unicode) {
 
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss");
-    private static final int MOST_JOBS = 4;
+    private static final int MAX_JOBS = 4;
     private static final String GAP = "  ";
 
     MemberTable table(ClusterReading reading, TopControls controls) {
@@ -33,13 +33,13 @@ record TopPainter(ZoneId zone, int width, boolean unicode) {
         }
         List<StyledLine> lines = new ArrayList<>(header(reading, controls));
         work.stream()
-                .limit(MOST_JOBS)
+                .limit(MAX_JOBS)
                 .flatMap(
                         line -> Folding.fold(Visible.line(line), width).stream().limit(2))
                 .map(StyledLine::of)
                 .forEach(lines::add);
-        if (work.size() > MOST_JOBS) {
-            lines.add(StyledLine.of("and " + (work.size() - MOST_JOBS) + " more"));
+        if (work.size() > MAX_JOBS) {
+            lines.add(StyledLine.of("and " + (work.size() - MAX_JOBS) + " more"));
         }
         lines.add(StyledLine.EMPTY);
         boolean all = controls.page() == TopControls.Page.MEMBERS;

@@ -49,9 +49,9 @@ record FullDatabase() implements Disaster {
     }
 
     private static void fill(RunningCluster etcd, DrillKeys keys) {
-        long most = quota(etcd) / DrillKeys.FILLER_BYTES + EXTRA_WRITES;
+        long max = quota(etcd) / DrillKeys.FILLER_BYTES + EXTRA_WRITES;
         try (EtcdClient client = etcd.connect()) {
-            for (long written = 0; written < most; written++) {
+            for (long written = 0; written < max; written++) {
                 if (isRefused(client, keys)) {
                     return;
                 }

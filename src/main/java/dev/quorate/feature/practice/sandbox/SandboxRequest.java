@@ -16,17 +16,17 @@ import java.util.Optional;
 record SandboxRequest(Optional<Integer> members, Optional<EtcdVersion> version) {
 
     private static final int USUAL_MEMBERS = 3;
-    private static final int MOST_MEMBERS = 9;
+    private static final int MAX_MEMBERS = 9;
 
     SandboxRequest {
         members.ifPresent(SandboxRequest::requirePossible);
     }
 
     private static void requirePossible(int count) {
-        if (count < 1 || count > MOST_MEMBERS) {
+        if (count < 1 || count > MAX_MEMBERS) {
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS,
-                    "a sandbox must have 1 to " + MOST_MEMBERS + " members, not " + count,
+                    "a sandbox must have 1 to " + MAX_MEMBERS + " members, not " + count,
                     "choose 3 or 5 for a typical cluster");
         }
     }

@@ -45,7 +45,7 @@ import java.util.Optional;
  */
 record EvidenceArchive(ClusterHosts hosts, Clock clock, Clock working) {
 
-    private static final Duration LONGEST = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     /** Fails if {@code file} exists: the evidence in it may be all that is left. */
     static void requireNew(Path file) {
@@ -80,7 +80,7 @@ record EvidenceArchive(ClusterHosts hosts, Clock clock, Clock working) {
         try (Hosts open = hosts.open(cluster.spec())) {
             List<NodeLayout> layouts = cluster.layouts(member -> new ReadOnlyHost(open.of(member)));
             try (var asked = HostAnswers.ask(layouts, working, MemberDiagnostics::of)) {
-                return asked.within(LONGEST);
+                return asked.within(TIMEOUT);
             }
         }
     }

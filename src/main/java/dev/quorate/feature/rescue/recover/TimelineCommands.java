@@ -32,7 +32,7 @@ public record TimelineCommands(StateDirectory home, Sessions sessions, Clock clo
             Flag.value("since", ValueTypes.DURATION, Duration.ofDays(1), "how far back to go, such as 2h or 7d");
 
     /** Keeps the memory of a timeline bounded. */
-    private static final int LONGEST_TIMELINE = 20_000;
+    private static final int MAX_TIMELINE_LENGTH = 20_000;
 
     @Override
     public List<CommandSpec> commands() {
@@ -51,7 +51,7 @@ public record TimelineCommands(StateDirectory home, Sessions sessions, Clock clo
         String cluster = invocation.get(ONE_CLUSTER).orElseGet(this::clusterInUse);
         Instant since = clock.instant().minus(invocation.get(PERIOD));
         AuditQuery query =
-                new AuditQuery(Optional.of(cluster), since, invocation.get(AuditFlags.ALL), LONGEST_TIMELINE);
+                new AuditQuery(Optional.of(cluster), since, invocation.get(AuditFlags.ALL), MAX_TIMELINE_LENGTH);
         List<AuditEntry> entries = query.on(file(invocation), invocation::note);
         if (entries.isEmpty()) {
             throw OperatorException.of(

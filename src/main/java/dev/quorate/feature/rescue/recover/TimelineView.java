@@ -90,14 +90,14 @@ record TimelineView(String cluster, List<AuditEntry> entries) implements View {
 
     /** A code span ends at a run of backticks as long as the one that opened it (CommonMark, section 6.1). */
     private static String code(String text) {
-        int longest = Pattern.compile("`+")
+        int maxLength = Pattern.compile("`+")
                 .matcher(text)
                 .results()
                 .mapToInt(run -> run.group().length())
                 .max()
                 .orElse(0);
-        String fence = "`".repeat(longest + 1);
-        String padding = longest > 0 ? " " : "";
+        String fence = "`".repeat(maxLength + 1);
+        String padding = maxLength > 0 ? " " : "";
         return fence + padding + Visible.line(text) + padding + fence;
     }
 }

@@ -67,11 +67,11 @@ public sealed interface TableFilter {
         }
     }
 
-    /** Keeps the first {@code most} rows. */
-    record Head(int most) implements TableFilter {
+    /** Keeps the first {@code max} rows. */
+    record Head(int max) implements TableFilter {
         @Override
         public Table apply(Table table) {
-            return Columns.withRows(table, () -> rows(table).limit(most).iterator());
+            return Columns.withRows(table, () -> rows(table).limit(max).iterator());
         }
     }
 

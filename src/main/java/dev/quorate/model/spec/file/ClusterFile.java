@@ -20,7 +20,7 @@ public final class ClusterFile {
     /** Its name in the directory of its cluster. */
     public static final String NAME = "cluster.yaml";
 
-    private static final long LONGEST = 4L << 20;
+    private static final long MAX_BYTES = 4L << 20;
 
     private ClusterFile() {}
 
@@ -31,10 +31,10 @@ public final class ClusterFile {
      */
     public static ClusterDocument read(Path file) {
         try {
-            if (Files.size(file) > LONGEST) {
+            if (Files.size(file) > MAX_BYTES) {
                 throw OperatorException.of(
                         ExitCode.INVALID_INPUT,
-                        file + " is larger than " + (LONGEST >> 20) + " MiB, the maximum for a cluster file",
+                        file + " is larger than " + (MAX_BYTES >> 20) + " MiB, the maximum for a cluster file",
                         "specify another file with --file");
             }
             return parse(file, FileText.of(SmallFile.read(file)));

@@ -337,10 +337,10 @@ final class Contradictions {
 
     private static boolean isNetwork(String text) {
         int slash = text.indexOf('/');
-        int most = text.indexOf(':') < 0 ? 32 : 128;
+        int max = text.indexOf(':') < 0 ? 32 : 128;
         boolean bits = slash < 0
                 || (text.substring(slash + 1).matches("\\d{1,3}")
-                        && Integer.parseInt(text.substring(slash + 1)) <= most);
+                        && Integer.parseInt(text.substring(slash + 1)) <= max);
         return bits && !new MemberAddress(slash < 0 ? text : text.substring(0, slash)).isName();
     }
 

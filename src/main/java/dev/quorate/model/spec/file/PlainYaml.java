@@ -37,7 +37,7 @@ public final class PlainYaml {
     private static final int DEEPEST = 64;
 
     /** More than any file written by people has. Without a limit, aliases that refer to each other could fill the memory. */
-    private static final int MOST_VALUES = 1_000_000;
+    private static final int MAX_VALUES = 1_000_000;
 
     private final String source;
     private int values;
@@ -108,7 +108,7 @@ public final class PlainYaml {
     }
 
     private Object value(Node node, int depth) {
-        if (++values > MOST_VALUES) {
+        if (++values > MAX_VALUES) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
                     source + " has more than a million values after its aliases are expanded",

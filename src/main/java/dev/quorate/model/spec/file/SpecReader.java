@@ -22,7 +22,7 @@ final class SpecReader {
     private static final String PRESENT = "present";
 
     /** Far more than any cluster needs. A file with more is not a cluster file, and would take long to read. */
-    private static final int MOST_MEMBERS = 100;
+    private static final int MAX_MEMBERS = 100;
 
     private static final List<String> USUAL_PACKAGES = List.of("etcd-server", "etcd-client");
 
@@ -81,14 +81,14 @@ final class SpecReader {
 
     private static List<NodeSpec> members(Section file, EtcdVersion version, ConfigurationSpec.Form form) {
         List<Section> sections = file.sections("members");
-        if (sections.size() > MOST_MEMBERS) {
+        if (sections.size() > MAX_MEMBERS) {
             file.fault(
                     "members",
                     "%d members are too many for an etcd cluster".formatted(sections.size()),
                     "use 3 or 5 members, because each write must wait for more than half of them");
         }
         List<NodeSpec> members = sections.stream()
-                .limit(MOST_MEMBERS)
+                .limit(MAX_MEMBERS)
                 .map(section -> member(section, version, form))
                 .toList();
         if (members.isEmpty() && !file.has("members")) {

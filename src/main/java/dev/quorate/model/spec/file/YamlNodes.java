@@ -22,14 +22,14 @@ final class YamlNodes {
     /** The only document in {@code text}; empty if there is none. Invalid YAML is reported as a fault. */
     static Optional<Node> compose(String text, Reading reading) {
         LoaderOptions options = new LoaderOptions();
-        int longest = options.getCodePointLimit();
-        if (text.codePointCount(0, text.length()) > longest) {
-            long line = text.substring(0, text.offsetByCodePoints(0, longest + 1))
+        int maxLength = options.getCodePointLimit();
+        if (text.codePointCount(0, text.length()) > maxLength) {
+            long line = text.substring(0, text.offsetByCodePoints(0, maxLength + 1))
                     .lines()
                     .count();
             reading.fault(
                     new Position(Math.toIntExact(line), 1),
-                    String.format(Locale.ROOT, "the YAML is longer than the maximum of %,d characters", longest),
+                    String.format(Locale.ROOT, "the YAML is longer than the maximum of %,d characters", maxLength),
                     "keep only the part that describes this cluster");
             return Optional.empty();
         }

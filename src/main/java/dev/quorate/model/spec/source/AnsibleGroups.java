@@ -25,7 +25,7 @@ final class AnsibleGroups {
 
     static final String ALL = "all";
 
-    private static final int MOST_HOSTS = 50_000;
+    private static final int MAX_HOSTS = 50_000;
     private static final int DEEPEST = 100;
 
     /** {@code host:22} or {@code [fd00::1]:22}. The colons of a range and of a bare IPv6 address begin no port. */
@@ -74,8 +74,8 @@ final class AnsibleGroups {
 
     /** Adds one host. Its name is taken literally, not as a pattern. */
     void literal(String group, String name, Map<String, String> variables) {
-        if (++listed > MOST_HOSTS) {
-            throw tooLarge(String.format(Locale.ROOT, "lists more than %,d hosts", MOST_HOSTS), group);
+        if (++listed > MAX_HOSTS) {
+            throw tooLarge(String.format(Locale.ROOT, "lists more than %,d hosts", MAX_HOSTS), group);
         }
         group(group).hosts.add(name);
         Host host = hosts.computeIfAbsent(name, _ -> new Host(new LinkedHashSet<>(), new LinkedHashMap<>()));

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 /** Reads members from a table with a header, whose columns can be in any order. */
 final class HeadedTable {
 
-    private static final int MOST_COLUMNS = 1_000;
+    private static final int MAX_COLUMNS = 1_000;
 
     /** A line that is drawn between rows, or a row without values. */
     private static final Pattern NO_ROW = Pattern.compile("[-+=:|,;\"\\s]*+");
@@ -51,7 +51,7 @@ final class HeadedTable {
 
     private static Optional<HeadedTable> of(String header) {
         TableCells form = TableCells.of(header);
-        if (form.starts().size() > MOST_COLUMNS) {
+        if (form.starts().size() > MAX_COLUMNS) {
             return Optional.empty();
         }
         return Optional.of(new HeadedTable(form, form.split(header))).filter(HeadedTable::isHeader);
@@ -63,7 +63,7 @@ final class HeadedTable {
 
     private boolean isHeader() {
         if (headings.size() < 2
-                || headings.size() > MOST_COLUMNS
+                || headings.size() > MAX_COLUMNS
                 || headings.stream().anyMatch(TableColumns::isIpAddress)) {
             return false;
         }

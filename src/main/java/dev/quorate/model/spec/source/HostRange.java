@@ -11,8 +11,8 @@ final class HostRange {
 
     private static final Pattern RANGE =
             Pattern.compile("\\[(?:(\\d{0,6}):(\\d{1,6})|([a-zA-Z]):([a-zA-Z]))(?::(\\d{1,4}))?]");
-    private static final int MOST = 1000;
-    private static final int LONGEST = 300;
+    private static final int MAX_COUNT = 1000;
+    private static final int MAX_LENGTH = 300;
 
     private HostRange() {}
 
@@ -23,7 +23,7 @@ final class HostRange {
         Matcher range = RANGE.matcher(text);
         while (range.find()) {
             List<String> values = values(range);
-            if (names.size() * values.size() > MOST || text.length() > LONGEST) {
+            if (names.size() * values.size() > MAX_COUNT || text.length() > MAX_LENGTH) {
                 return Optional.empty();
             }
             String before = text.substring(copied, range.start());
@@ -50,7 +50,7 @@ final class HostRange {
         int width = range.group(1).startsWith("0") ? range.group(1).length() : 1;
         int last = Integer.parseInt(range.group(2));
         for (int number = Integer.parseInt("0" + range.group(1));
-                number <= last && values.size() <= MOST;
+                number <= last && values.size() <= MAX_COUNT;
                 number += step) {
             String digits = String.valueOf(number);
             values.add("0".repeat(Math.max(0, width - digits.length())) + digits);

@@ -63,7 +63,7 @@ public final class HostTable {
             "proxyjump");
 
     /** How many lines are searched for a header. Those above it, such as a title, are ignored. */
-    private static final int MOST_ABOVE_HEADER = 50;
+    private static final int MAX_ABOVE_HEADER = 50;
 
     private HostTable() {}
 
@@ -73,7 +73,7 @@ public final class HostTable {
         List<String> dropped = new ArrayList<>();
         List<String> lines = TextFile.withoutInvisible(text).lines().toList();
         for (int index = 0; index < lines.size(); index++) {
-            boolean above = members.isEmpty() && index < MOST_ABOVE_HEADER;
+            boolean above = members.isEmpty() && index < MAX_ABOVE_HEADER;
             Optional<HeadedTable> table = above ? HeadedTable.under(lines.get(index)) : Optional.empty();
             if (table.isPresent() && !isMember(lines.get(index)) && !isHeaderOfHosts(lines, index)) {
                 Imported headed = table.get().read(lines, index);
@@ -95,7 +95,7 @@ public final class HostTable {
     /** Whether the line at {@code index} is a title that only looks like a header. */
     private static boolean hasHeaderBelow(List<String> lines, int index) {
         return lines.stream()
-                .limit(MOST_ABOVE_HEADER)
+                .limit(MAX_ABOVE_HEADER)
                 .skip(index + 1L)
                 .anyMatch(line -> HeadedTable.under(line).isPresent());
     }

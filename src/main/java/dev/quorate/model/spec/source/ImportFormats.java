@@ -15,9 +15,9 @@ import java.util.regex.Pattern;
 /** Recognizes the format of another tool's data and reads the members from it. */
 public final class ImportFormats {
 
-    private static final int MOST_ODD = 2;
-    private static final int MOST_ROWS = 50_000;
-    private static final int LONGEST_ROW = 100_000;
+    private static final int MAX_ODD = 2;
+    private static final int MAX_ROWS = 50_000;
+    private static final int MAX_ROW_LENGTH = 100_000;
     private static final String HINT = "use the output of hcloud server list -o json or ansible-inventory --list";
 
     private ImportFormats() {}
@@ -57,9 +57,9 @@ public final class ImportFormats {
     }
 
     private static Imported table(String source, String text) {
-        List<String> lines = text.lines().limit(MOST_ROWS + 1L).toList();
+        List<String> lines = text.lines().limit(MAX_ROWS + 1L).toList();
         for (int index = 0; index < lines.size(); index++) {
-            if (index == MOST_ROWS || lines.get(index).length() > LONGEST_ROW) {
+            if (index == MAX_ROWS || lines.get(index).length() > MAX_ROW_LENGTH) {
                 throw OperatorException.of(
                         ExitCode.INVALID_INPUT,
                         String.format(
@@ -67,8 +67,8 @@ public final class ImportFormats {
                                 "%s:%d: a table can have at most %,d lines, each of at most %,d characters",
                                 source,
                                 index + 1,
-                                MOST_ROWS,
-                                LONGEST_ROW),
+                                MAX_ROWS,
+                                MAX_ROW_LENGTH),
                         "import only the part that lists the hosts of this cluster, or select another format with --as");
             }
         }
@@ -81,7 +81,7 @@ public final class ImportFormats {
     private static Imported plausible(Imported table) {
         int rows = table.members().size();
         boolean numbers = table.members().stream().anyMatch(member -> !new MemberAddress(member.address()).isName());
-        boolean prose = table.mistakes().size() > MOST_ODD * rows
+        boolean prose = table.mistakes().size() > MAX_ODD * rows
                 || !numbers && !table.mistakes().isEmpty();
         return prose ? new Imported(List.of(), table.mistakes()) : table;
     }

@@ -32,7 +32,7 @@ final class TableColumns {
         }
     }
 
-    private static final int MOST_NAMED = 20;
+    private static final int MAX_NAMED = 20;
     private static final Pattern NO_VALUE = Pattern.compile("(?i)-+|n/a|<?none>?|null");
 
     private final List<String> headings;
@@ -165,8 +165,8 @@ final class TableColumns {
                 .mapToObj(this::shown)
                 .toList();
         if (!others.isEmpty()) {
-            notes.add("ignored columns: " + others.stream().limit(MOST_NAMED).collect(Collectors.joining(", "))
-                    + (others.size() > MOST_NAMED ? " and " + (others.size() - MOST_NAMED) + " more" : ""));
+            notes.add("ignored columns: " + others.stream().limit(MAX_NAMED).collect(Collectors.joining(", "))
+                    + (others.size() > MAX_NAMED ? " and " + (others.size() - MAX_NAMED) + " more" : ""));
         }
         if (kinds.get(columns.getOrDefault(Use.ADDRESS, 0)) == TableHeading.PUBLIC) {
             notes.add("Warning: etcd will listen on public addresses; to use private addresses, add a column"

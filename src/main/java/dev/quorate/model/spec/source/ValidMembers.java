@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 /** Keeps the imported members that can be members of a cluster, and reports why the others cannot. */
 final class ValidMembers {
 
-    private static final int LONGEST = 60;
+    private static final int MAX_LENGTH = 60;
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,252}");
     private static final Pattern HOST = Pattern.compile("[A-Za-z0-9:][A-Za-z0-9_.:%-]*");
     private static final Pattern MASKED = Pattern.compile("([0-9A-Fa-f:.]{2,45})/(\\d{1,3})");
@@ -113,6 +113,6 @@ final class ValidMembers {
     }
 
     static String shortened(String text) {
-        return Excerpt.of(text, LONGEST);
+        return Excerpt.of(text, MAX_LENGTH);
     }
 }

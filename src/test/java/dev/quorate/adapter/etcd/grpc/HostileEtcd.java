@@ -133,8 +133,8 @@ final class HostileEtcd implements AutoCloseable {
     private synchronized Plan plan(@Nullable MethodDescriptor<?, ?> method) {
         int delay = random.nextInt(12) == 0 ? random.nextInt(400) : 0;
         Status end = end();
-        int most = method != null && method.getType() == MethodDescriptor.MethodType.SERVER_STREAMING ? 20 : 2;
-        int count = random.nextInt(5) == 0 ? random.nextInt(most) : 1;
+        int max = method != null && method.getType() == MethodDescriptor.MethodType.SERVER_STREAMING ? 20 : 2;
+        int count = random.nextInt(5) == 0 ? random.nextInt(max) : 1;
         byte[][] answers = new byte[count][];
         for (int index = 0; index < count; index++) {
             answers[index] = answer(method);

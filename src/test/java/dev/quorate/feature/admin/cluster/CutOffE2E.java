@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("hosts")
 class CutOffE2E {
 
-    private static final int MOST_RUNS = 60;
+    private static final int MAX_RUNS = 60;
     private static final Set<String> STEPS = Set.of(
             "install binaries",
             "create user",
@@ -76,7 +76,7 @@ class CutOffE2E {
         int runs = 0;
         while (!runsThrough(version, new Cutting(steps), cutAfter)) {
             runs++;
-            assertThat(runs).as("runs that were cut off").isLessThan(MOST_RUNS);
+            assertThat(runs).as("runs that were cut off").isLessThan(MAX_RUNS);
         }
         return cutAfter;
     }

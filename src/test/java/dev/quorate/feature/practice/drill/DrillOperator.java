@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
  */
 final class DrillOperator {
 
-    private static final int MOST_REPAIRS = 3;
+    private static final int MAX_REPAIRS = 3;
     private static final String UPGRADE = "upgrade-stopped";
     private static final String PASSWORD = "a new password";
     private static final Set<String> FROM_SNAPSHOT = Set.of("all-lost", "snapshot-damaged");
@@ -256,7 +256,7 @@ final class DrillOperator {
         List<String> typed = new ArrayList<>();
         Result assessment = attempt("recover -w json");
         do {
-            assertThat(typed).as("repairs before %s", assessment).hasSizeLessThan(MOST_REPAIRS);
+            assertThat(typed).as("repairs before %s", assessment).hasSizeLessThan(MAX_REPAIRS);
             JsonNode found = json(assessment.output());
             stated.add(StatedLoss.ofAdvice(advice(found)));
             typed.add(recommended(found));

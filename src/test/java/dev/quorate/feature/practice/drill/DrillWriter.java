@@ -18,7 +18,7 @@ import java.util.concurrent.locks.LockSupport;
 /** Writes new keys through each member, before, during and after a disaster, and records which were acknowledged. */
 final class DrillWriter implements AutoCloseable {
 
-    private static final int MOST = 10_000;
+    private static final int MAX_COUNT = 10_000;
 
     private final String prefix = "/written/" + UUID.randomUUID() + "/";
     private final Queue<Write> acknowledged = new ConcurrentLinkedQueue<>();
@@ -44,7 +44,7 @@ final class DrillWriter implements AutoCloseable {
     private void write(String member, EtcdSettings settings) {
         try (IndependentClient client = new IndependentClient(settings)) {
             boolean first = true;
-            for (int number = 0; number < MOST && !ended; number++) {
+            for (int number = 0; number < MAX_COUNT && !ended; number++) {
                 if (put(client, member, prefix + member + "/" + number + ";") && first) {
                     first = false;
                     writing.countDown();

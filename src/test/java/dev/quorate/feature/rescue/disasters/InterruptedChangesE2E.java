@@ -34,10 +34,10 @@ class InterruptedChangesE2E {
     private static final String UPGRADE = "cluster upgrade 3.6.16 --soak 0s --yes --debug";
     private static final String ROTATE = "pki rotate-ca --soak 0s --yes --debug";
     private static final Pattern DONE = Pattern.compile("(?m)^\\[ *\\d+%] ([a-z ]+) on .*: done");
-    private static final int MOST_RUNS = 40;
+    private static final int MAX_RUNS = 40;
 
     /** Long enough for SSH to give the connection up. */
-    private static final Duration LONGEST_CUT = Duration.ofSeconds(25);
+    private static final Duration MAX_CUT_TIME = Duration.ofSeconds(25);
 
     @TempDir
     private Path home;
@@ -95,7 +95,7 @@ class InterruptedChangesE2E {
         interrupted.clear();
         try (WriteLoad load = new WriteLoad(cluster.client(), 1)) {
             for (int runs = 1; !attempt.completes(line); runs++) {
-                assertThat(runs).as("runs, interrupted after %s", interrupted).isLessThan(MOST_RUNS);
+                assertThat(runs).as("runs, interrupted after %s", interrupted).isLessThan(MAX_RUNS);
             }
             WriteLoad.Figures figures = load.end();
             System.out.printf("%s, interrupted %d times: %s%n", line, interrupted.size(), figures);
@@ -153,7 +153,7 @@ class InterruptedChangesE2E {
         Program.Running console = cluster.console().noting(cutting).start(line.split(" "));
         while (!console.thread().join(Duration.ofMillis(100)) || cut.get() != null) {
             if (cut.get() != null) {
-                console.thread().join(LONGEST_CUT);
+                console.thread().join(MAX_CUT_TIME);
                 cluster.hosts().mend(cut.get());
                 cut.set(null);
             }

@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
  */
 final class Operator {
 
-    private static final int MOST_ROUNDS = 16;
+    private static final int MAX_ROUNDS = 16;
     private static final Duration WHEN_ASKED_TO_WAIT = Duration.ofSeconds(8);
     private static final Pattern NEW_HOST = Pattern.compile("(etcd\\d)(=| --host )ADDRESS");
 
@@ -58,7 +58,7 @@ final class Operator {
 
     /** Returns whether the cluster is healthy in the end. If not, the rest is up to a person. */
     boolean rescue() throws IOException, InterruptedException {
-        for (int round = 0; round < MOST_ROUNDS; round++) {
+        for (int round = 0; round < MAX_ROUNDS; round++) {
             Report said = diagnose(round == 0);
             if (said.healthy()) {
                 rules.judgeHealthy("recover");

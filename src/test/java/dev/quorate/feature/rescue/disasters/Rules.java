@@ -32,7 +32,7 @@ import org.awaitility.core.ConditionTimeoutException;
  */
 final class Rules {
 
-    private static final int MOST_LINES = 3;
+    private static final int MAX_LINES = 3;
 
     /** A busy machine makes single calls time out. */
     private static final int TRIES = 4;
@@ -94,7 +94,7 @@ final class Rules {
 
     void beforeLine(String line) throws IOException, InterruptedException {
         require(1, Collections.frequency(lines, line) < 2, "'%s' is advised for the third time".formatted(line));
-        if (lines.size() >= MOST_LINES) {
+        if (lines.size() >= MAX_LINES) {
             Map<String, Write> written = writeEverywhere();
             require(1, !written.isEmpty(), "no write works after " + lines);
             requireOneCluster(1, written, "after " + lines);

@@ -31,7 +31,7 @@ import org.opentest4j.TestAbortedException;
 final class Seeds implements AutoCloseable {
 
     private static final Path TRANSCRIPTS = Path.of("target", "disasters");
-    private static final Duration LONGEST = Duration.ofMinutes(15);
+    private static final Duration MAX_DURATION = Duration.ofMinutes(15);
 
     /** Makes the site for a scenario. */
     @FunctionalInterface
@@ -74,7 +74,7 @@ final class Seeds implements AutoCloseable {
             });
             tests.add(DynamicTest.dynamicTest("seed " + seed, () -> {
                 try {
-                    run.get(LONGEST.toSeconds(), TimeUnit.SECONDS);
+                    run.get(MAX_DURATION.toSeconds(), TimeUnit.SECONDS);
                 } catch (ExecutionException e) {
                     throw e.getCause();
                 } finally {

@@ -8,7 +8,7 @@ import dev.quorate.model.spec.ClusterSpec;
 /** Checks the number of members. */
 final class MemberCount implements Check<ClusterSpec> {
 
-    private static final int MOST = 7;
+    private static final int MAX_COUNT = 7;
     private static final String SUMS = "; to compare cluster sizes, run 'quorum table'";
 
     @Override
@@ -29,7 +29,7 @@ final class MemberCount implements Check<ClusterSpec> {
         } else if (count % 2 == 0) {
             findings.warning("members", even(votes), "use " + (count - 1) + " or " + (count + 1) + " members" + SUMS);
         }
-        if (count > MOST) {
+        if (count > MAX_COUNT) {
             findings.warning(
                     "members",
                     "with " + count + " members, each write must wait for " + votes.needed() + " of them",

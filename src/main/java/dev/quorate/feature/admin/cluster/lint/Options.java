@@ -11,10 +11,10 @@ import java.util.Map;
 final class Options implements Check<ClusterSpec> {
 
     private static final String PATH = "configuration.options.";
-    private static final long MOST_QUOTA = 8L << 30;
+    private static final long MAX_QUOTA = 8L << 30;
     private static final int USUAL_HEARTBEAT = 100;
     private static final int USUAL_ELECTION = 1000;
-    private static final int LONGEST_ELECTION = 50_000;
+    private static final int MAX_ELECTION_MILLIS = 50_000;
 
     @Override
     public void check(ClusterSpec spec, Findings findings) {
@@ -60,7 +60,7 @@ final class Options implements Check<ClusterSpec> {
     }
 
     private static void quota(Setting setting, String value, Findings findings) {
-        if (setting == Setting.QUOTA_BACKEND_BYTES && Long.parseLong(value) > MOST_QUOTA) {
+        if (setting == Setting.QUOTA_BACKEND_BYTES && Long.parseLong(value) > MAX_QUOTA) {
             findings.warning(
                     PATH + setting.flag(),
                     "a database larger than 8 GiB is slow to transfer, defragment and restore",
@@ -79,7 +79,7 @@ final class Options implements Check<ClusterSpec> {
                             + ", so etcd will refuse to start",
                     "use an election timeout of ten times the heartbeat interval");
         }
-        if (election > LONGEST_ELECTION) {
+        if (election > MAX_ELECTION_MILLIS) {
             findings.blocker(
                     PATH + Setting.ELECTION_TIMEOUT.flag(),
                     "election-timeout " + election + " is greater than 50000, so etcd will refuse to start",

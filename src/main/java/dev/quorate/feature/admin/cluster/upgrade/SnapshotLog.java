@@ -31,7 +31,7 @@ final class SnapshotLog implements Step {
     private static final int AT_ONCE = 64;
     private static final int ENTRIES_PER_CHECK = 2_000;
     /** Maximum number of log entries to add. It is more than the default {@code snapshot-count} of any etcd version. */
-    private static final int MOST = 120_000;
+    private static final int MAX_ENTRIES = 120_000;
 
     private final RunningCluster cluster;
     private final EtcdVersion version;
@@ -70,7 +70,7 @@ final class SnapshotLog implements Step {
     public void apply() throws InterruptedException {
         try (EtcdClient client = cluster.connect()) {
             Map<Endpoint, Long> before = snapshots(client);
-            for (int entries = 0; entries < MOST; entries += ENTRIES_PER_CHECK) {
+            for (int entries = 0; entries < MAX_ENTRIES; entries += ENTRIES_PER_CHECK) {
                 new ParallelWork(AT_ONCE)
                         .all(
                                 Collections.nCopies(ENTRIES_PER_CHECK, client),
@@ -85,7 +85,7 @@ final class SnapshotLog implements Step {
         }
         throw OperatorException.of(
                 ExitCode.ERROR,
-                "members did not write a raft snapshot within %d log entries".formatted(MOST),
+                "members did not write a raft snapshot within %d log entries".formatted(MAX_ENTRIES),
                 "change snapshot-count to 10000 in the cluster file, and run 'cluster up' first");
     }
 

@@ -7,7 +7,7 @@ import java.io.Reader;
 /** Fails if one entry of a file is too long. Otherwise a missing quote would make the parser read the rest of the file into memory. */
 final class EntryLimitReader extends Reader {
 
-    private static final int LONGEST_ENTRY = 32 << 20;
+    private static final int MAX_ENTRY_BYTES = 32 << 20;
 
     private final Reader text;
     private int length;
@@ -21,14 +21,14 @@ final class EntryLimitReader extends Reader {
     }
 
     @Override
-    public int read(char[] buffer, int offset, int most) throws IOException {
+    public int read(char[] buffer, int offset, int max) throws IOException {
         if (Thread.currentThread().isInterrupted()) {
             throw new Interruption();
         }
-        if (length > LONGEST_ENTRY) {
-            throw new IOException("an entry is longer than " + (LONGEST_ENTRY >> 20) + " MiB");
+        if (length > MAX_ENTRY_BYTES) {
+            throw new IOException("an entry is longer than " + (MAX_ENTRY_BYTES >> 20) + " MiB");
         }
-        int read = text.read(buffer, offset, most);
+        int read = text.read(buffer, offset, max);
         length += read;
         return read;
     }

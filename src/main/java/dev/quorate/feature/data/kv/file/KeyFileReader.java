@@ -28,7 +28,7 @@ final class KeyFileReader {
 
     private static final String EXAMPLE = "write one entry for each key, as kv export does: \"/app/limit\": \"100\"";
     private static final int LOOKAHEAD = 4096;
-    private static final int LONGEST_SHOWN = 80;
+    private static final int MAX_SHOWN_LENGTH = 80;
 
     private final String source;
     private final JsonParser parser;
@@ -250,7 +250,7 @@ final class KeyFileReader {
     }
 
     static String shown(Bytes key) {
-        return Excerpt.of(Quoting.of(key.unsafeArray()), LONGEST_SHOWN);
+        return Excerpt.of(Quoting.of(key.unsafeArray()), MAX_SHOWN_LENGTH);
     }
 
     private OperatorException invalid(String what, String hint) {

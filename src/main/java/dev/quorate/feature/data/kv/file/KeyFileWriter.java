@@ -17,7 +17,7 @@ import java.util.Base64;
 final class KeyFileWriter {
 
     /** YAML allows 1024 characters for a key that is not introduced by a question mark. */
-    private static final int LONGEST_SIMPLE_KEY = 1000;
+    private static final int MAX_SIMPLE_KEY_LENGTH = 1000;
 
     private static final Base64.Encoder BASE64_LINES = Base64.getMimeEncoder(76, new byte[] {'\n'});
 
@@ -67,7 +67,7 @@ final class KeyFileWriter {
 
     private static String yaml(KeyValue key) {
         String name = YamlText.word(name(key.key()));
-        String start = name.length() > LONGEST_SIMPLE_KEY ? "? " + name + "\n:" : name + ":";
+        String start = name.length() > MAX_SIMPLE_KEY_LENGTH ? "? " + name + "\n:" : name + ":";
         if (!HexDump.isBinary(key.value().unsafeArray())) {
             return start + " " + YamlText.minimal(key.value().text(), 2) + "\n";
         }

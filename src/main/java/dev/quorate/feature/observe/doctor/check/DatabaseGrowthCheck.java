@@ -12,7 +12,7 @@ import java.util.Optional;
 final class DatabaseGrowthCheck implements DoctorCheck {
 
     private static final Duration OUTLOOK = Duration.ofHours(4);
-    private static final Duration SHORTEST_TREND = Duration.ofMinutes(10);
+    private static final Duration MIN_TREND = Duration.ofMinutes(10);
 
     @Override
     public void check(ExaminedCluster cluster, Findings findings) {
@@ -37,7 +37,7 @@ final class DatabaseGrowthCheck implements DoctorCheck {
     private static Optional<Double> recordedGrowth(ExaminedCluster cluster, double size) {
         return cluster.data().sizes().stream()
                 .filter(entry -> entry.time().isAfter(cluster.time().minus(OUTLOOK)))
-                .filter(entry -> entry.time().isBefore(cluster.time().minus(SHORTEST_TREND)))
+                .filter(entry -> entry.time().isBefore(cluster.time().minus(MIN_TREND)))
                 .findFirst()
                 .map(entry -> (size - entry.inUse())
                         / Duration.between(entry.time(), cluster.time()).toSeconds());

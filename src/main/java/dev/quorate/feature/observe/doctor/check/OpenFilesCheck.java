@@ -15,12 +15,12 @@ final class OpenFilesCheck implements DoctorCheck {
         for (MemberReadings member : cluster.members()) {
             member.metrics().ifPresent(period -> {
                 double open = period.after().value("process_open_fds").orElse(0.0);
-                double most = period.after().value("process_max_fds").orElse(Double.MAX_VALUE);
-                if (open > OPEN_FILES * most) {
+                double max = period.after().value("process_max_fds").orElse(Double.MAX_VALUE);
+                if (open > OPEN_FILES * max) {
                     findings.warning(
                             member.name(),
                             String.format(
-                                    Locale.ROOT, "the member has %.0f open files, and its limit is %.0f", open, most),
+                                    Locale.ROOT, "the member has %.0f open files, and its limit is %.0f", open, max),
                             "increase LimitNOFILE in the systemd unit, or find the clients that never disconnect");
                 }
             });

@@ -56,8 +56,8 @@ class KeyFileTest {
         return out.toByteArray();
     }
 
-    private static String text(Random random, int least) {
-        return random.ints(random.nextInt(least, 6), 0, PIECES.size())
+    private static String text(Random random, int min) {
+        return random.ints(random.nextInt(min, 6), 0, PIECES.size())
                 .mapToObj(PIECES::get)
                 .collect(Collectors.joining());
     }

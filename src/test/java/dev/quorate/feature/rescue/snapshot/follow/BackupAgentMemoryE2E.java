@@ -44,7 +44,7 @@ class BackupAgentMemoryE2E {
                     }
                 });
 
-                assertThat(follower.mostMemory()).isLessThan(200_000_000);
+                assertThat(follower.maxMemory()).isLessThan(200_000_000);
                 assertThat(follower.stop()).doesNotContain("warning");
             }
         }

@@ -36,7 +36,7 @@ final class BackupAgentProcess implements AutoCloseable {
     }
 
     /** The most memory that it has had, in bytes. */
-    long mostMemory() throws IOException {
+    long maxMemory() throws IOException {
         String status = Files.readString(Path.of("/proc/" + process.pid() + "/status"));
         return 1024 * Long.parseLong(status.replaceFirst("(?s).*VmHWM:\\s*(\\d+).*", "$1"));
     }

@@ -72,7 +72,7 @@ class TotalLossIT {
                     .pollInterval(Duration.ofMillis(500))
                     .until(() -> revision(etcd) > first + 10_000);
             long perSecond = (revision(etcd) - first) * 1_000_000_000 / (System.nanoTime() - start);
-            long memory = follower.mostMemory();
+            long memory = follower.maxMemory();
 
             follower.kill();
             etcd.servers().parallelStream().forEach(EtcdServer::kill);
