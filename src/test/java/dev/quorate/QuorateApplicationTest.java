@@ -40,15 +40,16 @@ class QuorateApplicationTest {
 
     @Test
     void keepsTheFaultOfAThreadInTheBackgroundOffTheScreen() throws IOException {
-        Streams usual = streams.streams();
-        OutputStream failing = new FilterOutputStream(usual.out()) {
+        Streams standard = streams.streams();
+        OutputStream failing = new FilterOutputStream(standard.out()) {
             @Override
             public void flush() throws IOException {
                 failInTheBackground();
                 super.flush();
             }
         };
-        Streams spoilt = new Streams(usual.in(), failing, usual.error(), usual.surface(), usual.questions());
+        Streams spoilt =
+                new Streams(standard.in(), failing, standard.error(), standard.surface(), standard.questions());
         Map<String, String> environment = Map.of("QUORATE_HOME", home.toString());
 
         int status = QuorateApplication.run(new ProgramStart(List.of("version"), environment, spoilt, false));

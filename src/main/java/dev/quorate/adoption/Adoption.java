@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 public record Adoption(ClusterSpec spec, List<String> remarks, boolean complete) {
 
     /** The token that etcd uses if none is set. */
-    public static final String USUAL_TOKEN = "etcd-cluster";
+    public static final String DEFAULT_TOKEN = "etcd-cluster";
 
     public Adoption {
         remarks = List.copyOf(remarks);
@@ -59,7 +59,7 @@ public record Adoption(ClusterSpec spec, List<String> remarks, boolean complete)
         FoundMember first = members.getFirst();
         return new ClusterSpec(
                 name,
-                first.setting(Setting.INITIAL_CLUSTER_TOKEN).orElse(USUAL_TOKEN),
+                first.setting(Setting.INITIAL_CLUSTER_TOKEN).orElse(DEFAULT_TOKEN),
                 certificates.named(),
                 etcd(members, version),
                 new FoundConfiguration(members).spec(),

@@ -147,7 +147,7 @@ record ContainerAdopter(Function<NodeSpec, Host> hosts, Optional<String> wanted,
                 .withToken(first.container()
                         .settings()
                         .get(Setting.INITIAL_CLUSTER_TOKEN)
-                        .orElse(Adoption.USUAL_TOKEN))
+                        .orElse(Adoption.DEFAULT_TOKEN))
                 .withEtcd(EtcdSpec.DEFAULT.withVersion(version).withSource(new EtcdSpec.Source.Present()))
                 .withConfiguration(first.configuration())
                 .withService(ServiceSpec.CONTAINERS)

@@ -79,10 +79,10 @@ record FoundConfiguration(List<FoundMember> members) {
         FoundUnit unit = first().unit();
         Optional<Path> environment = unit.parsed().environmentFiles().stream().findFirst();
         return switch (form) {
-            case YAML -> unit.yamlFile().orElse(form.usualFile());
-            case ENVIRONMENT -> unit.variablesFile().or(() -> environment).orElse(form.usualFile());
-            case VARIABLES -> environment.orElse(form.usualFile());
-            case FLAGS -> form.usualFile();
+            case YAML -> unit.yamlFile().orElse(form.defaultFile());
+            case ENVIRONMENT -> unit.variablesFile().or(() -> environment).orElse(form.defaultFile());
+            case VARIABLES -> environment.orElse(form.defaultFile());
+            case FLAGS -> form.defaultFile();
         };
     }
 

@@ -165,8 +165,8 @@ record FoundContainer(NodeSpec reached, MemberContainer container, boolean besid
                 .withOverrides(new MemberOverrides(
                         options,
                         Set.of(),
-                        MemberCertificate.USUAL,
-                        MemberOverrides.Files.USUAL,
+                        MemberCertificate.DEFAULT,
+                        MemberOverrides.Files.DEFAULT,
                         Optional.of(service),
                         true));
     }
@@ -253,19 +253,19 @@ record FoundContainer(NodeSpec reached, MemberContainer container, boolean besid
 
     /** What all members have in common. Their URLs and paths are in their own options. */
     ConfigurationSpec configuration() {
-        ConfigurationSpec usual = ConfigurationSpec.DEFAULT;
+        ConfigurationSpec defaults = ConfigurationSpec.DEFAULT;
         return new ConfigurationSpec(
                 ConfigurationSpec.Form.FLAGS,
-                usual.file(),
-                usual.dataDirectory(),
-                usual.ports(),
+                defaults.file(),
+                defaults.dataDirectory(),
+                defaults.ports(),
                 new ConfigurationSpec.Listening(
                         ConfigurationSpec.Reach.EVERYWHERE,
                         ConfigurationSpec.Reach.EVERYWHERE,
                         true,
                         "http",
                         List.of()),
-                usual.advertising(),
+                defaults.advertising(),
                 new ConfigurationSpec.TlsSpec(
                         tls(PortSettings.CLIENTS, Setting.LISTEN_CLIENT_URLS),
                         tls(PortSettings.PEERS, Setting.LISTEN_PEER_URLS),

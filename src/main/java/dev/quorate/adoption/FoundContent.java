@@ -114,7 +114,7 @@ public record FoundContent(NodeLayout layout) {
     private Map<Setting, Object> comparable(NodeSettings settings) {
         Map<Setting, Object> comparable = new TreeMap<>();
         settings.values().forEach((setting, value) -> comparable.put(setting, setting.meaning(value)));
-        comparable.putIfAbsent(Setting.INITIAL_CLUSTER_TOKEN, Adoption.USUAL_TOKEN);
+        comparable.putIfAbsent(Setting.INITIAL_CLUSTER_TOKEN, Adoption.DEFAULT_TOKEN);
         comparable.putIfAbsent(Setting.NAME, "default");
         comparable.remove(Setting.INITIAL_CLUSTER_STATE);
         if (layout.joined()) {

@@ -67,7 +67,7 @@ record FoundHost(
     }
 
     /** The usual paths of the key of the CA in {@code certificate}: {@code ca.key} and {@code ca-key.pem} in the same directory. */
-    static List<Path> usualKeysOf(Path certificate) {
+    static List<Path> defaultKeysOf(Path certificate) {
         String stem = String.valueOf(certificate.getFileName()).replaceFirst("\\.[^.]*$", "");
         return List.of(certificate.resolveSibling(stem + ".key"), certificate.resolveSibling(stem + "-key.pem"));
     }

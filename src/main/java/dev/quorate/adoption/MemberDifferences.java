@@ -86,12 +86,12 @@ record MemberDifferences(List<FoundMember> members) {
                     .allMatch(file -> derived.path(file).equals(found.path(file)));
             sameSubject &= ownSubject(spec, member, found, port).isEmpty();
         }
-        Role usual = Role.of(profile);
-        Role files = sameFiles ? role : usual;
+        Role defaults = Role.of(profile);
+        Role files = sameFiles ? role : defaults;
         return new Role(
                 sameSubject
                         ? role.template()
-                        : role.template().withSubject(usual.template().subject()),
+                        : role.template().withSubject(defaults.template().subject()),
                 files.nodeCertificate(),
                 files.nodeKey());
     }
@@ -157,14 +157,14 @@ record MemberDifferences(List<FoundMember> members) {
     }
 
     private static MemberOverrides.Files files(ClusterSpec shared, FoundMember found) {
-        ConfigurationSpec usual = shared.configuration();
+        ConfigurationSpec defaults = shared.configuration();
         ConfigurationSpec own = new FoundConfiguration(List.of(found)).spec();
-        boolean sameForm = own.form() == usual.form();
+        boolean sameForm = own.form() == defaults.form();
         return new MemberOverrides.Files(
                 sameForm ? Optional.empty() : Optional.of(own.form()),
                 Optional.of(own.file())
                         .filter(file -> !file.equals(
-                                sameForm ? usual.file() : own.form().usualFile())),
+                                sameForm ? defaults.file() : own.form().defaultFile())),
                 found.unit()
                         .program()
                         .map(Path::getParent)

@@ -150,7 +150,7 @@ record MemberInspector(Host host, EtcdVersion version) {
         List<Path> keys = Stream.concat(
                         paths(unit, settings, List.of(Setting.KEY_FILE, Setting.PEER_KEY_FILE)),
                         paths(unit, settings, List.of(Setting.TRUSTED_CA_FILE, Setting.PEER_TRUSTED_CA_FILE))
-                                .flatMap(authority -> FoundHost.usualKeysOf(authority).stream()))
+                                .flatMap(authority -> FoundHost.defaultKeysOf(authority).stream()))
                 .distinct()
                 .toList();
         Path directory = unit.program().map(Path::getParent).orElse(Path.of("/usr/bin"));

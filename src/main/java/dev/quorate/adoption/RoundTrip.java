@@ -111,7 +111,7 @@ record RoundTrip(List<FoundMember> members, List<Host> hosts) {
     private String importAdvice(ClusterAuthority authority) {
         Path certificate = authority.nodeFile();
         for (FoundMember found : members) {
-            for (Path key : FoundHost.usualKeysOf(certificate)) {
+            for (Path key : FoundHost.defaultKeysOf(certificate)) {
                 if (found.host().keys().containsKey(key)) {
                     return "to renew certificates later, copy the %s from %s (%s and %s) and run '%s'"
                             .formatted(

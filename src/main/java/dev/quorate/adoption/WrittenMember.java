@@ -224,7 +224,7 @@ record WrittenMember(LocalMemberFiles localFiles, Path file, Optional<Path> unit
             return FoundUnit.of(own ? ServiceSpec.DEFAULT.name() : stem(unit.get()), localFiles.unit(unit.get()), name);
         }
         boolean options = settings.form() == ConfigurationForm.YAML_FILE;
-        Path place = (options ? Form.YAML : Form.ENVIRONMENT).usualFile();
+        Path place = (options ? Form.YAML : Form.ENVIRONMENT).defaultFile();
         List<String> command = new ArrayList<>(List.of("/usr/local/bin/etcd"));
         if (options) {
             command.addAll(List.of("--config-file", place.toString()));

@@ -94,7 +94,7 @@ public final class SharedServices implements AutoCloseable {
         this.clients = clients.through(tunnels);
         this.connections = new Lazy<>(() -> new Connections(
                 sessions(), settings -> this.clients.connect(settings, new RecordedRetirements(home())), passwords));
-        this.sshHosts = new Lazy<>(() -> new SshHosts(questions, environment, SshLimits.USUAL));
+        this.sshHosts = new Lazy<>(() -> new SshHosts(questions, environment, SshLimits.DEFAULT));
     }
 
     private StateDirectory makeHome() {

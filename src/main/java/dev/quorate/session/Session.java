@@ -44,8 +44,8 @@ public record Session(
             boolean pager,
             boolean expand,
             SecretRule secrets) {
-        public static final Options DEFAULT =
-                new Options(OutputFormat.AUTO, Compat.AUTO, false, false, false, false, true, false, SecretRule.USUAL);
+        public static final Options DEFAULT = new Options(
+                OutputFormat.AUTO, Compat.AUTO, false, false, false, false, true, false, SecretRule.DEFAULT);
     }
 
     /** A session without a record of where its settings came from. */

@@ -132,7 +132,7 @@ public enum SettingName {
             "secret-words",
             Part.CONSOLE,
             ValueTypes.TEXT.named("words"),
-            SecretRule.USUAL_WORDS,
+            SecretRule.COMMON_WORDS,
             "comma-separated words; if a key contains one of them, its value is not saved in the history"),
     PAGER(
             "pager",

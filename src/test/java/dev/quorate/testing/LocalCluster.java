@@ -94,15 +94,15 @@ public final class LocalCluster implements AutoCloseable {
 
     /** Half of etcd's usual election timeout. The heartbeat stays as it is, because more of them would cost CPU time. */
     private static ConfigurationSpec quickElections() {
-        ConfigurationSpec usual = ConfigurationSpec.DEFAULT;
+        ConfigurationSpec defaults = ConfigurationSpec.DEFAULT;
         return new ConfigurationSpec(
-                usual.form(),
-                usual.file(),
-                usual.dataDirectory(),
-                usual.ports(),
-                usual.listening(),
-                usual.advertising(),
-                usual.tls(),
+                defaults.form(),
+                defaults.file(),
+                defaults.dataDirectory(),
+                defaults.ports(),
+                defaults.listening(),
+                defaults.advertising(),
+                defaults.tls(),
                 Map.of(Setting.ELECTION_TIMEOUT, "500"));
     }
 

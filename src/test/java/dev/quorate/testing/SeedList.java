@@ -9,9 +9,9 @@ public final class SeedList {
 
     private SeedList() {}
 
-    /** The seeds that {@code -Dseed} names, or else {@code usual}. */
-    public static List<Long> chosen(String usual) {
-        return parse(System.getProperty("seed", usual));
+    /** The seeds that {@code -Dseed} names, or else {@code standard}. */
+    public static List<Long> chosen(String standard) {
+        return parse(System.getProperty("seed", standard));
     }
 
     public static List<Long> parse(String seeds) {

@@ -25,7 +25,7 @@ public record ShellCommand(List<String> words, Access access, byte[] input, Dura
         CHANGES
     }
 
-    private static final Duration USUAL_LIMIT = Duration.ofSeconds(60);
+    private static final Duration DEFAULT_LIMIT = Duration.ofSeconds(60);
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_@%+=:,./-]+");
 
     public ShellCommand {
@@ -37,12 +37,13 @@ public record ShellCommand(List<String> words, Access access, byte[] input, Dura
 
     /** A command that only reads. */
     public static ShellCommand reads(String program, Object... arguments) {
-        return new ShellCommand(words(program, arguments), Access.READS, new byte[0], USUAL_LIMIT, Optional.empty());
+        return new ShellCommand(words(program, arguments), Access.READS, new byte[0], DEFAULT_LIMIT, Optional.empty());
     }
 
     /** A command that changes its host. */
     public static ShellCommand changes(String program, Object... arguments) {
-        return new ShellCommand(words(program, arguments), Access.CHANGES, new byte[0], USUAL_LIMIT, Optional.empty());
+        return new ShellCommand(
+                words(program, arguments), Access.CHANGES, new byte[0], DEFAULT_LIMIT, Optional.empty());
     }
 
     public ShellCommand withInput(byte[] newInput) {

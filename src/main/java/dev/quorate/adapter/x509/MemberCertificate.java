@@ -9,7 +9,7 @@ import java.util.Optional;
  * @param peerSubject of the peer certificate, if the member has a separate one
  */
 public record MemberCertificate(Optional<Subject> subject, Optional<Subject> peerSubject, Optional<KeyType> keyType) {
-    public static final MemberCertificate USUAL =
+    public static final MemberCertificate DEFAULT =
             new MemberCertificate(Optional.empty(), Optional.empty(), Optional.empty());
 
     CertificateTemplate applyTo(CertificateTemplate template, CertificateProfile profile) {

@@ -21,7 +21,7 @@ public record MemberNames(
     }
 
     public MemberNames(String name, List<AlternativeName> names, List<AlternativeName> publicNames) {
-        this(name, names, publicNames, MemberCertificate.USUAL);
+        this(name, names, publicNames, MemberCertificate.DEFAULT);
     }
 
     /**

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 final class PointFinder {
 
     /** A backup agent that works knows every second that it has all changes. */
-    private static final Duration USUAL_DOUBT = Duration.ofSeconds(3);
+    private static final Duration DEFAULT_DOUBT = Duration.ofSeconds(3);
 
     private final SeriesReader reader;
     private final Series series;
@@ -55,7 +55,7 @@ final class PointFinder {
             int later = series.last(file -> file.after() <= revision);
             index = later > index ? later : -1;
         }
-        boolean exact = next.isPresent() ? known.plus(USUAL_DOUBT).isAfter(time) : !known.isBefore(time);
+        boolean exact = next.isPresent() ? known.plus(DEFAULT_DOUBT).isAfter(time) : !known.isBefore(time);
         RestorePoint point = point(exact ? time : known);
         return exact || next.isEmpty()
                 ? point

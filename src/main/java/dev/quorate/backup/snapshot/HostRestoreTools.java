@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  */
 public final class HostRestoreTools {
 
-    private static final List<Path> USUAL = List.of(Path.of("/usr/local/bin"), Path.of("/usr/bin"));
+    private static final List<Path> DEFAULT = List.of(Path.of("/usr/local/bin"), Path.of("/usr/bin"));
 
     private final EtcdBinaries binaries;
 
@@ -80,7 +80,7 @@ public final class HostRestoreTools {
     }
 
     private static Optional<RestoreTool> installed(Node node) throws InterruptedException {
-        for (Path directory : Stream.concat(Stream.of(node.program().etcd().resolveSibling("")), USUAL.stream())
+        for (Path directory : Stream.concat(Stream.of(node.program().etcd().resolveSibling("")), DEFAULT.stream())
                 .distinct()
                 .toList()) {
             Optional<RestoreTool> tool =

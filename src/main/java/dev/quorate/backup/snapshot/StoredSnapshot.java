@@ -29,7 +29,7 @@ public record StoredSnapshot(Path file, Instant saved, long size, Optional<Snaps
             Comparator.comparing(StoredSnapshot::saved).reversed().thenComparing(StoredSnapshot::name);
 
     /** Names that etcd, k3s, RKE2 and their users give to snapshots. */
-    private static final Pattern USUAL_NAME = Pattern.compile("(?i)\\.db\\.|snap|etcd|on-demand");
+    private static final Pattern COMMON_NAME = Pattern.compile("(?i)\\.db\\.|snap|etcd|on-demand");
 
     /** Whether a file may be a snapshot, by its length or its name. A change file of a continuous backup may have that length by chance. */
     static boolean mayBeSnapshot(String name, long size) {
@@ -46,7 +46,7 @@ public record StoredSnapshot(Path file, Instant saved, long size, Optional<Snaps
     boolean isListed() {
         return TrailingDigest.within(size)
                 || manifest.isPresent()
-                || USUAL_NAME.matcher(name()).find();
+                || COMMON_NAME.matcher(name()).find();
     }
 
     /** A file on this machine. */

@@ -45,8 +45,8 @@ public record RootCertificate(PkiStore store, PassphraseSource passphrases, Path
         void make(EtcdClient client) throws InterruptedException;
     }
 
-    /** Connects as {@code usual} says, but with a new certificate for root. */
-    public void use(EtcdClientFactory clients, EtcdSettings usual, Requests requests) throws InterruptedException {
+    /** Connects as {@code defaults} says, but with a new certificate for root. */
+    public void use(EtcdClientFactory clients, EtcdSettings defaults, Requests requests) throws InterruptedException {
         KeyedCertificate issued = store.authority(passphrases)
                 .issue(CertificateRequest.of(USER, CertificateProfile.CLIENT, List.of())
                         .withValidity(VALID));
@@ -54,7 +54,7 @@ public record RootCertificate(PkiStore store, PassphraseSource passphrases, Path
                 store.authorityChain().sent().stream().map(Certificate::pem).collect(Collectors.joining());
         try {
             AtomicFile.write(file, issued.certificate().pem() + chain + issued.keyPem(KeyEncoding.PKCS8));
-            try (EtcdClient client = clients.connect(applyTo(usual))) {
+            try (EtcdClient client = clients.connect(applyTo(defaults))) {
                 requests.make(client);
             } finally {
                 Files.deleteIfExists(file);
@@ -64,8 +64,8 @@ public record RootCertificate(PkiStore store, PassphraseSource passphrases, Path
         }
     }
 
-    private EtcdSettings applyTo(EtcdSettings usual) {
-        var tls = new EtcdSettings.Tls(usual.tls().caCertificate(), Optional.of(file), Optional.of(file), false);
-        return new EtcdSettings(usual.endpoints(), tls, Optional.empty(), usual.timeouts(), usual.keepAlive());
+    private EtcdSettings applyTo(EtcdSettings defaults) {
+        var tls = new EtcdSettings.Tls(defaults.tls().caCertificate(), Optional.of(file), Optional.of(file), false);
+        return new EtcdSettings(defaults.endpoints(), tls, Optional.empty(), defaults.timeouts(), defaults.keepAlive());
     }
 }

@@ -22,37 +22,37 @@ public final class DatabaseWait {
         long bytes() throws InterruptedException;
     }
 
-    private final Polling usual;
+    private final Polling standard;
     private final Size size;
     private Duration added = Duration.ZERO;
 
-    private DatabaseWait(Polling usual, Size size) {
-        this.usual = usual;
+    private DatabaseWait(Polling standard, Size size) {
+        this.standard = standard;
         this.size = size;
     }
 
     /** For members that start: etcd reads every revision to build its index. */
-    public static DatabaseWait toLoad(List<Node> nodes, Polling usual) {
-        return new DatabaseWait(usual, () -> largestDatabase(nodes));
+    public static DatabaseWait toLoad(List<Node> nodes, Polling standard) {
+        return new DatabaseWait(standard, () -> largestDatabase(nodes));
     }
 
     /** For a new member, which receives the database of the cluster that {@code client} is connected to, and then loads it. */
-    public static DatabaseWait toReceive(EtcdClient client, Polling usual) {
-        return new DatabaseWait(usual, () -> 2 * leadersDatabase(client));
+    public static DatabaseWait toReceive(EtcdClient client, Polling standard) {
+        return new DatabaseWait(standard, () -> 2 * leadersDatabase(client));
     }
 
     /** Whether {@code condition} held in time. */
     public boolean until(Polling.Condition condition) throws InterruptedException {
-        if (usual.until(condition)) {
+        if (standard.until(condition)) {
             return true;
         }
         added = DataTime.of(size.bytes());
-        return added.isPositive() && new Polling(usual.pause(), added, usual.interval()).until(condition);
+        return added.isPositive() && new Polling(standard.pause(), added, standard.interval()).until(condition);
     }
 
     /** The timeout that {@link #until} has used. */
     public Duration limit() {
-        return usual.limit().plus(added);
+        return standard.limit().plus(added);
     }
 
     private static long largestDatabase(List<Node> nodes) throws InterruptedException {

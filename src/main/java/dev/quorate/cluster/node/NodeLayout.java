@@ -64,7 +64,7 @@ public record NodeLayout(
 
     private static final int GROUP_READS = 0640;
 
-    private static final List<Path> USUAL_CONFIGURATIONS = Stream.of(
+    private static final List<Path> COMMON_CONFIGURATIONS = Stream.of(
                     "/etc/etcd/etcd.conf",
                     "/etc/etcd/etcd.yaml",
                     "/etc/etcd/etcd.conf.yml",
@@ -220,7 +220,7 @@ public record NodeLayout(
             return OtherForms.NONE;
         }
         return new OtherForms(
-                USUAL_CONFIGURATIONS.stream()
+                COMMON_CONFIGURATIONS.stream()
                         .filter(file -> !file.equals(configuration().file()) || form() == Form.FLAGS)
                         .toList(),
                 mark);

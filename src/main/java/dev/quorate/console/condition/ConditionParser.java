@@ -48,7 +48,7 @@ final class ConditionParser {
         ConditionParser parser = new ConditionParser(words);
         Condition condition = parser.either();
         if (parser.next == words.size()) {
-            return new TimedCondition(condition, TimedCondition.USUAL);
+            return new TimedCondition(condition, TimedCondition.DEFAULT);
         }
         Duration limit = parser.duration();
         if (parser.next < words.size()) {
@@ -68,7 +68,7 @@ final class ConditionParser {
         Word word = words.get(next);
         if (word.isOpen()) {
             next++;
-            return TimedCondition.USUAL;
+            return TimedCondition.DEFAULT;
         }
         try {
             Duration limit = ValueTypes.DURATION.parse(word.text());

@@ -10,5 +10,5 @@ import java.time.Duration;
 record TimedCondition(Condition condition, Duration limit) {
 
     /** The limit if none is given. */
-    static final Duration USUAL = Duration.ofMinutes(1);
+    static final Duration DEFAULT = Duration.ofMinutes(1);
 }

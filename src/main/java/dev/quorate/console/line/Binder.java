@@ -50,15 +50,15 @@ public final class Binder {
 
     /** Like {@link #bind}, for a line whose result a person reads. Flags of {@code get}, or a format, leave {@code ls} as it is. */
     public ParsedCommand bindAtTerminal(SourceText line) throws BindException {
-        ParsedCommand usual = bind(line);
+        ParsedCommand standard = bind(line);
         Optional<SourceText> other = LegacySpellings.atTerminal(line);
-        if (other.isEmpty() || usual.settings().find(SettingName.WRITE_OUT).isPresent()) {
-            return usual;
+        if (other.isEmpty() || standard.settings().find(SettingName.WRITE_OUT).isPresent()) {
+            return standard;
         }
         try {
-            return usual.command().words().equals("help") ? usual : bindAsSpelled(other.get());
+            return standard.command().words().equals("help") ? standard : bindAsSpelled(other.get());
         } catch (BindException _) {
-            return usual;
+            return standard;
         }
     }
 

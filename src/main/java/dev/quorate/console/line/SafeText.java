@@ -26,7 +26,7 @@ public record SafeText(CommandCatalog catalog) {
 
     /** {@code line} without secrets, and with each value replaced by its length. */
     public String withoutValues(SourceText line) {
-        Map<Word, String> shown = new SecretWords(catalog, SecretRule.USUAL, true).of(line);
+        Map<Word, String> shown = new SecretWords(catalog, SecretRule.DEFAULT, true).of(line);
         List<String> words = new ArrayList<>();
         for (Word word : line.words()) {
             String length = SecretWords.length(word.text());
@@ -42,7 +42,8 @@ public record SafeText(CommandCatalog catalog) {
         words.add(part.operator().text());
         for (Word word : part.words()) {
             boolean shell = part.kind() == LinePart.Kind.SHELL;
-            words.add(shell ? new SecretWords(catalog, SecretRule.USUAL, true).ofShell(word) : Quoting.of(word.text()));
+            words.add(
+                    shell ? new SecretWords(catalog, SecretRule.DEFAULT, true).ofShell(word) : Quoting.of(word.text()));
         }
         return String.join(" ", words);
     }

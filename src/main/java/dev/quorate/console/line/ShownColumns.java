@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class ShownColumns {
 
     /** The columns of common tables, so that they are known before the command has run. */
-    private static final Map<String, String> USUAL = Map.of(
+    private static final Map<String, String> DEFAULT = Map.of(
             "member list", "id status name peer-addrs client-addrs is-learner",
             "endpoint status",
                     "endpoint id version db-size is-leader is-learner raft-term raft-index raft-applied-index errors",
@@ -33,7 +33,8 @@ public final class ShownColumns {
     /** Empty if {@code command} has shown no table yet, and is not a common one. */
     public List<String> of(CommandSpec command) {
         return Optional.ofNullable(byCommand.get(command.words()))
-                .or(() -> Optional.ofNullable(USUAL.get(command.words())).map(usual -> List.of(usual.split(" "))))
+                .or(() ->
+                        Optional.ofNullable(DEFAULT.get(command.words())).map(standard -> List.of(standard.split(" "))))
                 .orElse(List.of());
     }
 }

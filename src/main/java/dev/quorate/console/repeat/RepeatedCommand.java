@@ -61,7 +61,7 @@ record RepeatedCommand(ParsedCommand parsed, String text, CommandExecutor execut
     /** {@code words} as one would type them, without secrets. */
     static String shown(Binder binder, List<String> words) {
         String typed = words.stream().map(Quoting::of).collect(Collectors.joining(" "));
-        return new SafeText(binder.catalog()).of(typed, SecretRule.USUAL);
+        return new SafeText(binder.catalog()).of(typed, SecretRule.DEFAULT);
     }
 
     /**

@@ -15,13 +15,13 @@ import org.jline.utils.InfoCmp.Capability;
 final class Editor {
 
     private final Terminal terminal;
-    private final Attributes usual;
+    private final Attributes defaults;
     private final EditorProgram program;
 
     /** Must be created before the terminal is set up for the console, because the editor needs the original attributes. */
     Editor(Terminal terminal, Map<String, String> environment) {
         this.terminal = terminal;
-        this.usual = terminal.getAttributes();
+        this.defaults = terminal.getAttributes();
         this.program = EditorProgram.in(environment);
     }
 
@@ -42,7 +42,7 @@ final class Editor {
         Attributes editing = terminal.getAttributes();
         terminal.puts(Capability.keypad_local);
         terminal.flush();
-        terminal.setAttributes(usual);
+        terminal.setAttributes(defaults);
         try (var _ = Terminals.ignoringCtrlC()) {
             return program.edit(file);
         } catch (InterruptedException e) {

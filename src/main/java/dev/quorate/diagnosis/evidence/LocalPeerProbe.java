@@ -57,13 +57,13 @@ public record LocalPeerProbe(EtcdClient client, Duration timeout) {
      * list at once. That port is known only if the member uses etcd's default ports.
      */
     private Map<Endpoint, String> listedAtPeerPort() throws InterruptedException {
-        List<Endpoint> usual = client.endpoints().stream()
+        List<Endpoint> standard = client.endpoints().stream()
                 .filter(endpoint ->
                         endpoint.fault().isEmpty() && endpoint.socket().isEmpty())
                 .filter(endpoint -> endpoint.port() == CLIENT_PORT)
                 .toList();
         Map<Endpoint, String> members = new LinkedHashMap<>();
-        for (Reply<Map<Endpoint, String>> reply : EndpointQuery.ask(usual, timeout, this::listedAt)) {
+        for (Reply<Map<Endpoint, String>> reply : EndpointQuery.ask(standard, timeout, this::listedAt)) {
             reply.value().ifPresent(members::putAll);
         }
         return members;

@@ -115,14 +115,15 @@ final class RecordRules {
                 : "'%s' was run %s ago, and the problem is still there".formatted(step.command(), age);
     }
 
-    private static List<Advice> instead(ClusterEvidence evidence, List<Advice> usual, FailedRepair failed) {
-        if (failed.outcome() != FailedRepair.Outcome.FAILED && usual.getFirst().action() == Action.RECOVER_SPACE) {
+    private static List<Advice> instead(ClusterEvidence evidence, List<Advice> standard, FailedRepair failed) {
+        if (failed.outcome() != FailedRepair.Outcome.FAILED
+                && standard.getFirst().action() == Action.RECOVER_SPACE) {
             return Stream.concat(
                             Stream.of(evidence.advise(Action.REDUCE_DATA)),
-                            usual.stream().skip(1))
+                            standard.stream().skip(1))
                     .toList();
         }
-        List<String> crashing = usual.getFirst().action() == Action.START_MEMBERS && failed.etcdExited()
+        List<String> crashing = standard.getFirst().action() == Action.START_MEMBERS && failed.etcdExited()
                 ? rebuildable(evidence, failed)
                 : List.of();
         List<Advice> advice = new ArrayList<>(new MemberAdvice(evidence).rebuildEach(crashing));
@@ -131,8 +132,8 @@ final class RecordRules {
                     .map(how -> evidence.advise(Action.FIX_FAILURE, how))
                     .orElseGet(() -> unexplained(evidence)));
         }
-        advice.add(usual.getFirst().onlyIf(Precondition.Kind.CAUSE_FIXED).further(crashing.isEmpty()));
-        advice.addAll(usual.subList(1, usual.size()));
+        advice.add(standard.getFirst().onlyIf(Precondition.Kind.CAUSE_FIXED).further(crashing.isEmpty()));
+        advice.addAll(standard.subList(1, standard.size()));
         return advice;
     }
 

@@ -37,8 +37,8 @@ record SystemProcedures(ClusterEvidence evidence, List<Member> members) {
                 ofSystem,
                 first -> guard.apply(
                         first.onlyIf(isK3s() ? Precondition.Kind.RUN_BY_K3S : Precondition.Kind.RUN_BY_TALOS)));
-        List<Advice> usual = option(general, guard);
-        return (isK3s() ? Stream.of(own, usual) : Stream.of(usual, own))
+        List<Advice> standard = option(general, guard);
+        return (isK3s() ? Stream.of(own, standard) : Stream.of(standard, own))
                 .flatMap(List::stream)
                 .toList();
     }

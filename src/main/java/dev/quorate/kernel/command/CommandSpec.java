@@ -333,7 +333,7 @@ public record CommandSpec(
         }
     }
 
-    private static Handler unlessExplained(Handler usual, Handler description) {
-        return invocation -> (CommandTrace.current().isPresent() ? description : usual).run(invocation);
+    private static Handler unlessExplained(Handler standard, Handler description) {
+        return invocation -> (CommandTrace.current().isPresent() ? description : standard).run(invocation);
     }
 }

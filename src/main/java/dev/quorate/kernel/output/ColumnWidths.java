@@ -5,7 +5,7 @@ import java.util.List;
 /** How wide each column of a table is. */
 final class ColumnWidths {
 
-    private static final int USUAL_TERMINAL = 80;
+    private static final int DEFAULT_TERMINAL = 80;
 
     private ColumnWidths() {}
 
@@ -24,7 +24,7 @@ final class ColumnWidths {
             }
         }
         if (surface.terminal()) {
-            if (columns == 2 && surface.width() >= USUAL_TERMINAL) {
+            if (columns == 2 && surface.width() >= DEFAULT_TERMINAL) {
                 // One cell per line would not make room for a long path either, so it may run over the border.
                 min[1] = Math.min(min[1], surface.width() / 2);
             }

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 /** Checks the configuration of a member. */
 public final class ConfigurationChecks {
 
-    private static final Pattern USUAL_TOKENS = Pattern.compile("etcd-cluster(-\\d+)?");
+    private static final Pattern COMMON_TOKENS = Pattern.compile("etcd-cluster(-\\d+)?");
 
     private static final List<Setting> URLS = List.of(
             Setting.LISTEN_PEER_URLS,
@@ -183,7 +183,7 @@ public final class ConfigurationChecks {
     private void token(Findings findings) {
         Optional<String> token = settings.get(Setting.INITIAL_CLUSTER_TOKEN);
         if (settings.get(Setting.INITIAL_CLUSTER).isPresent()
-                && token.filter(own -> !USUAL_TOKENS.matcher(own).matches()).isEmpty()) {
+                && token.filter(own -> !COMMON_TOKENS.matcher(own).matches()).isEmpty()) {
             findings.warning(
                     member
                             + token.map(own -> " has the token " + own + ", which many other clusters also use")

@@ -220,15 +220,15 @@ public record ClusterCertificates(ClusterSpec spec) {
     }
 
     private Pair pair(NodeSpec member, Set<CertificateProfile> profiles, PortSettings port) {
-        Pair usual = plan().requests().stream()
+        Pair standard = plan().requests().stream()
                 .filter(request -> profiles.contains(request.profile()) && belongsTo(request, member))
                 .map(request -> target(request, member))
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("no certificate for " + member.name()));
         MemberOverrides own = member.overrides();
         return new Pair(
-                own.path(port.certificate()).orElse(usual.certificate()),
-                own.path(port.key()).orElse(usual.key()));
+                own.path(port.certificate()).orElse(standard.certificate()),
+                own.path(port.key()).orElse(standard.key()));
     }
 
     private Pair target(CertificateRequest request, NodeSpec member) {

@@ -48,7 +48,7 @@ public record ConfigurationSpec(
         }
 
         /** The default path of its file. */
-        public Path usualFile() {
+        public Path defaultFile() {
             return file;
         }
 
@@ -139,7 +139,7 @@ public record ConfigurationSpec(
 
     public static final ConfigurationSpec DEFAULT = new ConfigurationSpec(
             Form.YAML,
-            Form.YAML.usualFile(),
+            Form.YAML.defaultFile(),
             Path.of("/var/lib/etcd"),
             Ports.DEFAULT,
             Listening.DEFAULT,

@@ -19,7 +19,7 @@ public record EtcdSpec(
     public sealed interface Source {
 
         /** Where its programs are on a host unless the cluster file says otherwise. */
-        default Path usualDirectory() {
+        default Path defaultDirectory() {
             return this instanceof Package ? Path.of("/usr/bin") : DEFAULT.directory();
         }
 

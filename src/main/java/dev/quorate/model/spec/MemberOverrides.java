@@ -27,7 +27,7 @@ public record MemberOverrides(
         Optional<ServiceSpec> service,
         boolean managed) {
     public static final MemberOverrides NONE =
-            new MemberOverrides(Map.of(), Set.of(), MemberCertificate.USUAL, Files.USUAL, Optional.empty(), true);
+            new MemberOverrides(Map.of(), Set.of(), MemberCertificate.DEFAULT, Files.DEFAULT, Optional.empty(), true);
 
     /**
      * Where the member's configuration and programs are.
@@ -35,7 +35,7 @@ public record MemberOverrides(
      * @param programs the directory of etcd's programs
      */
     public record Files(Optional<ConfigurationSpec.Form> form, Optional<Path> configuration, Optional<Path> programs) {
-        public static final Files USUAL = new Files(Optional.empty(), Optional.empty(), Optional.empty());
+        public static final Files DEFAULT = new Files(Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     public MemberOverrides {
@@ -75,11 +75,11 @@ public record MemberOverrides(
     ClusterSpec applyTo(ClusterSpec cluster) {
         ConfigurationSpec configuration = cluster.configuration();
         ConfigurationSpec.Form form = files.form().orElse(configuration.form());
-        Path usualFile = form == configuration.form() ? configuration.file() : form.usualFile();
+        Path defaultFile = form == configuration.form() ? configuration.file() : form.defaultFile();
         return cluster.withService(service.orElse(cluster.service()))
                 .withEtcd(files.programs().map(cluster.etcd()::withDirectory).orElse(cluster.etcd()))
                 .withConfiguration(
-                        configuration.withForm(form, files.configuration().orElse(usualFile)))
+                        configuration.withForm(form, files.configuration().orElse(defaultFile)))
                 .withCertificates(withAuthorityFiles(cluster));
     }
 
@@ -91,6 +91,6 @@ public record MemberOverrides(
                 .withAuthority(main.map(certificates.authority()::withNodeFile).orElse(certificates.authority()))
                 .withPeerAuthority(certificates
                         .peerAuthority()
-                        .map(usual -> ofPeers.map(usual::withNodeFile).orElse(usual)));
+                        .map(defaults -> ofPeers.map(defaults::withNodeFile).orElse(defaults)));
     }
 }

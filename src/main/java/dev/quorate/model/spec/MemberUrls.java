@@ -70,10 +70,10 @@ public record MemberUrls(ClusterSpec spec) {
                 url(spec.tls().peers().scheme(), named(member, advertised().peers()), ports().peer()));
     }
 
-    /** {@code usual}, unless the member has its own URLs and it is not among them. */
-    private static String mainUrl(NodeSpec member, Setting setting, String usual) {
+    /** {@code standard}, unless the member has its own URLs and it is not among them. */
+    private static String mainUrl(NodeSpec member, Setting setting, String standard) {
         List<String> own = ownUrls(member, setting);
-        return own.isEmpty() || own.contains(usual) ? usual : own.getFirst();
+        return own.isEmpty() || own.contains(standard) ? standard : own.getFirst();
     }
 
     private static List<String> ownUrls(NodeSpec member, Setting setting) {

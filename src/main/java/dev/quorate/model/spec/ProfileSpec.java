@@ -15,9 +15,9 @@ public record ProfileSpec(Path file, String client, List<String> users, String g
     /** The member's own certificate, whose key only the service's user can read. */
     public static final String MEMBER = "member";
 
-    public static final Path USUAL_FILE = Path.of("/etc/profile.d/etcdctl.sh");
+    public static final Path DEFAULT_FILE = Path.of("/etc/profile.d/etcdctl.sh");
 
-    public static final String USUAL_GROUP = "etcdctl";
+    public static final String DEFAULT_GROUP = "etcdctl";
 
     public ProfileSpec {
         users = List.copyOf(users);

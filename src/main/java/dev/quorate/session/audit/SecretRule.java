@@ -12,10 +12,10 @@ import java.util.stream.Stream;
  */
 public record SecretRule(List<String> words, boolean everyValue) {
 
-    public static final String USUAL_WORDS =
+    public static final String COMMON_WORDS =
             "secret,token,password,passwd,passphrase,credential,private-key,private_key,api-key,api_key,apikey";
 
-    public static final SecretRule USUAL = of(USUAL_WORDS, false);
+    public static final SecretRule DEFAULT = of(COMMON_WORDS, false);
 
     public SecretRule {
         words = List.copyOf(words);

@@ -223,8 +223,8 @@ public final class ClusterProbe {
     }
 
     private ClusterState probe(MemberList list) throws InterruptedException {
-        Duration usual = spent();
-        List<Reply<EndpointStatus>> replies = statuses(places(list.members()), usual);
+        Duration standard = spent();
+        List<Reply<EndpointStatus>> replies = statuses(places(list.members()), standard);
         boolean proxies = !list.members().isEmpty() && list.members().stream().allMatch(MemberState::isProxy);
         List<MemberState> members = proxies
                 ? proxies(replies)
@@ -238,12 +238,12 @@ public final class ClusterProbe {
                 .findFirst()
                 .orElse(list.header().clusterId());
         List<Endpoint> strangers =
-                new ForeignEndpoints(client, list, atLeast(usual, left(time.listening()))).among(replies, clusterId);
+                new ForeignEndpoints(client, list, atLeast(standard, left(time.listening()))).among(replies, clusterId);
         ClusterState seen = new ClusterState(clusterId, members, Optional.empty(), strangers);
         if (seen.votes().present()) {
             return seen;
         }
-        return new ClusterState(clusterId, members, decides(members, usual), seen.strangers());
+        return new ClusterState(clusterId, members, decides(members, standard), seen.strangers());
     }
 
     /** The session's endpoints that answer, else the first. A proxy passes a request for the status on to a member. */
@@ -268,13 +268,13 @@ public final class ClusterProbe {
                         .toList();
     }
 
-    private List<Reply<EndpointStatus>> statuses(List<Endpoint> places, Duration usual) throws InterruptedException {
+    private List<Reply<EndpointStatus>> statuses(List<Endpoint> places, Duration standard) throws InterruptedException {
         Function<Endpoint, EndpointStatus> call =
                 endpoint -> client.maintenance().status(endpoint);
         long asked = System.nanoTime();
-        List<Reply<EndpointStatus>> replies = EndpointQuery.ask(places, atLeast(usual, left(time.silent())), call);
+        List<Reply<EndpointStatus>> replies = EndpointQuery.ask(places, atLeast(standard, left(time.silent())), call);
         Duration waited = Duration.ofNanos(System.nanoTime() - asked);
-        Duration slow = usual.multipliedBy(SLOWER).minus(waited);
+        Duration slow = standard.multipliedBy(SLOWER).minus(waited);
         Duration more = atLeast(slow.isNegative() ? Duration.ZERO : slow, left(time.listening()));
         if (more.isZero()) {
             return replies;
@@ -331,7 +331,7 @@ public final class ClusterProbe {
     }
 
     /** Whether the cluster has a quorum although too few healthy voters are seen from here: a read that needs one proves it. */
-    private Optional<Boolean> decides(List<MemberState> members, Duration usual) throws InterruptedException {
+    private Optional<Boolean> decides(List<MemberState> members, Duration standard) throws InterruptedException {
         Map<Endpoint, EndpointStatus> able = new LinkedHashMap<>();
         members.stream()
                 .filter(MemberState::healthy)
@@ -342,7 +342,7 @@ public final class ClusterProbe {
         }
         List<Reply<ResponseHeader>> replies = EndpointQuery.untilFirst(
                 List.copyOf(able.keySet()),
-                atLeast(usual, left(time.silent())),
+                atLeast(standard, left(time.silent())),
                 endpoint -> readWithQuorum(client.at(endpoint), Objects.requireNonNull(able.get(endpoint))));
         return Optional.of(replies.getLast().value().isPresent());
     }
@@ -364,8 +364,8 @@ public final class ClusterProbe {
         }
     }
 
-    private Duration atLeast(Duration usual, Duration left) {
-        Duration longer = usual.compareTo(left) > 0 ? usual : left;
+    private Duration atLeast(Duration standard, Duration left) {
+        Duration longer = standard.compareTo(left) > 0 ? standard : left;
         Duration all = left(time.whole());
         return longer.compareTo(all) > 0 ? all : longer;
     }

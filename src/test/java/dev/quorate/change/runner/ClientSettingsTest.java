@@ -121,22 +121,28 @@ class ClientSettingsTest {
 
     private static Role serverOnly(CertificateProfile profile) {
         Usages usages = profile.usages(KeyType.EC_P256).withExtended(Set.of(ExtendedKeyUsage.SERVER_AUTH));
-        CertificateTemplate usual = CertificateTemplate.DEFAULT;
+        CertificateTemplate defaults = CertificateTemplate.DEFAULT;
         CertificateTemplate template = new CertificateTemplate(
-                usual.subject(),
-                usual.keyType(),
-                usual.keyEncoding(),
-                usual.validity(),
-                usual.certificateFile(),
-                usual.keyFile(),
+                defaults.subject(),
+                defaults.keyType(),
+                defaults.keyEncoding(),
+                defaults.validity(),
+                defaults.certificateFile(),
+                defaults.keyFile(),
                 CertificateRequest.Special.NONE.withUsages(usages));
         return new Role(template, "etcd.crt", "etcd.key");
     }
 
     private static ClusterSpec spec(IssueMode mode, List<String> clients, Map<CertificateProfile, Role> roles) {
-        CertificatesSpec usual = CertificatesSpec.DEFAULT;
+        CertificatesSpec defaults = CertificatesSpec.DEFAULT;
         CertificatesSpec certificates = new CertificatesSpec(
-                mode, usual.authority(), usual.sharedName(), usual.names(), clients, roles, usual.directory());
+                mode,
+                defaults.authority(),
+                defaults.sharedName(),
+                defaults.names(),
+                clients,
+                roles,
+                defaults.directory());
         ClusterSpec spec = ClusterSpec.of("prod", List.of(NodeSpec.of("etcd1", "10.0.0.1")));
         return new ClusterSpec(
                 spec.name(),

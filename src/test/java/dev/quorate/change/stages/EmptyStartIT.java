@@ -72,16 +72,16 @@ class EmptyStartIT {
         assertThatThrownBy(cluster::up).hasMessageContaining("has no data now, so it would start a new, empty cluster");
     }
 
-    private static ConfigurationSpec inForm(ConfigurationSpec usual, ConfigurationSpec.Form form) {
+    private static ConfigurationSpec inForm(ConfigurationSpec defaults, ConfigurationSpec.Form form) {
         return new ConfigurationSpec(
                 form,
-                usual.file(),
-                usual.dataDirectory(),
-                usual.ports(),
-                usual.listening(),
-                usual.advertising(),
-                usual.tls(),
-                usual.options());
+                defaults.file(),
+                defaults.dataDirectory(),
+                defaults.ports(),
+                defaults.listening(),
+                defaults.advertising(),
+                defaults.tls(),
+                defaults.options());
     }
 
     private void forget() throws IOException {

@@ -77,14 +77,14 @@ class ProgressLineTest {
 
     @Test
     void anythingElseGetsEveryLine() {
-        List<String> usual = new ArrayList<>();
-        try (PlanProgress before = new PlanProgress(usual::add, PlanDetail.NORMAL, clock);
+        List<String> standard = new ArrayList<>();
+        try (PlanProgress before = new PlanProgress(standard::add, PlanDetail.NORMAL, clock);
                 ProgressLine progress = new ProgressLine(notes::add, Optional.empty(), PlanDetail.NORMAL, clock)) {
             run(before, () -> {});
             run(progress, () -> {});
         }
 
-        assertThat(notes).isEqualTo(usual).anyMatch(line -> line.startsWith("[ 50%] Start on etcd1 ..."));
+        assertThat(notes).isEqualTo(standard).anyMatch(line -> line.startsWith("[ 50%] Start on etcd1 ..."));
     }
 
     @Test

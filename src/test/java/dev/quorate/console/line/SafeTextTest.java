@@ -91,7 +91,7 @@ class SafeTextTest {
                 "watch k -- etcdctl put /secret/x hunter2 | watch k -- etcdctl put /secret/x ***",
             })
     void blotsSecretsOut(String typed, String kept) {
-        assertThat(text.of(typed, SecretRule.USUAL)).isEqualTo(kept);
+        assertThat(text.of(typed, SecretRule.DEFAULT)).isEqualTo(kept);
     }
 
     @ParameterizedTest
@@ -105,7 +105,7 @@ class SafeTextTest {
                 "put --bogus 5 /secret/x hunter2 | put --bogus 5 /secret/x ***",
             })
     void blotsSecretsOutOfMistypedLines(String typed, String kept) {
-        assertThat(text.of(typed, SecretRule.USUAL)).isEqualTo(kept);
+        assertThat(text.of(typed, SecretRule.DEFAULT)).isEqualTo(kept);
     }
 
     @ParameterizedTest
@@ -146,7 +146,7 @@ class SafeTextTest {
                 "member list --hepl",
             })
     void leavesOtherLinesAlone(String line) {
-        assertThat(text.of(line, SecretRule.USUAL)).isEqualTo(line);
+        assertThat(text.of(line, SecretRule.DEFAULT)).isEqualTo(line);
     }
 
     @ParameterizedTest
@@ -181,17 +181,18 @@ class SafeTextTest {
 
     @Test
     void keepsNoSecretBelowALine() {
-        String kept = text.of("get a; put /db/password <<END\nhunter2\nEND\nget b", SecretRule.USUAL);
+        String kept = text.of("get a; put /db/password <<END\nhunter2\nEND\nget b", SecretRule.DEFAULT);
 
         assertThat(kept).isEqualTo("get a; put /db/password <<END\n***");
         assertThat(SafeText.lacksSecret(kept + "\nEND")).isTrue();
-        assertThat(text.of("put a <<END\npassword: hunter2", SecretRule.USUAL)).isEqualTo("put a <<END\n***");
-        assertThat(text.of("put a <<END\nb\nEND", SecretRule.USUAL)).isEqualTo("put a <<END\nb\nEND");
+        assertThat(text.of("put a <<END\npassword: hunter2", SecretRule.DEFAULT))
+                .isEqualTo("put a <<END\n***");
+        assertThat(text.of("put a <<END\nb\nEND", SecretRule.DEFAULT)).isEqualTo("put a <<END\nb\nEND");
     }
 
     @Test
     void blotsALineThatIsNotFinished() {
-        assertThat(text.of("get a --password 'hunter", SecretRule.USUAL)).isEqualTo("get a --password ***");
+        assertThat(text.of("get a --password 'hunter", SecretRule.DEFAULT)).isEqualTo("get a --password ***");
     }
 
     @ParameterizedTest
@@ -206,7 +207,7 @@ class SafeTextTest {
                 "every 2s 'get a --password hunter2'",
             })
     void hidesSecretsInACommandLineThatIsOneWord(String typed) {
-        assertThat(text.of(typed, SecretRule.USUAL)).doesNotContain("hunter2").matches(SafeText::lacksSecret);
+        assertThat(text.of(typed, SecretRule.DEFAULT)).doesNotContain("hunter2").matches(SafeText::lacksSecret);
         assertThat(text.withoutValues(Lexer.lex(typed).lines().getFirst())).doesNotContain("hunter2");
     }
 
@@ -214,7 +215,7 @@ class SafeTextTest {
     void keepsACommandLineThatIsOneWordAndHasNoSecret() {
         String typed = "host exec 'systemctl restart etcd; df -h | tail'";
 
-        assertThat(text.of(typed, SecretRule.USUAL)).isEqualTo(typed);
+        assertThat(text.of(typed, SecretRule.DEFAULT)).isEqualTo(typed);
     }
 
     @ParameterizedTest
@@ -226,7 +227,7 @@ class SafeTextTest {
                 "get a | quorate put /token 'x; hunter2' >out"
             })
     void hidesTheSecretsOfEtcdctlWithinAShellCommand(String line) {
-        assertThat(text.of(line, SecretRule.USUAL)).doesNotContain("hunter2").matches(SafeText::lacksSecret);
+        assertThat(text.of(line, SecretRule.DEFAULT)).doesNotContain("hunter2").matches(SafeText::lacksSecret);
         assertThat(text.withoutValues(Lexer.lex(line).lines().getFirst())).doesNotContain("hunter2");
     }
 }

@@ -225,7 +225,7 @@ class OutputTargetTest {
                 .noneMatch(line -> line.contains("pw"))
                 .anyMatch(line -> line.contains("change | curl -u ann:*** --token=*** http://x"))
                 .anyMatch(line -> line.contains("change \\u003e " + directory.resolve("out")));
-        assertThat(shell.text.of("get a | curl -u ann:pw1 x; !b --password 'p w' -u 'ann:pw'", SecretRule.USUAL))
+        assertThat(shell.text.of("get a | curl -u ann:pw1 x; !b --password 'p w' -u 'ann:pw'", SecretRule.DEFAULT))
                 .isEqualTo("get a | curl -u ann:*** x; !b --password *** -u 'ann:***'");
     }
 

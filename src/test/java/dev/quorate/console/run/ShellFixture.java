@@ -92,7 +92,7 @@ public final class ShellFixture {
 
     /** {@code line} as it is stored. */
     String text(String line) {
-        return new SafeText(binder.catalog()).of(line, SecretRule.USUAL);
+        return new SafeText(binder.catalog()).of(line, SecretRule.DEFAULT);
     }
 
     List<String> auditLines() throws IOException {

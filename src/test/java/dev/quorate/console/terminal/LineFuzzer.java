@@ -184,7 +184,7 @@ public final class LineFuzzer implements Fuzzer {
         hints.missing(line.substring(0, cursor));
         complete(line, cursor);
         accept(line);
-        assertThat(text.of(line, SecretRule.USUAL)).isNotNull();
+        assertThat(text.of(line, SecretRule.DEFAULT)).isNotNull();
         read(line, ScriptSyntax.CURRENT, round);
         read(line, ScriptSyntax.FIRST, round);
         assertThat(Files.deleteIfExists(thrown))

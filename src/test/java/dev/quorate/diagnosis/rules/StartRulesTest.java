@@ -103,13 +103,13 @@ class StartRulesTest {
     }
 
     private static MemberFindings blocked(Optional<DataDirectory> data) {
-        MemberFindings usual = MemberFixtures.findings(data, "", List.of());
+        MemberFindings standard = MemberFixtures.findings(data, "", List.of());
         return new MemberFindings(
                 data,
                 "",
                 List.of(),
-                usual.certificates(),
-                new MemberInstallation(usual.installation().version(), 0, List.of(READ_ONLY)),
+                standard.certificates(),
+                new MemberInstallation(standard.installation().version(), 0, List.of(READ_ONLY)),
                 Optional.empty(),
                 ExternalManagement.OWN);
     }

@@ -73,15 +73,15 @@ class StoppedClusterAdviceTest {
     }
 
     private static MemberFindings notOwnedBy(String user) {
-        MemberFindings usual = at(1, 10, 10);
+        MemberFindings standard = at(1, 10, 10);
         ShellCommand chown = ShellCommand.changes("chown", "-R", user, "/data");
         return new MemberFindings(
-                usual.data(),
+                standard.data(),
                 "",
                 List.of(),
-                usual.certificates(),
+                standard.certificates(),
                 new MemberInstallation(
-                        usual.installation().version(),
+                        standard.installation().version(),
                         0,
                         List.of(new StartObstacle(StartObstacle.Kind.OWNER, "not owned", "", List.of(chown)))),
                 Optional.empty(),

@@ -18,7 +18,7 @@ public final class SteadyWriter implements AutoCloseable {
 
     private static final int MAX_COUNT = 100_000;
     /** Often enough to meet every step of a change. Without a pause, the writes would take a whole processor. */
-    private static final Duration USUAL_INTERVAL = Duration.ofMillis(20);
+    private static final Duration DEFAULT_INTERVAL = Duration.ofMillis(20);
 
     private static final Duration AFTER_REFUSAL = Duration.ofMillis(10);
 
@@ -35,7 +35,7 @@ public final class SteadyWriter implements AutoCloseable {
 
     /** Returns when the first write was acknowledged, so that a change that is quick meets it too. */
     public SteadyWriter(EtcdSettings settings, String prefix) throws InterruptedException {
-        this(settings, prefix, USUAL_INTERVAL);
+        this(settings, prefix, DEFAULT_INTERVAL);
     }
 
     /** @param interval the average time between two writes: after a delay, it catches up */

@@ -95,7 +95,7 @@ public record HostedCluster(Path home, TestHosts hosts, int size) implements Aut
 
     /** Connections to the hosts, as the operator has them. */
     public SshHosts connect() {
-        return new SshHosts(SshQuestions.nobody(), Map.of("HOME", home.toString()), SshLimits.USUAL);
+        return new SshHosts(SshQuestions.nobody(), Map.of("HOME", home.toString()), SshLimits.DEFAULT);
     }
 
     /** Runs {@link RuntimeContract} on the last member, and waits until the cluster is healthy again. */

@@ -58,7 +58,7 @@ final class TransportSecurity {
 
     private final EtcdSettings.Tls tls;
     private final Tunnels tunnels;
-    private final Map<Optional<String>, SslContext> usualContexts = new HashMap<>();
+    private final Map<Optional<String>, SslContext> defaultContexts = new HashMap<>();
     private final Map<Optional<String>, SslContext> jdkContexts = new HashMap<>();
     private final Set<Endpoint> withoutBoringSsl = new HashSet<>();
     private @Nullable SSLContext context;
@@ -91,7 +91,7 @@ final class TransportSecurity {
         return Optional.of(
                 withoutBoringSsl.contains(endpoint) || endpoint.socket().isPresent()
                         ? jdkContexts.computeIfAbsent(host, this::jdk)
-                        : usualContexts.computeIfAbsent(host, this::usual));
+                        : defaultContexts.computeIfAbsent(host, this::usual));
     }
 
     /** Lets new channels to {@code endpoint} use the JDK's TLS. BoringSSL refuses servers with an Ed25519 or a P-521 key. */

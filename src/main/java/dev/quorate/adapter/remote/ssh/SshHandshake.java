@@ -19,10 +19,10 @@ final class SshHandshake {
     private final SshLimits limits;
     private @Nullable ProxyCommandSocket proxy;
 
-    SshHandshake(Clients clients, SshHop stop, SshLimits usual) {
+    SshHandshake(Clients clients, SshHop stop, SshLimits defaults) {
         this.clients = clients;
         this.stop = stop;
-        limits = new SshLimits(stop.timeout(usual.connect()), usual.keepAlive());
+        limits = new SshLimits(stop.timeout(defaults.connect()), defaults.keepAlive());
     }
 
     /**

@@ -112,14 +112,14 @@ record SshHop(SshSettings settings, SshTokens tokens, boolean jumpHost) {
         return unheeded;
     }
 
-    /** How long to wait for an answer: {@code usual}, or ConnectTimeout if that is longer. */
-    Duration timeout(Duration usual) {
+    /** How long to wait for an answer: {@code standard}, or ConnectTimeout if that is longer. */
+    Duration timeout(Duration standard) {
         return options()
                 .value("connecttimeout")
                 .filter(word -> word.matches("\\d{1,5}"))
                 .map(word -> Duration.ofSeconds(Long.parseLong(word)))
-                .filter(configured -> configured.compareTo(usual) > 0)
-                .orElse(usual);
+                .filter(configured -> configured.compareTo(standard) > 0)
+                .orElse(standard);
     }
 
     /** {@code user@address}, or {@code user@[address]:port} if the port is not 22. */

@@ -11,7 +11,7 @@ import java.time.Duration;
  */
 public record SshLimits(Duration connect, Duration keepAlive) {
 
-    public static final SshLimits USUAL = new SshLimits(Duration.ofSeconds(5), Duration.ofSeconds(4));
+    public static final SshLimits DEFAULT = new SshLimits(Duration.ofSeconds(5), Duration.ofSeconds(4));
 
     public SshLimits {
         if (keepAlive.toSeconds() < 1) {

@@ -11,9 +11,9 @@ import java.time.Duration;
 public record RestartRules(boolean outage, Duration soak) {
 
     /** Requires a quorum; the next member follows as soon as this one has caught up. */
-    public static final RestartRules USUAL = new RestartRules(false, Duration.ZERO);
+    public static final RestartRules DEFAULT = new RestartRules(false, Duration.ZERO);
 
-    /** As {@link #USUAL}, but without requiring a quorum if {@code outage} is true. */
+    /** As {@link #DEFAULT}, but without requiring a quorum if {@code outage} is true. */
     public static RestartRules allowing(boolean outage) {
         return new RestartRules(outage, Duration.ZERO);
     }

@@ -52,7 +52,7 @@ record NewCluster(ClusterFiles files, Supplier<String> tokens) {
 
     /** Gives the cluster a new token if it has etcd's default one. */
     ClusterSpec distinct(ClusterSpec spec) {
-        return spec.token().equals(Adoption.USUAL_TOKEN) ? spec.withToken(tokens.get()) : spec;
+        return spec.token().equals(Adoption.DEFAULT_TOKEN) ? spec.withToken(tokens.get()) : spec;
     }
 
     /** The file that the line writes for the cluster {@code name}. */

@@ -200,23 +200,23 @@ record Exec(Function<SshSettings, Host> connections, Invocation invocation) {
             var largest = Collections.max(
                     groups.entrySet(),
                     Comparator.comparingInt(group -> group.getValue().size()));
-            Written usual = largest.getKey();
-            out.line(heading(usual, largest.getValue()) + (groups.size() == 1 ? ": no differences" : ": reference"));
+            Written standard = largest.getKey();
+            out.line(heading(standard, largest.getValue()) + (groups.size() == 1 ? ": no differences" : ": reference"));
             groups.forEach((written, hosts) -> {
-                if (!written.equals(usual)) {
+                if (!written.equals(standard)) {
                     out.line(heading(written, hosts));
-                    difference(usual.output(), written.output(), out);
+                    difference(standard.output(), written.output(), out);
                 }
             });
         }
 
-        private static void difference(String usual, String other, LineSink out) {
-            if (Math.max(usual.lines().count(), other.lines().count()) > MAX_COMPARED_LINES) {
+        private static void difference(String standard, String other, LineSink out) {
+            if (Math.max(standard.lines().count(), other.lines().count()) > MAX_COMPARED_LINES) {
                 out.line("(output of more than " + MAX_COMPARED_LINES
                         + " lines is not compared; run the command without --diff)");
                 return;
             }
-            TextDifference.of(usual, other).forEach(change -> out.change(change.text()));
+            TextDifference.of(standard, other).forEach(change -> out.change(change.text()));
         }
 
         private static String heading(Written written, List<String> hosts) {

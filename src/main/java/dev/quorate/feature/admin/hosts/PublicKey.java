@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  */
 record PublicKey(Path file, String text) {
 
-    private static final List<String> USUAL = List.of("id_ed25519.pub", "id_ecdsa.pub", "id_rsa.pub");
+    private static final List<String> DEFAULT = List.of("id_ed25519.pub", "id_ecdsa.pub", "id_rsa.pub");
     private static final Pattern FORM = Pattern.compile("(ssh|ecdsa|sk)-[a-z0-9@.-]+ [A-Za-z0-9+/=]{16,}( [^\\n]*)?");
 
     /**
@@ -27,7 +27,7 @@ record PublicKey(Path file, String text) {
      */
     static PublicKey find(Optional<Path> named, Path home) {
         Path file = named.map(PublicKey::meant)
-                .orElseGet(() -> USUAL.stream()
+                .orElseGet(() -> DEFAULT.stream()
                         .map(name -> home.resolve(".ssh").resolve(name))
                         .filter(Files::isReadable)
                         .findFirst()

@@ -90,7 +90,7 @@ record AuthorityCommands(Stores stores, Passphrases passphrases) implements Comm
 
     private void init(Invocation invocation) {
         PkiStore store = stores.of(invocation);
-        NewAuthority wanted = new NewAuthority(invocation, inFile(invocation).orElse(NewAuthority.USUAL));
+        NewAuthority wanted = new NewAuthority(invocation, inFile(invocation).orElse(NewAuthority.DEFAULT));
         wanted.requireRoom(store, invocation.get(REPLACE));
         if (invocation.dryRun()) {
             invocation.print(wanted.preview(store));

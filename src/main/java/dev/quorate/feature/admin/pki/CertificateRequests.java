@@ -173,8 +173,8 @@ final class CertificateRequests {
     }
 
     /** The value of the flag, else that of the cluster file, else the default. */
-    private <T> List<T> given(Flag<List<T>> flag, Function<PkiPlan, List<T>> inFile, List<T> usual) {
-        return values.given(flag) ? values.get(flag) : ofFile.map(inFile).orElse(usual);
+    private <T> List<T> given(Flag<List<T>> flag, Function<PkiPlan, List<T>> inFile, List<T> standard) {
+        return values.given(flag) ? values.get(flag) : ofFile.map(inFile).orElse(standard);
     }
 
     List<String> mistakes() {

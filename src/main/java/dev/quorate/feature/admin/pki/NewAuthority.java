@@ -15,13 +15,13 @@ import java.util.Optional;
 /** The authority that a {@code pki init} command describes. */
 final class NewAuthority {
 
-    static final AuthorityRequest USUAL = AuthorityRequest.of(Subject.ofCommonName("etcd CA"));
+    static final AuthorityRequest DEFAULT = AuthorityRequest.of(Subject.ofCommonName("etcd CA"));
 
     private final AuthorityCommands.Flags flags;
     private final Optional<RequestFile> file;
     private final AuthorityRequest request;
 
-    /** @param base the authority in the cluster file, else {@link #USUAL} */
+    /** @param base the authority in the cluster file, else {@link #DEFAULT} */
     NewAuthority(Invocation invocation, AuthorityRequest base) {
         flags = AuthorityCommands.Flags.of(invocation);
         file = flags.from().map(RequestFile::read);

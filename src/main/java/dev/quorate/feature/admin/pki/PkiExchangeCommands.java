@@ -149,9 +149,9 @@ record PkiExchangeCommands(Stores stores, Passphrases passphrases) implements Co
     }
 
     /** The path to write to. In an existing directory, a file gets its default name. */
-    private static Path target(Optional<Path> given, Path usual, Format format) {
-        return given.map(to -> format != Format.KUBEADM && Files.isDirectory(to) ? to.resolve(usual) : to)
-                .orElse(usual);
+    private static Path target(Optional<Path> given, Path standard, Format format) {
+        return given.map(to -> format != Format.KUBEADM && Files.isDirectory(to) ? to.resolve(standard) : to)
+                .orElse(standard);
     }
 
     private static Path defaultTarget(String name, Format format) {

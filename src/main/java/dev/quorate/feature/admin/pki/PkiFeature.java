@@ -35,7 +35,7 @@ public record PkiFeature(SharedServices shared) implements Feature {
         ClusterChoice choice = new ClusterChoice(shared.home(), shared.sessions());
         new ClusterCertificates(choice.current().spec()).requireUsed();
         RollingChange.requireNone(shared.operations(), choice.current());
-        InstallCertificates install = new InstallCertificates(RestartRules.USUAL, renewal);
+        InstallCertificates install = new InstallCertificates(RestartRules.DEFAULT, renewal);
         new IssueForAdopted(install.name(), shared, shared.passphrases().once(invocation))
                 .runIfNeeded(invocation, choice.current());
         shared.operations().run(invocation, choice.current(), install);

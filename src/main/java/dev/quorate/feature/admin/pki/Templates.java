@@ -73,8 +73,8 @@ final class Templates {
 
     private KeyEncoding encoding(CertificateProfile role, KeyType keyType, CertificateTemplate base) {
         Optional<KeyEncoding> given = ForRole.choose(values.get(IssueFlags.ENCODING), role);
-        KeyEncoding usual = base.keyEncoding().fits(keyType) ? base.keyEncoding() : KeyEncoding.PKCS8;
-        KeyEncoding encoding = given.orElse(usual);
+        KeyEncoding standard = base.keyEncoding().fits(keyType) ? base.keyEncoding() : KeyEncoding.PKCS8;
+        KeyEncoding encoding = given.orElse(standard);
         if (!encoding.fits(keyType)) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,

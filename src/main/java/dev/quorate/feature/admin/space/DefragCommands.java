@@ -51,7 +51,7 @@ record DefragCommands(
 
     private void defragment(Invocation invocation) throws Exception {
         if (invocation.get(ROLLING) || invocation.get(WHEN).isPresent()) {
-            DefragRule rule = invocation.get(WHEN).orElse(DefragRule.USUAL);
+            DefragRule rule = invocation.get(WHEN).orElse(DefragRule.DEFAULT);
             operations.get().run(invocation, new DefragmentCluster(policies.policy(invocation, survey.state(), rule)));
             return;
         }

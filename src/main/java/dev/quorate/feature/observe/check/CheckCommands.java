@@ -16,7 +16,7 @@ import java.util.List;
 /** The commands {@code check perf} and {@code check datascale}. */
 public final class CheckCommands implements CommandGroup {
 
-    private static final Duration USUAL_DURATION = Duration.ofSeconds(60);
+    private static final Duration DEFAULT_DURATION = Duration.ofSeconds(60);
     private static final Flag<String> LOAD =
             Flag.value("load", Load.WORD, "s", "load: s (small), m (medium), l (large), xl (xLarge)");
     private static final Flag<String> PERFORMANCE_PREFIX =
@@ -31,7 +31,7 @@ public final class CheckCommands implements CommandGroup {
     private final Duration duration;
 
     public CheckCommands(LongTimeoutClient client) {
-        this(client, USUAL_DURATION);
+        this(client, DEFAULT_DURATION);
     }
 
     /** @param duration how long {@code check perf} writes */

@@ -56,7 +56,7 @@ record PartialUpgrade() implements Disaster {
     }
 
     private static List<Stage> install(OperationContext cluster) {
-        VersionStages stages = new VersionStages(cluster, RestartRules.USUAL);
+        VersionStages stages = new VersionStages(cluster, RestartRules.DEFAULT);
         return List.of(stages.fetchPrograms(), stages.preparePrograms(), stages.switchMembers());
     }
 }

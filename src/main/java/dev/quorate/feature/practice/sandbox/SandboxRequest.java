@@ -15,7 +15,7 @@ import java.util.Optional;
  */
 record SandboxRequest(Optional<Integer> members, Optional<EtcdVersion> version) {
 
-    private static final int USUAL_MEMBERS = 3;
+    private static final int DEFAULT_MEMBERS = 3;
     private static final int MAX_MEMBERS = 9;
 
     SandboxRequest {
@@ -36,7 +36,7 @@ record SandboxRequest(Optional<Integer> members, Optional<EtcdVersion> version) 
     }
 
     int size() {
-        return members.orElse(USUAL_MEMBERS);
+        return members.orElse(DEFAULT_MEMBERS);
     }
 
     /** Rejects a request that does not match the existing sandbox, whose cluster file is {@code file}. */

@@ -53,7 +53,7 @@ final class SecretLines {
 
     /** The token of a cluster protects nothing, and two clusters with the same one are worth knowing about. */
     private static boolean isSecret(String name) {
-        return SecretRule.USUAL.hides(name)
+        return SecretRule.DEFAULT.hides(name)
                 && !name.toLowerCase(Locale.ROOT).replace('_', '-').endsWith("initial-cluster-token");
     }
 }

@@ -109,10 +109,10 @@ final class ScheduleArguments {
                 values.given(PACKAGE) && !values.get(CONTINUOUS),
                 "--package requires --continuous",
                 "add --continuous, or omit --package");
-        Path usual = ScheduleLayout.defaultDirectory(cluster);
+        Path standard = ScheduleLayout.defaultDirectory(cluster);
         return new SnapshotSchedule(
                 values.get(EVERY),
-                values.get(DIRECTORY).orElse(values.get(CONTINUOUS) ? usual.resolve("continuous") : usual),
+                values.get(DIRECTORY).orElse(values.get(CONTINUOUS) ? standard.resolve("continuous") : standard),
                 values.get(KEEP),
                 values.get(SnapshotDirectoryCommands.WITHIN),
                 new SnapshotSchedule.Upload(values.get(UPLOAD).orElse(""), values.get(KEEP_UPLOADED)),

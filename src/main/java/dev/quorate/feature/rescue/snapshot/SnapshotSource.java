@@ -14,7 +14,7 @@ import java.util.List;
 record SnapshotSource(Endpoint endpoint, String name, EndpointStatus status, boolean alarmed) {
 
     /** How many raft entries a healthy follower may lag behind. One that lags further would give an outdated snapshot. */
-    private static final long USUAL_LAG = 1_000;
+    private static final long DEFAULT_LAG = 1_000;
 
     /**
      * Sorts the best source first: a healthy follower that is up to date. The leader comes later, because it has the most
@@ -25,7 +25,7 @@ record SnapshotSource(Endpoint endpoint, String name, EndpointStatus status, boo
         return sources.stream()
                 .sorted(Comparator.comparing(SnapshotSource::alarmed)
                         .thenComparing(source -> source.status.leader() == 0)
-                        .thenComparing(source -> newest - source.index() > USUAL_LAG)
+                        .thenComparing(source -> newest - source.index() > DEFAULT_LAG)
                         .thenComparing(source -> source.status.learner())
                         .thenComparing(SnapshotSource::leads)
                         .thenComparing(

@@ -50,9 +50,9 @@ final class CertificatesLines {
         return lines.block(roles(certificates));
     }
 
-    private static Lines authority(Authority authority, Authority usual) {
+    private static Lines authority(Authority authority, Authority defaults) {
         AuthorityRequest request = authority.request();
-        AuthorityRequest base = usual.request();
+        AuthorityRequest base = defaults.request();
         Lines lines = new Lines("    ")
                 .optional("import", authority.source().map(Path::toString), "~/pki", "an existing CA")
                 .word("subject", RoleTexts.subject(request.subject()), RoleTexts.subject(base.subject()), "")
@@ -64,7 +64,7 @@ final class CertificatesLines {
                         request.digest().map(SignatureDigest::word),
                         "sha256",
                         "default depends on the key strength")
-                .word("node-file", authority.nodeFile(), usual.nodeFile(), "the CA certificate on the hosts");
+                .word("node-file", authority.nodeFile(), defaults.nodeFile(), "the CA certificate on the hosts");
         list(
                 lines,
                 "names",

@@ -45,8 +45,8 @@ final class CertificatesReader {
         return certificates;
     }
 
-    private static Authority authority(Section section, Authority usual) {
-        AuthorityRequest base = usual.request();
+    private static Authority authority(Section section, Authority defaults) {
+        AuthorityRequest base = defaults.request();
         AuthorityRequest request = new AuthorityRequest(
                 section.value("subject", RoleReader.SUBJECT, RoleReader.SUBJECT_REMEDY, base.subject()),
                 section.value("key", RoleReader.KEY, RoleReader.KEY_REMEDY, base.keyType()),
@@ -64,7 +64,7 @@ final class CertificatesReader {
                 request,
                 section.value(
                         "import", Words::path, "specify the path of a directory or certificate file on this machine"),
-                section.value("node-file", Words::nodeFile, Words.NODE_FILE, usual.nodeFile()));
+                section.value("node-file", Words::nodeFile, Words.NODE_FILE, defaults.nodeFile()));
         section.close();
         return authority;
     }

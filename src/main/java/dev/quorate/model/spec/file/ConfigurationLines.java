@@ -19,7 +19,7 @@ final class ConfigurationLines {
         Form form = configuration.form();
         Lines lines = new Lines("  ").word("form", Words.of(form), "yaml", "yaml, environment, flags, variables");
         if (form != Form.FLAGS) {
-            lines.word("file", configuration.file(), form.usualFile(), "");
+            lines.word("file", configuration.file(), form.defaultFile(), "");
         }
         lines.word("data-directory", configuration.dataDirectory(), base.dataDirectory(), "")
                 .setting(

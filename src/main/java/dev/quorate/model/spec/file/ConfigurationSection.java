@@ -32,7 +32,7 @@ final class ConfigurationSection {
         OptionsReader options = new OptionsReader(version, form.rendered());
         ConfigurationSpec configuration = new ConfigurationSpec(
                 form,
-                section.value("file", Words::absolutePath, Words.ABSOLUTE_PATH, form.usualFile()),
+                section.value("file", Words::absolutePath, Words.ABSOLUTE_PATH, form.defaultFile()),
                 section.value("data-directory", Words::absolutePath, Words.ABSOLUTE_PATH, base.dataDirectory()),
                 ports(section.section("ports")),
                 listening(section.section("listen")),

@@ -119,7 +119,7 @@ final class Contradictions {
                     "create the file with 'cluster adopt NAME --hosts HOST'");
         }
         boolean ofUnit = own.service().filter(ServiceSpec::hasUnits).isPresent()
-                || !own.files().equals(MemberOverrides.Files.USUAL);
+                || !own.files().equals(MemberOverrides.Files.DEFAULT);
         if (ofUnit && !spec.service().hasUnits()) {
             fault(
                     path,

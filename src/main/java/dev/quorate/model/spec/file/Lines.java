@@ -32,9 +32,9 @@ final class Lines {
         return this;
     }
 
-    /** A setting with the value {@code value} and the default {@code usual}, both written as YAML. */
-    Lines setting(String key, String value, String usual, String remark) {
-        String line = value.equals(usual) ? "# " + key + ": " + value : key + ": " + value;
+    /** A setting with the value {@code value} and the default {@code standard}, both written as YAML. */
+    Lines setting(String key, String value, String standard, String remark) {
+        String line = value.equals(standard) ? "# " + key + ": " + value : key + ": " + value;
         String padding = " ".repeat(Math.max(2, REMARK_COLUMN - indent.length() - line.length()));
         text.append(indent).append(line);
         if (!remark.isEmpty()) {
@@ -44,12 +44,12 @@ final class Lines {
         return this;
     }
 
-    Lines word(String key, Object value, Object usual, String remark) {
-        return setting(key, YamlWriter.of(value.toString()), YamlWriter.of(usual.toString()), remark);
+    Lines word(String key, Object value, Object standard, String remark) {
+        return setting(key, YamlWriter.of(value.toString()), YamlWriter.of(standard.toString()), remark);
     }
 
-    Lines words(String key, List<String> values, List<String> usual, String remark) {
-        return setting(key, YamlWriter.of(values), YamlWriter.of(usual), remark);
+    Lines words(String key, List<String> values, List<String> standard, String remark) {
+        return setting(key, YamlWriter.of(values), YamlWriter.of(standard), remark);
     }
 
     /** A setting that is not set by default; {@code example} shows how to write it. */

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Reads the settings in which a member differs from the rest of the cluster file. */
-record MemberOverridesReader(Section member, EtcdVersion version, Form usualForm) {
+record MemberOverridesReader(Section member, EtcdVersion version, Form defaultForm) {
     private static final String OPTIONS = "options";
     private static final String UNSET = "unset-options";
 
@@ -25,7 +25,7 @@ record MemberOverridesReader(Section member, EtcdVersion version, Form usualForm
                 member.value("etcd-directory", Words::absolutePath, Words.ABSOLUTE_PATH));
         Section options = member.section(OPTIONS);
         Map<Setting, String> values = new OptionsReader(
-                        version, files.form().orElse(usualForm).rendered())
+                        version, files.form().orElse(defaultForm).rendered())
                 .read(options, MemberOverrides::allows);
         requireAbsolutePaths(options, values);
         return new MemberOverrides(

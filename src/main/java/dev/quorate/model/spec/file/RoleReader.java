@@ -109,9 +109,9 @@ record RoleReader(Section section) {
         if (key.isEmpty() && extended.isEmpty()) {
             return base.usages();
         }
-        Usages usual = base.usages().orElseGet(() -> profile.usages(keyType));
+        Usages defaults = base.usages().orElseGet(() -> profile.usages(keyType));
         return Optional.of(
-                new Usages(key.isEmpty() ? usual.key() : key, extended.isEmpty() ? usual.extended() : extended));
+                new Usages(key.isEmpty() ? defaults.key() : key, extended.isEmpty() ? defaults.extended() : extended));
     }
 
     private <T> Set<T> named(String key, T[] all, Function<T, String> word) {

@@ -22,8 +22,8 @@ final class RoleTexts {
     /** The settings of {@code role} that differ from the default of {@code profile}. */
     static Map<String, String> special(CertificateProfile profile, Role role) {
         Map<String, String> texts = all(role);
-        Map<String, String> usual = all(Role.of(profile));
-        texts.entrySet().removeIf(entry -> entry.getValue().equals(usual.get(entry.getKey())));
+        Map<String, String> standard = all(Role.of(profile));
+        texts.entrySet().removeIf(entry -> entry.getValue().equals(standard.get(entry.getKey())));
         return texts;
     }
 

@@ -24,7 +24,7 @@ final class SpecReader {
     /** Far more than any cluster needs. A file with more is not a cluster file, and would take long to read. */
     private static final int MAX_MEMBERS = 100;
 
-    private static final List<String> USUAL_PACKAGES = List.of("etcd-server", "etcd-client");
+    private static final List<String> DEFAULT_PACKAGES = List.of("etcd-server", "etcd-client");
 
     private static final Pattern PROGRAM = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.-]*");
     private static final Pattern PACKAGE_NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.:+=~-]*");
@@ -132,7 +132,7 @@ final class SpecReader {
         EtcdSpec etcd = new EtcdSpec(
                 section.value("version", EtcdVersion::parse, "specify a full version, such as 3.5.30", base.version()),
                 source,
-                section.value("directory", Words::absolutePath, Words.ABSOLUTE_PATH, source.usualDirectory()),
+                section.value("directory", Words::absolutePath, Words.ABSOLUTE_PATH, source.defaultDirectory()),
                 section.value("owner", Words::owner, "specify user:group, such as root:root", base.owner()),
                 section.value("mode", Words::mode, "specify an octal mode such as 0755", base.mode()),
                 words(
@@ -157,7 +157,7 @@ final class SpecReader {
         return switch (word) {
             case RELEASE -> new Source.Release();
             case PRESENT -> new Source.Present();
-            case PACKAGE -> new Source.Package(packages.orElse(USUAL_PACKAGES));
+            case PACKAGE -> new Source.Package(packages.orElse(DEFAULT_PACKAGES));
             default -> file(section, word);
         };
     }
@@ -191,10 +191,10 @@ final class SpecReader {
     private static Optional<ProfileSpec> profile(Section file) {
         Section section = file.section("profile");
         ProfileSpec profile = new ProfileSpec(
-                section.value("file", Words::absolutePath, Words.ABSOLUTE_PATH, ProfileSpec.USUAL_FILE),
+                section.value("file", Words::absolutePath, Words.ABSOLUTE_PATH, ProfileSpec.DEFAULT_FILE),
                 section.text("client", ProfileSpec.MEMBER),
                 words(section, "users", ACCOUNT, "specify user names", List.of()),
-                section.value("group", SpecReader::account, "specify a group name", ProfileSpec.USUAL_GROUP));
+                section.value("group", SpecReader::account, "specify a group name", ProfileSpec.DEFAULT_GROUP));
         section.close();
         return file.has("profile") ? Optional.of(profile) : Optional.empty();
     }

@@ -114,7 +114,7 @@ public final class SpecWriter {
         return lines.word(
                         "directory",
                         etcd.directory(),
-                        etcd.source().usualDirectory(),
+                        etcd.source().defaultDirectory(),
                         "directory of the binaries on the host")
                 .word("owner", etcd.owner(), base.owner(), "")
                 .setting("mode", mode(etcd.mode()), mode(base.mode()), "")
@@ -193,13 +193,13 @@ public final class SpecWriter {
                                 .word(
                                         "group",
                                         present.group(),
-                                        ProfileSpec.USUAL_GROUP,
+                                        ProfileSpec.DEFAULT_GROUP,
                                         "the group that these users are added to")),
                 () -> text.append("\n# ETCDCTL_* variables for login shells on the hosts.\n# profile:\n")
-                        .append("#   file: " + ProfileSpec.USUAL_FILE + "\n")
+                        .append("#   file: " + ProfileSpec.DEFAULT_FILE + "\n")
                         .append("#   client: member                            # or one of certificates.clients\n")
                         .append("#   users: [ops]                              # " + USERS + "\n")
-                        .append("#   group: " + ProfileSpec.USUAL_GROUP
+                        .append("#   group: " + ProfileSpec.DEFAULT_GROUP
                                 + "                            # the group that these users are added to\n"));
     }
 

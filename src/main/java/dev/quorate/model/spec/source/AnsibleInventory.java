@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 public final class AnsibleInventory {
 
     private static final Pattern YAML_KEY = Pattern.compile("\\s*+(hosts|children):\\s*+(#.*)?");
-    private static final List<String> USUAL_GROUPS = List.of("etcd", "etcd_cluster", "etcd_nodes");
+    private static final List<String> COMMON_GROUPS = List.of("etcd", "etcd_cluster", "etcd_nodes");
     private static final List<String> ADDRESSES = List.of(
             "etcd_address", "etcd_access_address", "private_ip", "internal_ip", "access_ip", "ip", "ansible_host");
     private static final List<String> SECRETS =
@@ -63,7 +63,7 @@ public final class AnsibleInventory {
     public static Imported parse(String source, String text, Optional<String> group) {
         AnsibleGroups groups = groups(source, text);
         String wanted = group.orElseGet(
-                () -> USUAL_GROUPS.stream().filter(groups::has).findFirst().orElse(AnsibleGroups.ALL));
+                () -> COMMON_GROUPS.stream().filter(groups::has).findFirst().orElse(AnsibleGroups.ALL));
         if (!wanted.equals(AnsibleGroups.ALL) && !groups.has(wanted)) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,

@@ -90,7 +90,7 @@ final class HeadedTable {
         for (Row row : rows) {
             if (fits(row)) {
                 take(row, columns);
-            } else if (columns.areUsual()) {
+            } else if (columns.areDefault()) {
                 HostTable.take(row.text(), row.number(), members, mistakes, dropped);
             } else {
                 leaveOut(row, "it has " + row.cells().size() + " columns, but the header has " + headings.size());
@@ -102,7 +102,7 @@ final class HeadedTable {
     /** Rows that are written in another way than a header {@code name address [host]} are still read by position. */
     private Imported withoutColumn(List<Row> rows, String mistake) {
         List<String> sample = headings.stream().map(_ -> "a.b").toList();
-        if (rows.stream().noneMatch(this::fits) && new TableColumns(headings, List.of(sample)).areUsual()) {
+        if (rows.stream().noneMatch(this::fits) && new TableColumns(headings, List.of(sample)).areDefault()) {
             rows.forEach(row -> HostTable.take(row.text(), row.number(), members, mistakes, dropped));
             return new Imported(members, mistakes, List.of(), dropped);
         }

@@ -138,7 +138,7 @@ final class TableColumns {
     }
 
     /** Whether the columns are {@code NAME ADDRESS [HOST]}, as in a table without a header. */
-    boolean areUsual() {
+    boolean areDefault() {
         return kinds.size() <= 3
                 && IntStream.range(0, kinds.size())
                         .allMatch(column -> Integer.valueOf(column).equals(columns.get(Use.values()[column])));

@@ -48,7 +48,7 @@ class RoutesTest {
         config("Host etcd1", "StrictHostKeyChecking no", "UserKnownHostsFile /dev/null", "Host *", "User me");
 
         SshHop unchecked = stop("etcd1");
-        SshHop usual = stop("etcd2");
+        SshHop standard = stop("etcd2");
 
         assertThat(unchecked.knownHosts().getFirst()).isEqualTo(home.resolve(".ssh/known_hosts"));
         assertThat(HostKeyMessages.question(unchecked, KEY))
@@ -56,9 +56,9 @@ class RoutesTest {
                         + ". (quorate always checks host keys, although ~/.ssh/config sets StrictHostKeyChecking no"
                         + " and UserKnownHostsFile /dev/null.) Do you trust this key?");
         assertThat(HostKeyMessages.unknown(unchecked, KEY).hint()).contains("StrictHostKeyChecking no");
-        assertThat(HostKeyMessages.question(usual, KEY))
+        assertThat(HostKeyMessages.question(standard, KEY))
                 .isEqualTo("The host key of etcd2 (me@etcd2) is not known: " + KEY + ". Do you trust this key?");
-        assertThat(HostKeyMessages.unknown(usual, KEY).hint()).doesNotContain("StrictHostKeyChecking");
+        assertThat(HostKeyMessages.unknown(standard, KEY).hint()).doesNotContain("StrictHostKeyChecking");
     }
 
     @Test

@@ -212,7 +212,7 @@ class SshConfigIT {
         byte[] data = new byte[3 << 20];
         new Random(1).nextBytes(data);
 
-        try (SshHosts hosts = new SshHosts(SshQuestions.nobody(), ssh.environment(), SshLimits.USUAL)) {
+        try (SshHosts hosts = new SshHosts(SshQuestions.nobody(), ssh.environment(), SshLimits.DEFAULT)) {
             var echoed = hosts.host(SshSettings.of("target"))
                     .run(ShellCommand.reads("cat").withInput(data));
 

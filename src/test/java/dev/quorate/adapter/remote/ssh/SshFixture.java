@@ -10,7 +10,7 @@ import java.util.Optional;
 /** Settings for the test hosts, with a home directory of their own and no agent. */
 record SshFixture(TestHosts hosts, Path home) {
 
-    static final SshLimits LIMITS = SshLimits.USUAL;
+    static final SshLimits LIMITS = SshLimits.DEFAULT;
 
     /** Logs in by the set's key and knows all host keys. */
     SshSettings settings(String name, String user) {

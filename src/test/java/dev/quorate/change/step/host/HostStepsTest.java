@@ -341,16 +341,16 @@ class HostStepsTest {
         List<NodeSpec> nodes = Stream.of(members)
                 .map(name -> NodeSpec.of(name, "10.0.0." + name.charAt(4)))
                 .toList();
-        ConfigurationSpec usual = ConfigurationSpec.DEFAULT;
+        ConfigurationSpec defaults = ConfigurationSpec.DEFAULT;
         ConfigurationSpec configuration = new ConfigurationSpec(
                 form,
-                form.usualFile(),
-                usual.dataDirectory(),
-                usual.ports(),
-                usual.listening(),
-                usual.advertising(),
-                usual.tls(),
-                usual.options());
+                form.defaultFile(),
+                defaults.dataDirectory(),
+                defaults.ports(),
+                defaults.listening(),
+                defaults.advertising(),
+                defaults.tls(),
+                defaults.options());
         ClusterSpec plain = ClusterSpec.of("demo", nodes);
         ClusterSpec spec = new ClusterSpec(
                 plain.name(),

@@ -137,7 +137,7 @@ class RestartMemberTest {
                 List.of(cause("etcd1")),
                 living(cluster),
                 new ExpectedVotes(List.of(node("etcd2", down)), List.of()),
-                RestartRules.USUAL);
+                RestartRules.DEFAULT);
 
         assertThat(step.inspect())
                 .isEqualTo(StepState.waiting(
@@ -161,7 +161,7 @@ class RestartMemberTest {
                 List.of(cause("etcd1")),
                 living(cluster),
                 new ExpectedVotes(List.of(), List.of(third)),
-                RestartRules.USUAL);
+                RestartRules.DEFAULT);
 
         assertThat(step.inspect())
                 .isEqualTo(StepState.waiting(
@@ -250,7 +250,7 @@ class RestartMemberTest {
                 List.of(new RestartOrder(node("etcd1"))),
                 living(cluster),
                 ExpectedVotes.NONE,
-                RestartRules.USUAL);
+                RestartRules.DEFAULT);
 
         assertThat(step.inspect()).isEqualTo(StepState.needed("not running"));
         step.apply();
@@ -310,7 +310,7 @@ class RestartMemberTest {
 
     private Step restart(String member, FakeCluster cluster) {
         return new RestartMember(
-                node(member), List.of(cause(member)), living(cluster), ExpectedVotes.NONE, RestartRules.USUAL);
+                node(member), List.of(cause(member)), living(cluster), ExpectedVotes.NONE, RestartRules.DEFAULT);
     }
 
     private RestartCause cause(String member) {

@@ -67,7 +67,7 @@ class CutOffE2E {
     }
 
     private void assertSettled(String version) {
-        assertThat(up(version, PlanListener.NONE, SshLimits.USUAL).changes()).isZero();
+        assertThat(up(version, PlanListener.NONE, SshLimits.DEFAULT).changes()).isZero();
     }
 
     /** After which steps a host was cut off before a run came to its end. */

@@ -281,19 +281,19 @@ class LivingClusterE2E {
 
     private static ClusterSpec spec(String members, String version) {
         Path binaries = EtcdBinaries.etcd(version).getParent();
-        CertificatesSpec usual = CertificatesSpec.DEFAULT;
+        CertificatesSpec defaults = CertificatesSpec.DEFAULT;
         ClusterSpec spec = TestClusters.spec("living", hosts, List.of(members.split(" ")));
         EtcdSpec etcd = spec.etcd()
                 .withSource(new EtcdSpec.Source.File(binaries))
                 .withVersion(dev.quorate.adapter.etcd.EtcdVersion.parse(version).orElseThrow());
         CertificatesSpec certificates = new CertificatesSpec(
                 IssueMode.SHARED_NAMES,
-                usual.authority(),
-                usual.sharedName(),
-                usual.names(),
-                usual.clients(),
-                usual.roles(),
-                usual.directory());
+                defaults.authority(),
+                defaults.sharedName(),
+                defaults.names(),
+                defaults.clients(),
+                defaults.roles(),
+                defaults.directory());
         return new ClusterSpec(
                 spec.name(),
                 spec.token(),
@@ -332,7 +332,7 @@ class LivingClusterE2E {
         Recorded recorded = new Recorded();
         build().change(
                         TestClusters.known(home, spec),
-                        new RestartMembers(Set.of(members), RestartRules.USUAL),
+                        new RestartMembers(Set.of(members), RestartRules.DEFAULT),
                         recorded);
         return recorded;
     }

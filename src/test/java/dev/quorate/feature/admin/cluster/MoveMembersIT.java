@@ -78,7 +78,7 @@ class MoveMembersIT {
     private static ConfigurationSpec in(Form form, ConfigurationSpec old) {
         return new ConfigurationSpec(
                 form,
-                form.usualFile(),
+                form.defaultFile(),
                 old.dataDirectory(),
                 old.ports(),
                 old.listening(),

@@ -170,20 +170,20 @@ class RecoveryE2E {
     private static ClusterSpec spec(String snapshotCount) {
         ClusterSpec spec = TestClusters.spec("recovery", hosts);
         List<NodeSpec> members = spec.members().stream().map(RecoveryE2E::named).toList();
-        ConfigurationSpec usual = spec.configuration();
+        ConfigurationSpec defaults = spec.configuration();
         ConfigurationSpec configuration = new ConfigurationSpec(
-                usual.form(),
-                usual.file(),
-                usual.dataDirectory(),
-                usual.ports(),
+                defaults.form(),
+                defaults.file(),
+                defaults.dataDirectory(),
+                defaults.ports(),
                 new Listening(
                         Reach.EVERYWHERE,
                         Reach.EVERYWHERE,
                         true,
-                        usual.listening().metricsScheme(),
+                        defaults.listening().metricsScheme(),
                         List.of()),
                 new Advertising(By.ADDRESS, By.NAME, By.ADDRESS),
-                usual.tls(),
+                defaults.tls(),
                 Map.of(Setting.SNAPSHOT_COUNT, snapshotCount));
         CertificatesSpec certificates = CertificatesSpec.DEFAULT;
         return new ClusterSpec(

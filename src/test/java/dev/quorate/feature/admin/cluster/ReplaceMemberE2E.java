@@ -92,7 +92,7 @@ class ReplaceMemberE2E {
 
         assertKeepsWrites(() -> {
             change(cluster, new ClusterUp(OPTIONS));
-            change(cluster, new RestartMembers(Set.of("etcd1", "etcd2", "etcd3"), RestartRules.USUAL));
+            change(cluster, new RestartMembers(Set.of("etcd1", "etcd2", "etcd3"), RestartRules.DEFAULT));
         });
 
         assertThat(renewed).extracting(IssuedCertificate::name).contains("etcd1-server");

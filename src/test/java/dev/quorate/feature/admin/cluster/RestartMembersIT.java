@@ -64,11 +64,11 @@ class RestartMembersIT {
         List<String> first = new ArrayList<>();
         List<String> second = new ArrayList<>();
 
-        assertThatThrownBy(() -> restart(RestartRules.USUAL, new Restarts(first, () -> {
+        assertThatThrownBy(() -> restart(RestartRules.DEFAULT, new Restarts(first, () -> {
                     throw new ConsoleKilled();
                 })))
                 .isInstanceOf(ConsoleKilled.class);
-        restart(RestartRules.USUAL, new Restarts(second, () -> {}));
+        restart(RestartRules.DEFAULT, new Restarts(second, () -> {}));
 
         assertThat(first).hasSize(1);
         assertThat(second).hasSize(2).doesNotContainAnyElementsOf(first);
@@ -81,12 +81,12 @@ class RestartMembersIT {
         List<String> order = new ArrayList<>();
         Restarts killing = new Restarts(order, () -> kill(order.getFirst()));
 
-        assertThatThrownBy(() -> restart(RestartRules.USUAL, killing))
+        assertThatThrownBy(() -> restart(RestartRules.DEFAULT, killing))
                 .isInstanceOf(OperatorException.class)
                 .hasMessageContaining("1 of 3 voting members healthy");
 
         assertThat(order).hasSize(1);
-        restart(RestartRules.USUAL, PlanListener.NONE);
+        restart(RestartRules.DEFAULT, PlanListener.NONE);
         assertThat(cluster.host("etcd1").root().resolve("run/quorate-etcd/restart"))
                 .doesNotExist();
     }

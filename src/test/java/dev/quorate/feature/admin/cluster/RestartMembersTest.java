@@ -25,7 +25,7 @@ class RestartMembersTest {
     private static final NodeSpec SECOND = NodeSpec.of("etcd2", "10.0.0.2");
     private static final ClusterSpec SPEC = ClusterSpec.of("prod", List.of(FIRST, SECOND));
 
-    private final RestartMembers restart = new RestartMembers(Set.of("etcd2"), RestartRules.USUAL);
+    private final RestartMembers restart = new RestartMembers(Set.of("etcd2"), RestartRules.DEFAULT);
 
     @TempDir
     private Path home;

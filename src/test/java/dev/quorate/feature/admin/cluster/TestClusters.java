@@ -39,7 +39,7 @@ final class TestClusters {
     private TestClusters() {}
 
     static OperationRunner build(Path home, SshQuestions questions) {
-        return build(home, questions, SshLimits.USUAL);
+        return build(home, questions, SshLimits.DEFAULT);
     }
 
     static OperationRunner build(Path home, SshQuestions questions, SshLimits limits) {

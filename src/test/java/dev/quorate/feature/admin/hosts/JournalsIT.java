@@ -48,7 +48,7 @@ class JournalsIT {
 
     @BeforeEach
     void prepare() {
-        connections = new SshHosts(SshQuestions.nobody(), Map.of("HOME", home.toString()), SshLimits.USUAL);
+        connections = new SshHosts(SshQuestions.nobody(), Map.of("HOME", home.toString()), SshLimits.DEFAULT);
         CommandSpec logs = CommandSpec.named("host logs", "Shows journals")
                 .group("Hosts")
                 .effect(Effect.READS)

@@ -55,7 +55,7 @@ class CertificateInstallationIT {
         PkiStore store = store();
         new StoreRenewals(store).renew(store.authority(PkiStore.NO_PASSPHRASE), store.certificates(), false);
 
-        run(new InstallCertificates(RestartRules.USUAL, Optional.empty()));
+        run(new InstallCertificates(RestartRules.DEFAULT, Optional.empty()));
 
         assertThat(processes()).isEqualTo(before);
         assertThat(cluster.up().changes()).isZero();
@@ -112,7 +112,7 @@ class CertificateInstallationIT {
                 new ClusterCertificates(other.spec()).plan().requests());
 
         for (ClusterOperation operation : List.of(
-                new InstallCertificates(RestartRules.USUAL, Optional.empty()),
+                new InstallCertificates(RestartRules.DEFAULT, Optional.empty()),
                 rotate(Phase.TRUST_BOTH),
                 new ClusterUp(PlanOptions.NONE))) {
             assertThatThrownBy(() -> cluster.operations().change(other, operation, PlanListener.NONE))
@@ -140,7 +140,7 @@ class CertificateInstallationIT {
     }
 
     private static ClusterOperation rotate(Phase phase) {
-        return new RotateAuthority(phase, RestartRules.USUAL, PkiStore.NO_PASSPHRASE);
+        return new RotateAuthority(phase, RestartRules.DEFAULT, PkiStore.NO_PASSPHRASE);
     }
 
     private static void run(ClusterOperation operation) {

@@ -20,7 +20,7 @@ class DefragmentMemberTest {
     private static final String B = "http://10.0.0.2:2379";
     private static final String C = "http://10.0.0.3:2379";
     private static final DefragPolicy POLICY =
-            new DefragPolicy(DefragRule.USUAL, Map.of(), FreeDisk.UNKNOWN, false, false);
+            new DefragPolicy(DefragRule.DEFAULT, Map.of(), FreeDisk.UNKNOWN, false, false);
 
     @Test
     void theLeaderHandsOverAndComesLast() throws Exception {
@@ -42,7 +42,7 @@ class DefragmentMemberTest {
     @Test
     void refusesWhereTheQuorumWouldBeLost() throws Exception {
         FakeCluster cluster = three().answering(A, 1, 1, 9).answering(B, 2, 1, 9);
-        DefragPolicy outage = new DefragPolicy(DefragRule.USUAL, Map.of(), FreeDisk.UNKNOWN, false, true);
+        DefragPolicy outage = new DefragPolicy(DefragRule.DEFAULT, Map.of(), FreeDisk.UNKNOWN, false, true);
 
         assertBlocked(
                 step("b", cluster, POLICY),
@@ -56,7 +56,7 @@ class DefragmentMemberTest {
                 .answering(A, 1, 1, 9)
                 .answering(B, 2, 1, 9)
                 .answering(C, 3, 1, 9);
-        DefragPolicy forced = new DefragPolicy(DefragRule.USUAL, Map.of(), FreeDisk.UNKNOWN, true, false);
+        DefragPolicy forced = new DefragPolicy(DefragRule.DEFAULT, Map.of(), FreeDisk.UNKNOWN, true, false);
 
         assertBlocked(step("b", cluster, POLICY), "defragmentation can corrupt data in etcd 3.5.4");
         assertThat(step("b", cluster, forced).inspect()).isInstanceOf(StepState.Needed.class);
@@ -83,7 +83,7 @@ class DefragmentMemberTest {
     void refusesWithoutRoomForTheNewFile() throws Exception {
         FakeCluster cluster =
                 three().answering(A, 1, 1, 9).answering(B, 2, 1, 9).answering(C, 3, 1, 9);
-        DefragPolicy full = new DefragPolicy(DefragRule.USUAL, Map.of(), _ -> Optional.of(16_000L), false, false);
+        DefragPolicy full = new DefragPolicy(DefragRule.DEFAULT, Map.of(), _ -> Optional.of(16_000L), false, false);
 
         assertBlocked(
                 step("b", cluster, full),

@@ -51,9 +51,9 @@ class GeneratedBackupsIT {
         return tests("1-100");
     }
 
-    private Stream<DynamicTest> tests(String usual) {
+    private Stream<DynamicTest> tests(String standard) {
         List<DynamicTest> tests = new ArrayList<>();
-        for (long seed : SeedList.chosen(usual)) {
+        for (long seed : SeedList.chosen(standard)) {
             Future<?> run = threads.submit(() -> {
                 run(seed);
                 return null;

@@ -64,10 +64,10 @@ final class Seeds implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(atExit);
     }
 
-    /** @param usual the seeds unless {@code -Dseed} names others, such as {@code 7,20-30} */
-    Stream<DynamicTest> tests(String usual) {
+    /** @param standard the seeds unless {@code -Dseed} names others, such as {@code 7,20-30} */
+    Stream<DynamicTest> tests(String standard) {
         List<DynamicTest> tests = new ArrayList<>();
-        for (long seed : SeedList.chosen(usual)) {
+        for (long seed : SeedList.chosen(standard)) {
             Future<?> run = threads.submit(() -> {
                 run(seed);
                 return null;

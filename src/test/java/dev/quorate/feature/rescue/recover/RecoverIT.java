@@ -225,12 +225,12 @@ class RecoverIT {
     void rejoinsTheMembersThatAForcedMemberHasRemoved() throws Exception {
         Host host = cluster.host("etcd3");
         Path configuration = host.root().resolve("etc/etcd/etcd.conf.yml");
-        String usual = Files.readString(configuration);
-        Files.writeString(configuration, usual + "force-new-cluster: true\n");
+        String standard = Files.readString(configuration);
+        Files.writeString(configuration, standard + "force-new-cluster: true\n");
         host.services().restart("etcd");
         new Polling(Sleeper.real(), Duration.ofSeconds(10), Duration.ofSeconds(1))
                 .until(() -> program().runScript("recover").output().contains("then: recover member etcd2"));
-        Files.writeString(configuration, usual);
+        Files.writeString(configuration, standard);
 
         assertThat(program()
                         .scriptSucceeds("recover member etcd1 --yes; recover member etcd2 --yes; recover; get kept")

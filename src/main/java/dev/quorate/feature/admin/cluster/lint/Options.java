@@ -12,8 +12,8 @@ final class Options implements Check<ClusterSpec> {
 
     private static final String PATH = "configuration.options.";
     private static final long MAX_QUOTA = 8L << 30;
-    private static final int USUAL_HEARTBEAT = 100;
-    private static final int USUAL_ELECTION = 1000;
+    private static final int DEFAULT_HEARTBEAT = 100;
+    private static final int DEFAULT_ELECTION = 1000;
     private static final int MAX_ELECTION_MILLIS = 50_000;
 
     @Override
@@ -70,8 +70,8 @@ final class Options implements Check<ClusterSpec> {
 
     /** Follows the rules of etcd's {@code embed.Config.Validate}. */
     private static void timing(Map<Setting, String> options, Findings findings) {
-        long heartbeat = number(options, Setting.HEARTBEAT_INTERVAL, USUAL_HEARTBEAT);
-        long election = number(options, Setting.ELECTION_TIMEOUT, USUAL_ELECTION);
+        long heartbeat = number(options, Setting.HEARTBEAT_INTERVAL, DEFAULT_HEARTBEAT);
+        long election = number(options, Setting.ELECTION_TIMEOUT, DEFAULT_ELECTION);
         if (election < 5 * heartbeat) {
             findings.blocker(
                     PATH + Setting.ELECTION_TIMEOUT.flag(),

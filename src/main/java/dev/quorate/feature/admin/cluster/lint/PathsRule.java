@@ -31,7 +31,7 @@ final class PathsRule implements Check<ClusterSpec> {
                     "configuration.file",
                     "the configuration file is inside the data directory, so restoring the data would remove the file",
                     "use another location, such as "
-                            + spec.configuration().form().usualFile());
+                            + spec.configuration().form().defaultFile());
         }
         if (FLEETING.stream().anyMatch(data::startsWith)) {
             findings.blocker(

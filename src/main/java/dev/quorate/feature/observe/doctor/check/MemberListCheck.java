@@ -23,12 +23,12 @@ final class MemberListCheck implements DoctorCheck {
             findings.note("a gRPC proxy hides the members", "to check the members, connect to their own endpoints");
             return;
         }
-        Set<String> usual = names(
+        Set<String> standard = names(
                 cluster.state().members().stream().map(MemberState::member).toList());
         for (MemberReadings member : cluster.members()) {
             member.memberList()
                     .map(list -> names(list.members()))
-                    .filter(own -> !own.equals(usual))
+                    .filter(own -> !own.equals(standard))
                     .ifPresent(own -> findings.blocker(
                             member.name(),
                             "this member has a different member list than the others: " + String.join(", ", own),

@@ -47,14 +47,14 @@ class CheckExcludedMembersTest {
 
     @Test
     void doesNotClaimThatMembersAreStoppedIfItCannotAskThem() throws Exception {
-        RunningCluster usual = step().others();
+        RunningCluster standard = step().others();
         RunningCluster unreadable = new RunningCluster(
                 "test",
                 _ -> {
                     throw OperatorException.of(ExitCode.IO, "cannot read ca.crt");
                 },
-                usual.settings(),
-                usual.polling());
+                standard.settings(),
+                standard.polling());
 
         assertThat(new CheckExcludedMembers(unreadable, Set.of("b", "c"), 2).inspect())
                 .isInstanceOfSatisfying(

@@ -71,8 +71,8 @@ final class FailedCommands {
         this.judge = judge;
     }
 
-    /** @param usual the size of the sample without {@code -Dfaults} */
-    void check(Repair repair, int usual) throws Exception {
+    /** @param standard the size of the sample without {@code -Dfaults} */
+    void check(Repair repair, int standard) throws Exception {
         String member = repair == Repair.FORCE_NEW_CLUSTER ? "etcd1" : "etcd3";
         FailingCommand none = new FailingCommand(member, 0, false);
         check(repair, none, false);
@@ -80,7 +80,7 @@ final class FailedCommands {
         List<Integer> cases = new ArrayList<>(
                 IntStream.range(2, 2 * none.sent().size() + 2).boxed().toList());
         Collections.shuffle(cases, random);
-        String wanted = System.getProperty("faults", Integer.toString(usual));
+        String wanted = System.getProperty("faults", Integer.toString(standard));
         for (int number : wanted.equals("all") ? cases : cases.subList(0, Integer.parseInt(wanted))) {
             FailingCommand fault = new FailingCommand(member, number / 2, number % 2 == 1);
             try {
