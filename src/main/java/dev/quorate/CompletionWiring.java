@@ -36,7 +36,7 @@ record CompletionWiring(SharedServices shared, Supplier<Binder> binder, List<Fea
         return new LineAssistance(
                 completion(new Lookups(shared.sessions(), shared.clock())),
                 new LineHints(binder.get()),
-                new Fence(new DebugLog(shared.home().debugLog(), shared.clock())));
+                new Fence(new DebugLog(shared.stateDirectory().debugLog(), shared.clock())));
     }
 
     /** For Tab in a shell, which may wait longer: it has to start the program and connect first anyway. */

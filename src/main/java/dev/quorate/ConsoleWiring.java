@@ -161,7 +161,7 @@ final class ConsoleWiring {
     }
 
     private History makeHistory() {
-        return new History(shared.home(), shared.sessions(), shared.clock(), safeText);
+        return new History(shared.stateDirectory(), shared.sessions(), shared.clock(), safeText);
     }
 
     /** Every command, in the order help lists them. */

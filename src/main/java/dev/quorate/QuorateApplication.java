@@ -112,7 +112,7 @@ public final class QuorateApplication {
 
     /** Logs the bug in quorate that ended a background thread. The current line and the screen are not affected. */
     private void note(Thread thread, Throwable thrown) {
-        new DebugLog(shared.home().debugLog(), shared.clock()).note(thrown);
+        new DebugLog(shared.stateDirectory().debugLog(), shared.clock()).note(thrown);
         if (debug()) {
             launch.streams().error().line("thread " + thread.getName() + " failed: " + thrown);
         }
@@ -129,7 +129,7 @@ public final class QuorateApplication {
     }
 
     private int chooseLogging() throws Exception {
-        Path file = shared.home().libraryLog();
+        Path file = shared.stateDirectory().libraryLog();
         try (LibraryLog _ = LibraryLog.to(file)) {
             launch.streams().error().line("library debug messages are written to " + file);
             return choose();

@@ -59,8 +59,8 @@ public final class SharedServices implements AutoCloseable {
     private final WorkingClock clock;
     private final EtcdClientFactory clients;
 
-    private final Lazy<StateDirectory> home = new Lazy<>(this::makeHome);
-    private final Lazy<ContextStore> contexts = new Lazy<>(() -> new ContextStore(home()));
+    private final Lazy<StateDirectory> stateDirectory = new Lazy<>(this::makeHome);
+    private final Lazy<ContextStore> contexts = new Lazy<>(() -> new ContextStore(stateDirectory()));
     private final Lazy<Protection> protection = new Lazy<>(() -> new Protection(contexts(), clock()));
     private final Lazy<SessionResolver> resolver = new Lazy<>(this::makeResolver);
     private final Lazy<Sessions> sessions =
@@ -68,13 +68,14 @@ public final class SharedServices implements AutoCloseable {
     private final Lazy<Connections> connections;
     private final Lazy<ClusterContexts> clusterContexts =
             new Lazy<>(() -> new ClusterContexts(contexts(), resolver(), sessions()));
-    private final Lazy<SizeLog> sizes = new Lazy<>(() -> new SizeLog(home(), clock()));
+    private final Lazy<SizeLog> sizes = new Lazy<>(() -> new SizeLog(stateDirectory(), clock()));
 
     private final Lazy<LocalHost> thisMachine =
             new Lazy<>(() -> new LocalHost("this machine", new Supervisor(Map.of(), Sleeper.real())));
     private final Lazy<SshHosts> sshHosts;
-    private final ContainerTunnels tunnels = new ContainerTunnels(this::home, this::sshHosts);
-    private final Lazy<ClusterHosts> clusterHosts = new Lazy<>(() -> new LostHosts(home(), makeClusterHosts()));
+    private final ContainerTunnels tunnels = new ContainerTunnels(this::stateDirectory, this::sshHosts);
+    private final Lazy<ClusterHosts> clusterHosts =
+            new Lazy<>(() -> new LostHosts(stateDirectory(), makeClusterHosts()));
     private final Lazy<OperationRunner> operations = new Lazy<>(() -> makeOperations(clusterHosts()));
     private final Lazy<Passphrases> passphrases = new Lazy<>(this::makePassphrases);
 
@@ -93,7 +94,9 @@ public final class SharedServices implements AutoCloseable {
         this.clock = clock;
         this.clients = clients.through(tunnels);
         this.connections = new Lazy<>(() -> new Connections(
-                sessions(), settings -> this.clients.connect(settings, new RecordedRetirements(home())), passwords));
+                sessions(),
+                settings -> this.clients.connect(settings, new RecordedRetirements(stateDirectory())),
+                passwords));
         this.sshHosts = new Lazy<>(() -> new SshHosts(questions, environment, SshLimits.DEFAULT));
     }
 
@@ -106,7 +109,7 @@ public final class SharedServices implements AutoCloseable {
     }
 
     private ClusterHosts makeClusterHosts() {
-        return new LocalClusterHosts(home(), Sleeper.real(), new SshClusterHosts(sshHosts));
+        return new LocalClusterHosts(stateDirectory(), Sleeper.real(), new SshClusterHosts(sshHosts));
     }
 
     private OperationRunner makeOperations(ClusterHosts hosts) {
@@ -146,8 +149,8 @@ public final class SharedServices implements AutoCloseable {
         return System.getProperty("user.name");
     }
 
-    public StateDirectory home() {
-        return home.get();
+    public StateDirectory stateDirectory() {
+        return stateDirectory.get();
     }
 
     public ContextStore contexts() {
@@ -187,12 +190,12 @@ public final class SharedServices implements AutoCloseable {
 
     /** Judges the cluster in use without SSH. */
     public EndpointDiagnosis diagnosis() {
-        return new EndpointDiagnosis(new RecordWarnings(home(), sessions(), sizes(), clock()));
+        return new EndpointDiagnosis(new RecordWarnings(stateDirectory(), sessions(), sizes(), clock()));
     }
 
     /** Writes the audit log. */
     public Auditor auditor() {
-        return new Auditor(new AuditLog(home().audit()), clock(), user());
+        return new Auditor(new AuditLog(stateDirectory().audit()), clock(), user());
     }
 
     public LocalHost thisMachine() {
@@ -227,7 +230,7 @@ public final class SharedServices implements AutoCloseable {
         return new ApiOperationRunner(
                 sessions(),
                 connections(),
-                new ApiOperationRunner.Clusters(home(), clusterHosts()),
+                new ApiOperationRunner.Clusters(stateDirectory(), clusterHosts()),
                 operationTools(),
                 auditor());
     }
@@ -235,21 +238,21 @@ public final class SharedServices implements AutoCloseable {
     /** Finds snapshots here, on hosts and in buckets. */
     private SnapshotLocations snapshotLocations() {
         return new SnapshotLocations(
-                new SnapshotDirectory(home(), sessions(), clock()),
-                new ClusterChoice(home(), sessions()),
+                new SnapshotDirectory(stateDirectory(), sessions(), clock()),
+                new ClusterChoice(stateDirectory(), sessions()),
                 settings -> sshHosts().host(settings),
-                remote -> new RcloneStorage(thisMachine(), remote, home(), environment));
+                remote -> new RcloneStorage(thisMachine(), remote, stateDirectory(), environment));
     }
 
     /** Finds and opens the places of continuous backups. */
     public ContinuousBackups backups() {
-        return new ContinuousBackups(home(), sessions(), snapshotLocations());
+        return new ContinuousBackups(stateDirectory(), sessions(), snapshotLocations());
     }
 
     /** Finds the keys that the cluster in use had at a time. */
     public ClusterPast past() {
         ContinuousBackups backups = backups();
-        var journal = new UndoJournal(home(), sessions(), clock());
+        var journal = new UndoJournal(stateDirectory(), sessions(), clock());
         return new ClusterPast(
                 backups, new SeenRevisions(sizes(), journal, backups.locations().directoryPath()), clock());
     }
@@ -261,12 +264,12 @@ public final class SharedServices implements AutoCloseable {
     /** What commands need that replace, move, add or remove members. */
     public MemberChanges memberChanges(SnapshotTaker snapshots) {
         return new MemberChanges(
-                new ClusterChoice(home(), sessions()),
+                new ClusterChoice(stateDirectory(), sessions()),
                 this::operations,
                 this::passphrases,
                 this::clusterContexts,
                 snapshots,
-                () -> new BackupReinstaller(clusterHosts(), operations(), home()));
+                () -> new BackupReinstaller(clusterHosts(), operations(), stateDirectory()));
     }
 
     @Override

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * The saved contexts and the name of the one in use. Each context is a small file next to the other files of its
  * cluster. It contains plain {@code word: value} lines, because reading it must not slow down the start of the program.
  */
-public record ContextStore(StateDirectory home) {
+public record ContextStore(StateDirectory stateDirectory) {
 
     private static final String FILE = "context";
 
@@ -31,22 +31,22 @@ public record ContextStore(StateDirectory home) {
 
     /** The names, sorted. */
     public List<String> names() {
-        if (!Files.isDirectory(home.clusters())) {
+        if (!Files.isDirectory(stateDirectory.clusters())) {
             return List.of();
         }
-        try (Stream<Path> directories = Files.list(home.clusters())) {
+        try (Stream<Path> directories = Files.list(stateDirectory.clusters())) {
             return directories
                     .filter(directory -> Files.isRegularFile(directory.resolve(FILE)))
                     .map(directory -> directory.getFileName().toString())
                     .sorted()
                     .toList();
         } catch (IOException e) {
-            throw unreadable(home.clusters(), e);
+            throw unreadable(stateDirectory.clusters(), e);
         }
     }
 
     public Optional<Context> find(String name) {
-        Path file = home.cluster(name).resolve(FILE);
+        Path file = stateDirectory.cluster(name).resolve(FILE);
         if (name.isEmpty() || name.startsWith(".") || name.contains("/") || !Files.isRegularFile(file)) {
             return Optional.empty();
         }
@@ -67,14 +67,14 @@ public record ContextStore(StateDirectory home) {
 
     public void save(Context context) {
         String text = ContextFile.format(context.values());
-        PrivateFile.write(home.cluster(context.name()).resolve(FILE), text);
+        PrivateFile.write(stateDirectory.cluster(context.name()).resolve(FILE), text);
     }
 
     /** Deletes the context. Other files of the cluster are kept. */
     public void delete(String name) {
         get(name);
         try {
-            Files.delete(home.cluster(name).resolve(FILE));
+            Files.delete(stateDirectory.cluster(name).resolve(FILE));
         } catch (IOException e) {
             throw OperatorException.of(ExitCode.IO, "cannot delete context " + name + ": " + e.getMessage());
         }
@@ -87,14 +87,14 @@ public record ContextStore(StateDirectory home) {
     void protect(String name) {
         get(name);
         PrivateFile.write(
-                home.cluster(name).resolve(PROTECTED),
+                stateDirectory.cluster(name).resolve(PROTECTED),
                 "# While this file is here, changes are asked about or refused: unprotect " + name + "\n");
     }
 
     /** Removes the mark. */
     void unprotect(String name) {
         try {
-            Files.deleteIfExists(home.cluster(get(name).name()).resolve(PROTECTED));
+            Files.deleteIfExists(stateDirectory.cluster(get(name).name()).resolve(PROTECTED));
         } catch (IOException e) {
             throw OperatorException.of(ExitCode.IO, "cannot unprotect " + name + ": " + e.getMessage());
         }
@@ -105,7 +105,7 @@ public record ContextStore(StateDirectory home) {
      * changed it.
      */
     public boolean isProtected(String name) {
-        return Files.exists(home.cluster(name).resolve(PROTECTED));
+        return Files.exists(stateDirectory.cluster(name).resolve(PROTECTED));
     }
 
     /** The protected contexts, sorted. */
@@ -115,7 +115,7 @@ public record ContextStore(StateDirectory home) {
 
     /** The endpoints of the cluster {@code name}, as far as its file can be read. */
     List<Endpoint> endpoints(String name) {
-        Path file = home.cluster(name).resolve(FILE);
+        Path file = stateDirectory.cluster(name).resolve(FILE);
         if (!Files.isReadable(file)) {
             return List.of();
         }
@@ -130,9 +130,10 @@ public record ContextStore(StateDirectory home) {
     /** Makes later lines from a shell and later consoles start without a context. */
     public void forgetCurrent() {
         try {
-            Files.deleteIfExists(home.currentContext());
+            Files.deleteIfExists(stateDirectory.currentContext());
         } catch (IOException e) {
-            throw OperatorException.of(ExitCode.IO, "cannot delete " + home.currentContext() + ": " + e.getMessage());
+            throw OperatorException.of(
+                    ExitCode.IO, "cannot delete " + stateDirectory.currentContext() + ": " + e.getMessage());
         }
     }
 
@@ -158,11 +159,11 @@ public record ContextStore(StateDirectory home) {
 
     /** Makes new consoles and lines from a shell start with the context {@code name}. */
     public void use(String name) {
-        PrivateFile.write(home.currentContext(), get(name).name() + "\n");
+        PrivateFile.write(stateDirectory.currentContext(), get(name).name() + "\n");
     }
 
     private String remembered() {
-        Path file = home.currentContext();
+        Path file = stateDirectory.currentContext();
         if (!Files.isRegularFile(file)) {
             return "";
         }
@@ -175,7 +176,7 @@ public record ContextStore(StateDirectory home) {
 
     private OperatorException unknown(String name) {
         String what = "there is no context named \"" + name + "\"";
-        ClusterFiles files = new ClusterFiles(home.clusters());
+        ClusterFiles files = new ClusterFiles(stateDirectory.clusters());
         if (files.names().contains(name)) {
             return OperatorException.of(
                     ExitCode.INVALID_INPUT,

@@ -36,18 +36,18 @@ class EtcdctlDifferentialE2E {
     }
 
     @TestFactory
-    Stream<DynamicContainer> answersTheSameThroughAKeptProcess() throws IOException {
-        return throughAKeptProcess(SECTION::equals);
+    Stream<DynamicContainer> answersTheSameThroughABackgroundProcess() throws IOException {
+        return throughABackgroundProcess(SECTION::equals);
     }
 
     @TestFactory
     @Tag("long")
-    Stream<DynamicContainer> answersEveryLineTheSameThroughAKeptProcess() throws IOException {
+    Stream<DynamicContainer> answersEveryLineTheSameThroughABackgroundProcess() throws IOException {
         String only = System.getProperty("differential.section", ".*");
-        return throughAKeptProcess(section -> !section.equals(SECTION) && section.matches(only));
+        return throughABackgroundProcess(section -> !section.equals(SECTION) && section.matches(only));
     }
 
-    private Stream<DynamicContainer> throughAKeptProcess(Predicate<String> sections) throws IOException {
+    private Stream<DynamicContainer> throughABackgroundProcess(Predicate<String> sections) throws IOException {
         var kept = new BackgroundProcesses(home);
         Map<String, String> variables = new HashMap<>(kept.variables());
         variables.put("QUORATE_COMPAT", "3.5");

@@ -169,7 +169,7 @@ class BackgroundStreamsE2E {
     }
 
     @Test
-    void leavesNoSecretInFilesOrInTheKeptProcess() throws Exception {
+    void leavesNoSecretInFilesOrInTheBackgroundProcess() throws Exception {
         assertThat(handedOver("", """
             q --user ann:hush put quiet hush
             find "$XDG_RUNTIME_DIR" -type f -exec grep -ls hush {} + ; grep -l hush /proc/$(kept)/cmdline

@@ -70,7 +70,7 @@ final class OperatorHost {
     }
 
     /** Needs the cluster of {@link #playReadme}. Its lines go through one background process in a private directory. */
-    void useKeptProcess() {
+    void useBackgroundProcess() {
         String lines = "export QUORATE_PERSIST=1m; quorate put kept 1; quorate get kept; ";
 
         assertThat(run(lines + "cd /tmp/quorate-kept-*; ls | wc -l; wc -l <1; stat -c '%U %a' .; rm -r $PWD"))

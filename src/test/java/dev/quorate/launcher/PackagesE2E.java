@@ -46,7 +46,7 @@ class PackagesE2E {
         assertThat(host.asRoot("dpkg -L quorate"))
                 .contains("bash-completion/completions/quorate", "zsh/vendor-completions/_quorate", "jline.txt");
         host.playReadme();
-        host.useKeptProcess();
+        host.useBackgroundProcess();
         assertThat(host.asRoot("dpkg -r quorate >/dev/null; ls /usr/bin /usr/lib"))
                 .doesNotContain("quorate");
     }
@@ -77,7 +77,7 @@ class PackagesE2E {
                 .containsOnlyOnce("Error: ")
                 .containsOnlyOnce("curl: ");
         host.playReadme();
-        host.useKeptProcess();
+        host.useBackgroundProcess();
     }
 
     @Test
@@ -96,7 +96,7 @@ class PackagesE2E {
         assertThat(said).contains("Installed quorate 1.0.0 as " + directory.resolve("a prefix/bin/quorate"));
         assertThat(host.run(CACHED + "quorate --version")).isEqualTo("quorate 1.0.0\n");
         host.playReadme();
-        host.useKeptProcess();
+        host.useBackgroundProcess();
         assumeTrue(
                 run("git", "-C", CHECKOUT.toString(), "status", "--porcelain").isEmpty(), "the clone differs");
         assertThat(Files.mismatch(jar, CHECKOUT.resolve("target/quorate/quorate.jar")))

@@ -18,13 +18,13 @@ class ContextStoreTest {
     @TempDir
     Path directory;
 
-    private StateDirectory home;
+    private StateDirectory stateDirectory;
     private ContextStore contexts;
 
     @BeforeEach
     void openStore() {
-        home = new StateDirectory(directory.resolve("home"));
-        contexts = new ContextStore(home);
+        stateDirectory = new StateDirectory(directory.resolve("home"));
+        contexts = new ContextStore(stateDirectory);
     }
 
     @Test
@@ -42,12 +42,12 @@ class ContextStoreTest {
     void keepsItsFilesFromOthers() throws IOException {
         contexts.save(context("prod"));
 
-        assertThat(PosixFilePermissions.toString(
-                        Files.getPosixFilePermissions(home.cluster("prod").resolve("context"))))
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(
+                        stateDirectory.cluster("prod").resolve("context"))))
                 .isEqualTo("rw-------");
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(home.directory())))
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(stateDirectory.directory())))
                 .isEqualTo("rwx------");
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(home.cluster("prod"))))
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(stateDirectory.cluster("prod"))))
                 .isEqualTo("rwx------");
     }
 
@@ -56,7 +56,8 @@ class ContextStoreTest {
         contexts.save(new Context(
                 "prod", new SettingValues(Map.of(SettingName.USER, "bob:hidden", SettingName.PASSWORD, "hidden"))));
 
-        assertThat(Files.readString(home.cluster("prod").resolve("context"))).isEqualTo("user: bob\n");
+        assertThat(Files.readString(stateDirectory.cluster("prod").resolve("context")))
+                .isEqualTo("user: bob\n");
     }
 
     @Test
@@ -64,7 +65,7 @@ class ContextStoreTest {
         contexts.save(context("prod"));
         contexts.save(context("prod"));
 
-        try (var files = Files.list(home.cluster("prod"))) {
+        try (var files = Files.list(stateDirectory.cluster("prod"))) {
             assertThat(files).hasSize(1);
         }
     }
@@ -73,13 +74,13 @@ class ContextStoreTest {
     void deletesTheContextAndNothingElse() throws IOException {
         contexts.save(context("prod"));
         contexts.use("prod");
-        Files.writeString(home.cluster("prod").resolve("cluster.yaml"), "kept");
+        Files.writeString(stateDirectory.cluster("prod").resolve("cluster.yaml"), "kept");
 
         contexts.delete("prod");
 
         assertThat(contexts.names()).isEmpty();
         assertThat(contexts.current()).isEmpty();
-        assertThat(home.cluster("prod").resolve("cluster.yaml")).exists();
+        assertThat(stateDirectory.cluster("prod").resolve("cluster.yaml")).exists();
     }
 
     @Test
@@ -103,7 +104,7 @@ class ContextStoreTest {
     @Test
     void namesTheLineItCannotRead() throws IOException {
         contexts.save(context("prod"));
-        Path file = home.cluster("prod").resolve("context");
+        Path file = stateDirectory.cluster("prod").resolve("context");
         Files.writeString(file, "# by hand\nendpoints: a:1\nendpont: b:2\n");
 
         assertThatThrownBy(() -> contexts.get("prod")).hasMessage(file + ":3: \"endpont\" is not a context setting");
@@ -115,8 +116,8 @@ class ContextStoreTest {
 
     @Test
     void saysHowToNameAClusterThatHasAFileButWasNotBuiltYet() throws IOException {
-        Path file =
-                Files.createFile(Files.createDirectories(home.cluster("prod")).resolve("cluster.yaml"));
+        Path file = Files.createFile(
+                Files.createDirectories(stateDirectory.cluster("prod")).resolve("cluster.yaml"));
 
         assertThatThrownBy(() -> contexts.get("prod"))
                 .extracting("failure.hint")

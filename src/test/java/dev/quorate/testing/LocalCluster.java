@@ -69,16 +69,16 @@ import java.util.stream.IntStream;
  */
 public final class LocalCluster implements AutoCloseable {
 
-    private final StateDirectory home;
+    private final StateDirectory stateDirectory;
     private final ClusterHosts hosts;
     private final OperationRunner operations;
     private ClusterSpec spec;
 
     private LocalCluster(Path directory, ClusterSpec spec) {
-        this.home = new StateDirectory(directory);
+        this.stateDirectory = new StateDirectory(directory);
         this.spec = spec;
-        this.hosts = hosts(home);
-        this.operations = operations(home, hosts, System.getenv());
+        this.hosts = hosts(stateDirectory);
+        this.operations = operations(stateDirectory, hosts, System.getenv());
     }
 
     /** Members etcd1, etcd2 and so on of etcd 3.5, below {@code directory}; none is started yet. */
@@ -123,20 +123,24 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /** Hosts as the console reaches them, none by SSH. */
-    public static ClusterHosts hosts(StateDirectory home) {
-        return new LocalClusterHosts(home, Sleeper.real(), cluster -> {
+    public static ClusterHosts hosts(StateDirectory stateDirectory) {
+        return new LocalClusterHosts(stateDirectory, Sleeper.real(), cluster -> {
             throw new AssertionError(cluster.name() + " is on real hosts");
         });
     }
 
     /** @param environment tells where etcd is */
-    public static OperationRunner operations(StateDirectory home, ClusterHosts hosts, Map<String, String> environment) {
-        return operations(home, hosts, environment, Optional.empty());
+    public static OperationRunner operations(
+            StateDirectory stateDirectory, ClusterHosts hosts, Map<String, String> environment) {
+        return operations(stateDirectory, hosts, environment, Optional.empty());
     }
 
     /** @param saved the connection that an adoption has saved, if any */
     public static OperationRunner operations(
-            StateDirectory home, ClusterHosts hosts, Map<String, String> environment, Optional<EtcdSettings> saved) {
+            StateDirectory stateDirectory,
+            ClusterHosts hosts,
+            Map<String, String> environment,
+            Optional<EtcdSettings> saved) {
         Host here = new LocalHost("this machine", new Supervisor(Map.of(), Sleeper.real()));
         OperationTools tools = new OperationTools(
                 here,
@@ -145,7 +149,11 @@ public final class LocalCluster implements AutoCloseable {
                 new WorkingClock(Clock.systemUTC()),
                 Sleeper.real());
         return new OperationRunner(
-                hosts, tools, Auditors.in(home.audit().getParent()), _ -> saved, SeenDiagnosis::addCorruption);
+                hosts,
+                tools,
+                Auditors.in(stateDirectory.audit().getParent()),
+                _ -> saved,
+                SeenDiagnosis::addCorruption);
     }
 
     public OperationRunner operations() {
@@ -154,16 +162,16 @@ public final class LocalCluster implements AutoCloseable {
 
     /** Its cluster file as it should be now, and its home. */
     public KnownCluster known() {
-        ClusterDirectory own = new ClusterDirectory(home.cluster(spec.name()));
+        ClusterDirectory own = new ClusterDirectory(stateDirectory.cluster(spec.name()));
         return KnownCluster.of(
                 ClusterDocument.parse(own.file().resolveSibling("wanted.yaml"), SpecWriter.write(spec, "For a test.")),
-                home);
+                stateDirectory);
     }
 
     /** Makes the cluster what its file says. */
     public PlanReport up() {
         KnownCluster known = known();
-        ClusterFile.write(known.home().file(), known.document().text(), true);
+        ClusterFile.write(known.clusterDirectory().file(), known.document().text(), true);
         PlanReport report = operations.change(known, new ClusterUp(PlanOptions.NONE), PlanListener.NONE);
         report.requireClear();
         known.recordApplied();

@@ -111,7 +111,7 @@ public final class CertificateAuthority {
     /** Creates a key and a certificate for each request. */
     public List<KeyedCertificate> issue(List<CertificateRequest> requests) {
         requests.forEach(CertificateAuthority::requireNames);
-        return KeyPairs.onAllProcessors(requests, this::issue);
+        return KeyPairs.onAllCpus(requests, this::issue);
     }
 
     /** Signs a certificate for an existing key. It expires no later than the authority's own certificate. */

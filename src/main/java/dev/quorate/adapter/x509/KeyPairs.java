@@ -44,9 +44,9 @@ public final class KeyPairs {
      *
      * @throws Interruption if the thread is interrupted
      */
-    public static <T, R> List<R> onAllProcessors(List<T> all, Function<T, R> making) {
+    public static <T, R> List<R> onAllCpus(List<T> all, Function<T, R> making) {
         try {
-            return ParallelWork.onAllProcessors().all(all, making::apply);
+            return ParallelWork.onAllCpus().all(all, making::apply);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new Interruption("interrupted while generating keys; nothing was changed", null, e);

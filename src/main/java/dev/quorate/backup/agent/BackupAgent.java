@@ -108,13 +108,13 @@ public final class BackupAgent {
 
     /** Returns true if it was stopped, and false if it must read again where the destination ends. */
     private boolean follow(DestinationWriter target) throws InterruptedException {
-        try (DestinationLock claim = DestinationLock.take(target, tools.home())) {
+        try (DestinationLock claim = DestinationLock.take(target, tools.stateDirectory())) {
             SeriesSnapshots snapshots = new SeriesSnapshots(target, settings, tools);
             Optional<Series> newest;
             Optional<Continuation> from;
-            try (BackupDestination place = new BackupDestination(target.storage(), tools.home())) {
-                newest = place.newest();
-                from = continuation(place, claim);
+            try (BackupDestination destination = new BackupDestination(target.storage(), tools.stateDirectory())) {
+                newest = destination.newest();
+                from = continuation(destination, claim);
             }
             if (from.isEmpty()) {
                 beginSeries(snapshots, claim, newest);
@@ -133,20 +133,20 @@ public final class BackupAgent {
     }
 
     /** Empty if a new series must begin, and this cluster may begin it. */
-    private Optional<Continuation> continuation(BackupDestination place, DestinationLock claim)
+    private Optional<Continuation> continuation(BackupDestination destination, DestinationLock claim)
             throws InterruptedException {
-        Optional<SeriesEnd> end = place.end();
+        Optional<SeriesEnd> end = destination.end();
         tools.clock().continueFrom(Instant.EPOCH);
-        end.ifPresent(found -> claim.requireNoOtherFollower(found, tools.clock().instant()));
+        end.ifPresent(found -> claim.requireNoOtherAgent(found, tools.clock().instant()));
         if (gap.isEmpty()) {
             end.flatMap(SeriesEnd::problem).ifPresent(what -> tools.note().accept("warning: " + what));
-            if (place.isEmpty() && started) {
+            if (destination.isEmpty() && started) {
                 throw new GapException("the earlier files have disappeared from the destination");
             }
         }
-        if (gap.isEmpty() && !place.isEmpty()) {
-            Continuation from =
-                    history.require(place, Continuation.of(place.newest().orElseThrow(), end), header());
+        if (gap.isEmpty() && !destination.isEmpty()) {
+            Continuation from = history.require(
+                    destination, Continuation.of(destination.newest().orElseThrow(), end), header());
             tools.clock().continueFrom(from.latestTime());
             tools.clock().setBack().ifPresent(reason -> {
                 throw reason;
@@ -157,7 +157,7 @@ public final class BackupAgent {
         Optional<String> reason = gap;
         ResponseHeader cluster = header();
         gap = Optional.empty();
-        owner.require(place, cluster, claim.follower());
+        owner.require(destination, cluster, claim.agent());
         gap = reason;
         accepted = cluster.clusterId();
         return Optional.empty();
@@ -180,7 +180,7 @@ public final class BackupAgent {
                 .orElse(now);
         history.begin();
         try (SeriesSnapshots.Draft draft = snapshots.download(id);
-                ChangeSpool spool = new ChangeSpool(tools.home())) {
+                ChangeSpool spool = new ChangeSpool(tools.stateDirectory())) {
             draft.requireCluster(accepted);
             Continuation from = Continuation.after(draft.taken(), now, gap.orElse(""));
             try (ChangeFeed feed = feed(from)) {
@@ -236,7 +236,7 @@ public final class BackupAgent {
                         file.text(),
                         tools.cluster(),
                         from.snapshot().clusterId(),
-                        claim.follower(),
+                        claim.agent(),
                         newest.get().name().text(),
                         from.gap()),
                 tools.clock());
@@ -267,7 +267,7 @@ public final class BackupAgent {
 
     private void following(DestinationWriter target, Continuation from) {
         if (!remembered) {
-            remember.accept(target.place());
+            remember.accept(target.destination());
         }
         remembered = true;
         started = true;
@@ -276,6 +276,6 @@ public final class BackupAgent {
         snapshotPause = Duration.ZERO;
         tools.note()
                 .accept("saving the changes of %s after revision %d to %s"
-                        .formatted(tools.cluster(), from.position().revision(), target.place()));
+                        .formatted(tools.cluster(), from.position().revision(), target.destination()));
     }
 }

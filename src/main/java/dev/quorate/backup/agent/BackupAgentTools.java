@@ -21,6 +21,6 @@ public record BackupAgentTools(
         String cluster,
         SnapshotSaving snapshots,
         Supplier<Optional<ClusterRecord>> record,
-        StateDirectory home,
+        StateDirectory stateDirectory,
         AgentClock clock,
         Consumer<String> note) {}

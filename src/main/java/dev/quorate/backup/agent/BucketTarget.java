@@ -35,7 +35,7 @@ public final class BucketTarget implements DestinationWriter {
     }
 
     @Override
-    public String place() {
+    public String destination() {
         return RcloneStorage.PREFIX + storage.remote().replaceFirst("(?<![:/])/+$", "");
     }
 
@@ -46,8 +46,8 @@ public final class BucketTarget implements DestinationWriter {
 
     @Override
     public Path lock() {
-        byte[] digest = Sha256.digest().digest(place().getBytes(StandardCharsets.UTF_8));
-        return storage.home()
+        byte[] digest = Sha256.digest().digest(destination().getBytes(StandardCharsets.UTF_8));
+        return storage.stateDirectory()
                 .directory()
                 .resolve("backups")
                 .resolve(HexFormat.of().formatHex(digest) + ".follower");

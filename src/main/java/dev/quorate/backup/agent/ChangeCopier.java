@@ -44,7 +44,7 @@ record ChangeCopier(
     }
 
     private void copyAll() throws InterruptedException {
-        WriteIntervals pace = WriteIntervals.in(target.place());
+        WriteIntervals pace = WriteIntervals.in(target.destination());
         long written = System.nanoTime();
         long begun = written;
         HeapLimit heap = new HeapLimit();
@@ -82,7 +82,7 @@ record ChangeCopier(
         if (all.isEmpty()
                 || all.getLast().files().isEmpty()
                 || !all.getLast().files().getLast().name().equals(writer.file())) {
-            throw OperatorException.of(ExitCode.ERROR, "another process has written to " + target.place());
+            throw OperatorException.of(ExitCode.ERROR, "another process has written to " + target.destination());
         }
         if (!all.getLast().reachesItsEnd()) {
             timer.hurry();

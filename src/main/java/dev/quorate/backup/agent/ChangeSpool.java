@@ -37,8 +37,8 @@ final class ChangeSpool implements AutoCloseable {
         void run() throws InterruptedException;
     }
 
-    ChangeSpool(StateDirectory home) {
-        this.work = WorkDirectory.in(home);
+    ChangeSpool(StateDirectory stateDirectory) {
+        this.work = WorkDirectory.in(stateDirectory);
         this.file = work.path().resolve(NAME);
     }
 

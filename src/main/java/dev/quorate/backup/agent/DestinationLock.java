@@ -19,42 +19,42 @@ import java.time.Instant;
  * Keeps a second backup agent out of a destination. A directory is locked. A bucket cannot be, so there a backup agent of another machine is
  * known by its recent writes.
  *
- * @param follower see {@link ChangeHeader#follower}
+ * @param agent see {@link ChangeHeader#agent}
  */
-record DestinationLock(DestinationWriter target, LockFile lock, String follower) implements AutoCloseable {
+record DestinationLock(DestinationWriter target, LockFile lock, String agent) implements AutoCloseable {
 
     private static final Path HOST_NAME = Path.of("/proc/sys/kernel/hostname");
 
     /** @throws OperatorException if another backup agent has the lock */
-    static DestinationLock take(DestinationWriter target, StateDirectory home) {
+    static DestinationLock take(DestinationWriter target, StateDirectory stateDirectory) {
         Path file = target.lock();
         try {
-            String follower = Files.readString(HOST_NAME).strip() + ":" + home.directory();
+            String agent = Files.readString(HOST_NAME).strip() + ":" + stateDirectory.directory();
             LockFile lock = LockFile.tryTake(file)
                     .orElseThrow(() -> taken(target, "another backup agent", "stop that agent first"));
-            return new DestinationLock(target, lock, follower);
+            return new DestinationLock(target, lock, agent);
         } catch (IOException e) {
             throw SnapshotFaults.unwritable(file, e);
         }
     }
 
-    void requireNoOtherFollower(SeriesEnd end, Instant now) {
-        Duration silence = WriteIntervals.in(target.place()).silence();
+    void requireNoOtherAgent(SeriesEnd end, Instant now) {
+        Duration silence = WriteIntervals.in(target.destination()).silence();
         boolean running =
                 !end.stopped() && end.position().complete().plus(silence).isAfter(now);
-        if (target instanceof BucketTarget
-                && running
-                && !end.header().follower().equals(follower)) {
+        if (target instanceof BucketTarget && running && !end.header().agent().equals(agent)) {
             throw taken(
                     target,
-                    "the backup agent on " + end.header().follower(),
+                    "the backup agent on " + end.header().agent(),
                     "stop that agent first; if it was killed, wait for " + DurationText.text(silence));
         }
     }
 
     private static OperatorException taken(DestinationWriter target, String who, String hint) {
         return OperatorException.of(
-                ExitCode.ERROR, who + " is writing to " + target.place(), "choose another destination, or " + hint);
+                ExitCode.ERROR,
+                who + " is writing to " + target.destination(),
+                "choose another destination, or " + hint);
     }
 
     @Override
@@ -63,7 +63,7 @@ record DestinationLock(DestinationWriter target, LockFile lock, String follower)
             lock.close();
         } catch (IOException e) {
             throw new OperatorException(
-                    Failure.of(ExitCode.IO, "cannot unlock " + target.place() + ": " + e.getMessage()), e);
+                    Failure.of(ExitCode.IO, "cannot unlock " + target.destination() + ": " + e.getMessage()), e);
         }
     }
 }

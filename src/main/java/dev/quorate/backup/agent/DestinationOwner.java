@@ -37,15 +37,15 @@ final class DestinationOwner {
     }
 
     /**
-     * @param agent see {@link ChangeHeader#follower}
+     * @param agent see {@link ChangeHeader#agent}
      * @throws OperatorException if the destination belongs to another cluster
      */
-    void require(BackupDestination place, ResponseHeader cluster, String agent) throws InterruptedException {
+    void require(BackupDestination destination, ResponseHeader cluster, String agent) throws InterruptedException {
         List<SeriesEnd> ends = new ArrayList<>();
-        for (Series series : place.series()) {
-            place.end(series).ifPresent(ends::add);
+        for (Series series : destination.series()) {
+            destination.end(series).ifPresent(ends::add);
         }
-        if (ends.isEmpty() || isOwner(place, ends, cluster, agent)) {
+        if (ends.isEmpty() || isOwner(destination, ends, cluster, agent)) {
             return;
         }
         ChangeHeader owner = ends.getLast().header();
@@ -55,7 +55,7 @@ final class DestinationOwner {
                 ("%s contains the backup of %s (cluster ID %x), but %s (cluster ID %x) is a different"
                                 + " cluster and was not recovered from it")
                         .formatted(
-                                place.location(),
+                                destination.location(),
                                 owner.cluster(),
                                 owner.clusterId(),
                                 tools.cluster(),
@@ -66,13 +66,13 @@ final class DestinationOwner {
                                 + Quoting.of(owner.cluster()) + " (a context, or --name)");
     }
 
-    private boolean isOwner(BackupDestination place, List<SeriesEnd> ends, ResponseHeader cluster, String agent)
+    private boolean isOwner(BackupDestination destination, List<SeriesEnd> ends, ResponseHeader cluster, String agent)
             throws InterruptedException {
         ChangeHeader owner = ends.getLast().header();
         boolean sameName = owner.cluster().equals(tools.cluster());
         if (owner.clusterId() == cluster.clusterId()) {
             // etcd derives the ID from the configuration, so two clusters with default settings have the same one.
-            return sameName || sharesKeys(place, ends, cluster);
+            return sameName || sharesKeys(destination, ends, cluster);
         }
         boolean recorded = tools.record()
                 .get()
@@ -82,26 +82,26 @@ final class DestinationOwner {
         if (recorded || !sameName) {
             return recorded;
         }
-        if (owner.follower().equals(agent)) {
+        if (owner.agent().equals(agent)) {
             // A recovery raises the revision. It may restore a point from which no key is left in the backup.
-            return cluster.revision() > ends.getLast().position().revision() || sharesKeys(place, ends, cluster);
+            return cluster.revision() > ends.getLast().position().revision() || sharesKeys(destination, ends, cluster);
         }
         boolean predecessor = ends.stream().anyMatch(end -> end.header().clusterId() == cluster.clusterId());
-        return !predecessor && sharesKeys(place, ends, cluster);
+        return !predecessor && sharesKeys(destination, ends, cluster);
     }
 
     /** Whether the backup has a key of the cluster with the same value, version and revisions. A restore keeps all of these. */
-    private boolean sharesKeys(BackupDestination place, List<SeriesEnd> ends, ResponseHeader cluster)
+    private boolean sharesKeys(BackupDestination destination, List<SeriesEnd> ends, ResponseHeader cluster)
             throws InterruptedException {
         if (searchedCluster == cluster.clusterId() && System.nanoTime() - searchedAt < SEARCH_PAUSE.toNanos()) {
             return false;
         }
         Set<Long> sample = sample(
                 ends.stream().mapToLong(end -> end.position().revision()).max().orElse(0));
-        try (BackupKeys keys = new BackupKeys(tools.home())) {
+        try (BackupKeys keys = new BackupKeys(tools.stateDirectory())) {
             for (Series series :
-                    sample.isEmpty() ? List.<Series>of() : place.series().reversed()) {
-                if (place.comparison(series, keys).loadLatest().isPresent() && keys.containsAny(sample)) {
+                    sample.isEmpty() ? List.<Series>of() : destination.series().reversed()) {
+                if (destination.comparison(series, keys).loadLatest().isPresent() && keys.containsAny(sample)) {
                     return true;
                 }
             }

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 public sealed interface DestinationWriter permits DirectoryWriter, BucketTarget {
 
     /** The name under which the destination is remembered. */
-    String place();
+    String destination();
 
     SnapshotStorage storage();
 

@@ -22,7 +22,7 @@ import java.nio.file.StandardOpenOption;
 public record DirectoryWriter(Path directory) implements DestinationWriter {
 
     @Override
-    public String place() {
+    public String destination() {
         return directory.toString();
     }
 

@@ -75,7 +75,7 @@ final class HistoryCheck implements AutoCloseable {
      * @return where to continue
      * @throws GapException if the cluster has another history, or the backup is too damaged to compare
      */
-    Continuation require(BackupDestination place, Continuation from, ResponseHeader cluster)
+    Continuation require(BackupDestination destination, Continuation from, ResponseHeader cluster)
             throws InterruptedException {
         requireId(from.snapshot().clusterId(), cluster);
         requireRevision(from.position().revision(), cluster);
@@ -88,8 +88,9 @@ final class HistoryCheck implements AutoCloseable {
         if (isCompacted(from.position().revision())) {
             return from; // The watch reports a compaction, with its revision.
         }
-        try (BackupKeys keys = new BackupKeys(tools.home())) {
-            SeriesComparison.Loaded saved = place.comparison(place.newest().orElseThrow(), keys)
+        try (BackupKeys keys = new BackupKeys(tools.stateDirectory())) {
+            SeriesComparison.Loaded saved = destination
+                    .comparison(destination.newest().orElseThrow(), keys)
                     .loadLatest()
                     .orElseThrow(
                             () -> new GapException(

@@ -64,7 +64,7 @@ record SeriesSnapshots(DestinationWriter target, BackupAgentSettings settings, B
 
     Draft download(Instant series) throws InterruptedException {
         long access = ChangeFeed.accessOf(tools.client().get());
-        WorkDirectory work = WorkDirectory.in(tools.home());
+        WorkDirectory work = WorkDirectory.in(tools.stateDirectory());
         Path file = target.draft(work);
         try {
             tools.snapshots().save(file, tools.note());
@@ -102,18 +102,21 @@ record SeriesSnapshots(DestinationWriter target, BackupAgentSettings settings, B
      * @param keys left by the previous check, which saves reading the previous snapshot again
      */
     void check(BackupKeys keys) throws InterruptedException {
-        try (BackupDestination place = new BackupDestination(target.storage(), tools.home())) {
+        try (BackupDestination destination = new BackupDestination(target.storage(), tools.stateDirectory())) {
             Optional<Series> series =
-                    place.newest().filter(newest -> newest.snapshots().size() > 1);
+                    destination.newest().filter(newest -> newest.snapshots().size() > 1);
             if (series.isEmpty() || series.get().check(series.get().snapshots().getLast()) != SelfCheckResult.UNKNOWN) {
                 return;
             }
             SnapshotName newest = series.get().snapshots().getLast();
-            SelfCheckResult result = place.comparison(series.get(), keys).checkNewest();
+            SelfCheckResult result = destination.comparison(series.get(), keys).checkNewest();
             if (result != SelfCheckResult.PASSED) {
                 tools.note()
                         .accept("warning: self-check %s: %s; run snapshot verify %s"
-                                .formatted(result.text(), result.describe(newest.text()), Quoting.of(target.place())));
+                                .formatted(
+                                        result.text(),
+                                        result.describe(newest.text()),
+                                        Quoting.of(target.destination())));
             }
             if (result != SelfCheckResult.UNKNOWN) {
                 store(result.fileName(newest), result.describe(newest.text()) + "\n");
@@ -122,7 +125,7 @@ record SeriesSnapshots(DestinationWriter target, BackupAgentSettings settings, B
     }
 
     private void store(String name, String text) throws InterruptedException {
-        try (WorkDirectory work = WorkDirectory.in(tools.home())) {
+        try (WorkDirectory work = WorkDirectory.in(tools.stateDirectory())) {
             Path draft = target.draft(work);
             try {
                 Files.deleteIfExists(draft);

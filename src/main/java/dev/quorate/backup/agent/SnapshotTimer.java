@@ -42,7 +42,7 @@ final class SnapshotTimer implements AutoCloseable {
         this.feed = feed;
         this.clock = snapshots.tools().clock();
         this.newest = newest;
-        this.keys = new Lazy<>(() -> new BackupKeys(snapshots.tools().home()));
+        this.keys = new Lazy<>(() -> new BackupKeys(snapshots.tools().stateDirectory()));
         this.due = newest.name().saved().plus(snapshots.settings().every());
         this.thread = start(snapshots::prune);
     }

@@ -27,7 +27,7 @@ public final class BackupDestination implements AutoCloseable {
     /** Later than any change. */
     private static final Instant END_OF_TIME = Instant.parse("9999-01-01T00:00:00Z");
 
-    private final StateDirectory home;
+    private final StateDirectory stateDirectory;
     private final DestinationFiles files;
     private final List<Series> series;
     private final List<EmptiedSeries> emptied;
@@ -41,12 +41,12 @@ public final class BackupDestination implements AutoCloseable {
     public record Rebuilt(SnapshotFile file, Instant base, List<String> warnings) {}
 
     /** @throws OperatorException if {@code storage} cannot be read */
-    public BackupDestination(SnapshotStorage storage, StateDirectory home) throws InterruptedException {
+    public BackupDestination(SnapshotStorage storage, StateDirectory stateDirectory) throws InterruptedException {
         Set<String> names = storage.names();
         this.series = Series.among(names);
         this.emptied = EmptiedSeries.among(names);
-        this.files = new DestinationFiles(storage, home);
-        this.home = home;
+        this.files = new DestinationFiles(storage, stateDirectory);
+        this.stateDirectory = stateDirectory;
         if (series.isEmpty()) {
             storage.requireDecryptable();
         }
@@ -80,7 +80,7 @@ public final class BackupDestination implements AutoCloseable {
     /** What can be restored, from reading every file and comparing each snapshot with the changes before it. */
     public DestinationSurvey verify() throws InterruptedException {
         requireBackup();
-        try (BackupKeys keys = new BackupKeys(home)) {
+        try (BackupKeys keys = new BackupKeys(stateDirectory)) {
             return new SpanFinder(files, Optional.of(keys)).survey(series);
         }
     }

@@ -21,8 +21,8 @@ public final class BackupKeys implements AutoCloseable {
     /** The snapshot that the hashes are those of; empty once changes have been added. */
     private Optional<SnapshotName> snapshot = Optional.empty();
 
-    public BackupKeys(StateDirectory home) {
-        this.work = WorkDirectory.in(home);
+    public BackupKeys(StateDirectory stateDirectory) {
+        this.work = WorkDirectory.in(stateDirectory);
         this.hashes = emptyLog();
     }
 

@@ -23,39 +23,39 @@ import java.util.stream.Stream;
  * @param selfCheck failed if any snapshot of the newest series has failed it, otherwise the result for the newest snapshot
  */
 public record BackupProgress(
-        String place,
+        String destination,
         Optional<BackupPosition> position,
         Duration lag,
         Optional<String> problem,
         SelfCheckResult selfCheck) {
 
     /**
-     * Reads the end of the backup in {@code place}. A destination that cannot be read is a problem, not a failure.
+     * Reads the end of the backup in {@code destination}. A destination that cannot be read is a problem, not a failure.
      *
      * @param clusterId of the cluster that it should be the backup of; 0 if unknown
      */
-    static BackupProgress of(ContinuousBackups backups, String place, long clusterId, Clock clock)
+    static BackupProgress of(ContinuousBackups backups, String destination, long clusterId, Clock clock)
             throws InterruptedException {
         try {
-            return backups.quickly(place, opened -> of(opened, place, clusterId, clock));
+            return backups.quickly(destination, opened -> of(opened, destination, clusterId, clock));
         } catch (OperatorException e) {
-            return unreadable(place, e.failure().what());
+            return unreadable(destination, e.failure().what());
         }
     }
 
-    static BackupProgress of(BackupDestination opened, String place, long clusterId, Clock clock)
+    static BackupProgress of(BackupDestination opened, String destination, long clusterId, Clock clock)
             throws InterruptedException {
         Instant asked = clock.instant();
         Optional<SeriesEnd> end = opened.end();
         if (end.isEmpty()) {
-            return unreadable(place, "none of its change files can be read");
+            return unreadable(destination, "none of its change files can be read");
         }
         ChangeHeader header = end.get().header();
         if (clusterId != 0 && header.clusterId() != clusterId) {
             String other = "its newest data is from another cluster (%s, ID %x), not from this one (ID %x)"
                     .formatted(header.cluster(), header.clusterId(), clusterId);
             return new BackupProgress(
-                    place, Optional.empty(), Duration.ZERO, Optional.of(other), SelfCheckResult.UNKNOWN);
+                    destination, Optional.empty(), Duration.ZERO, Optional.of(other), SelfCheckResult.UNKNOWN);
         }
         Series series = opened.newest().orElseThrow();
         Duration lag = Duration.between(end.get().position().complete(), asked);
@@ -63,12 +63,12 @@ public record BackupProgress(
                 .findFirst()
                 .map(snapshot -> SelfCheckResult.FAILED.describe(snapshot.text()))
                 .or(end.get()::problem)
-                .or(() -> stopped(end.get(), lag, WriteIntervals.in(place)));
+                .or(() -> stopped(end.get(), lag, WriteIntervals.in(destination)));
         if (problem.isEmpty() && !series.reachesItsEnd()) {
             problem = Optional.of("its newest snapshot, or a change file after that snapshot, is missing");
         }
         return new BackupProgress(
-                place,
+                destination,
                 end.map(SeriesEnd::position),
                 lag.isNegative() ? Duration.ZERO : lag,
                 problem,
@@ -84,9 +84,9 @@ public record BackupProgress(
                 : series.check(series.snapshots().getLast());
     }
 
-    private static BackupProgress unreadable(String place, String reason) {
+    private static BackupProgress unreadable(String destination, String reason) {
         return new BackupProgress(
-                place,
+                destination,
                 Optional.empty(),
                 Duration.ZERO,
                 Optional.of("cannot be checked: " + reason),
@@ -109,7 +109,7 @@ public record BackupProgress(
 
     /** One line for the operator. */
     public String text() {
-        return "continuous backup in " + place + ": "
+        return "continuous backup in " + destination + ": "
                 + Stream.concat(
                                 problem.stream(),
                                 position
@@ -120,7 +120,7 @@ public record BackupProgress(
     }
 
     public Tree tree() {
-        Tree.Builder fields = Tree.fields().put("place", place);
+        Tree.Builder fields = Tree.fields().put("place", destination);
         position.ifPresent(saved -> fields.put("revision", saved.revision()).put("lag_seconds", lag.toSeconds()));
         problem.ifPresent(text -> fields.put("problem", text));
         return fields.put("self_check", selfCheck.text()).build();
@@ -138,10 +138,10 @@ public record BackupProgress(
     public String remedy() {
         if (selfCheck == SelfCheckResult.FAILED) {
             return "run snapshot verify %s to see which points can be restored; the failure is reported until that snapshot has been pruned"
-                    .formatted(Quoting.of(place));
+                    .formatted(Quoting.of(destination));
         }
         return ("check the backup agent's log and run snapshot verify %1$s; if the agent is not running, run snapshot follow or"
                         + " snapshot schedule --continuous again; if you no longer need this backup, run: snapshot follow --forget %1$s")
-                .formatted(Quoting.of(place));
+                .formatted(Quoting.of(destination));
     }
 }

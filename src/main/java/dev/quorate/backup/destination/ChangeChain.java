@@ -58,7 +58,7 @@ final class ChangeChain implements RebuiltSnapshot.Changes {
             return false;
         }
         for (StoredChangeFile file : chain.files()) {
-            reader.place().readFetched(file, Optional.of(batch -> chain.takeRevisions(batch, action)));
+            reader.destination().readFetched(file, Optional.of(batch -> chain.takeRevisions(batch, action)));
         }
         return chain.reached == wanted;
     }
@@ -73,7 +73,7 @@ final class ChangeChain implements RebuiltSnapshot.Changes {
                     : reader.series().name(0).number() - 1;
             return Optional.of(reader.missing(number));
         }
-        reader.place().fetch(files());
+        reader.destination().fetch(files());
         for (int index = first; index <= last; index++) {
             ChangeFileSummary read = reader.read(index, Optional.empty());
             long end = Math.max(base.revision(), reader.lastRevision(index, read));
@@ -105,7 +105,7 @@ final class ChangeChain implements RebuiltSnapshot.Changes {
         reached = base.revision();
         leases.clear();
         for (StoredChangeFile file : files()) {
-            reader.place().readFetched(file, Optional.of(batch -> take(batch, action)));
+            reader.destination().readFetched(file, Optional.of(batch -> take(batch, action)));
         }
     }
 

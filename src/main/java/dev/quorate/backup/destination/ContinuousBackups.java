@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Finds and opens the destinations of continuous backups. */
-public record ContinuousBackups(StateDirectory home, Sessions sessions, SnapshotLocations locations) {
+public record ContinuousBackups(StateDirectory stateDirectory, Sessions sessions, SnapshotLocations locations) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
@@ -36,16 +36,17 @@ public record ContinuousBackups(StateDirectory home, Sessions sessions, Snapshot
         return progress(known().all(), clusterId, clock);
     }
 
-    /** How far the backup in each of {@code places} is, whichever cluster it is from. */
-    public List<BackupProgress> progress(List<String> places, Clock clock) throws InterruptedException {
-        return progress(places, 0, clock);
+    /** How far the backup in each of {@code destinations} is, whichever cluster it is from. */
+    public List<BackupProgress> progress(List<String> destinations, Clock clock) throws InterruptedException {
+        return progress(destinations, 0, clock);
     }
 
-    /** How far the backup in each of {@code places} is. See {@link #progress(long, Clock)}. */
-    public List<BackupProgress> progress(List<String> places, long clusterId, Clock clock) throws InterruptedException {
+    /** How far the backup in each of {@code destinations} is. See {@link #progress(long, Clock)}. */
+    public List<BackupProgress> progress(List<String> destinations, long clusterId, Clock clock)
+            throws InterruptedException {
         List<BackupProgress> progress = new ArrayList<>();
-        for (String place : places) {
-            progress.add(BackupProgress.of(this, place, clusterId, clock));
+        for (String destination : destinations) {
+            progress.add(BackupProgress.of(this, destination, clusterId, clock));
         }
         return progress;
     }
@@ -58,8 +59,8 @@ public record ContinuousBackups(StateDirectory home, Sessions sessions, Snapshot
     public <T> T quickly(String word, ParallelWork.Work<BackupDestination, T> reading) throws InterruptedException {
         SnapshotStorage storage = locations.directory(word);
         FutureTask<T> task = new FutureTask<>(() -> {
-            try (BackupDestination place = new BackupDestination(storage, home)) {
-                return reading.on(place);
+            try (BackupDestination destination = new BackupDestination(storage, stateDirectory)) {
+                return reading.on(destination);
             }
         });
         Daemons.start("read backup", task);
@@ -76,11 +77,11 @@ public record ContinuousBackups(StateDirectory home, Sessions sessions, Snapshot
 
     /** The destinations of the cluster in use, as an operator types them. */
     public KnownDestinations known() {
-        return KnownDestinations.of(home, sessions.current());
+        return KnownDestinations.of(stateDirectory, sessions.current());
     }
 
     /** Whether {@code word} names a directory, here or elsewhere, and not a snapshot file. */
-    public boolean isPlace(String word) {
+    public boolean isDestination(String word) {
         Path path = Path.of(locations.directoryPath().resolved(word));
         if (Files.exists(path)) {
             return Files.isDirectory(path)
@@ -91,6 +92,6 @@ public record ContinuousBackups(StateDirectory home, Sessions sessions, Snapshot
 
     /** @throws OperatorException if it cannot be read */
     public BackupDestination open(String word) throws InterruptedException {
-        return new BackupDestination(locations.directory(word), home);
+        return new BackupDestination(locations.directory(word), stateDirectory);
     }
 }

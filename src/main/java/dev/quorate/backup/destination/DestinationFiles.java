@@ -36,9 +36,9 @@ public final class DestinationFiles implements AutoCloseable {
     private final Map<StoredChangeFile, Path> directories = new HashMap<>();
     private final Map<String, String> damaged = new HashMap<>();
 
-    public DestinationFiles(SnapshotStorage storage, StateDirectory home) {
+    public DestinationFiles(SnapshotStorage storage, StateDirectory stateDirectory) {
         this.storage = storage;
-        this.work = new Lazy<>(() -> WorkDirectory.in(home));
+        this.work = new Lazy<>(() -> WorkDirectory.in(stateDirectory));
     }
 
     SnapshotStorage storage() {

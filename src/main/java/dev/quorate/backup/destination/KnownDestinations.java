@@ -23,15 +23,16 @@ import java.util.stream.Stream;
 /** The destinations of the continuous backups of one cluster that this machine knows of, one on each line of a file. */
 public record KnownDestinations(Path file) {
 
-    public static KnownDestinations of(StateDirectory home, String cluster) {
-        return new KnownDestinations(new ClusterDirectory(home.cluster(cluster)).backups());
+    public static KnownDestinations of(StateDirectory stateDirectory, String cluster) {
+        return new KnownDestinations(new ClusterDirectory(stateDirectory.cluster(cluster)).backups());
     }
 
     /** Without a context, the cluster is known by its first endpoint. */
-    public static KnownDestinations of(StateDirectory home, Session session) {
+    public static KnownDestinations of(StateDirectory stateDirectory, Session session) {
         return session.cluster()
-                .map(name -> of(home, name))
-                .orElseGet(() -> new KnownDestinations(home.directory()
+                .map(name -> of(stateDirectory, name))
+                .orElseGet(() -> new KnownDestinations(stateDirectory
+                        .directory()
                         .resolve("backups")
                         .resolve(URLEncoder.encode(session.shownName(), StandardCharsets.UTF_8))));
     }
@@ -41,18 +42,19 @@ public record KnownDestinations(Path file) {
         return Files.exists(file) ? SnapshotFaults.reading(file, () -> Files.readAllLines(file)) : List.of();
     }
 
-    public void add(String place) {
-        change(known -> Stream.concat(Stream.of(place), known.stream()).distinct());
+    public void add(String destination) {
+        change(known -> Stream.concat(Stream.of(destination), known.stream()).distinct());
     }
 
-    public void remove(Predicate<String> place) {
-        change(known -> known.stream().filter(place.negate()));
+    public void remove(Predicate<String> destination) {
+        change(known -> known.stream().filter(destination.negate()));
     }
 
     private void change(Function<List<String>, Stream<String>> change) {
         try (LockFile _ = LockFile.take(file.resolveSibling(file.getFileName() + ".lock"))) {
             AtomicFile.write(
-                    file, change.apply(all()).map(place -> place + "\n").collect(Collectors.joining()));
+                    file,
+                    change.apply(all()).map(destination -> destination + "\n").collect(Collectors.joining()));
         } catch (IOException e) {
             throw new OperatorException(Failure.of(ExitCode.IO, "cannot write " + file + ": " + e.getMessage()), e);
         }

@@ -22,18 +22,19 @@ public final class PointFlags {
 
     private PointFlags() {}
 
-    public static RestorePoint point(Values values, BackupDestination place, Clock clock) throws InterruptedException {
+    public static RestorePoint point(Values values, BackupDestination destination, Clock clock)
+            throws InterruptedException {
         requireOne(values.get(AT), values.get(REVISION));
-        return point(place, values.get(AT).map(typed -> typed.instant(clock)), values.get(REVISION));
+        return point(destination, values.get(AT).map(typed -> typed.instant(clock)), values.get(REVISION));
     }
 
     /** With neither {@code time} nor {@code revision}, the latest point. */
-    public static RestorePoint point(BackupDestination place, Optional<Instant> time, Optional<Long> revision)
+    public static RestorePoint point(BackupDestination destination, Optional<Instant> time, Optional<Long> revision)
             throws InterruptedException {
         if (time.isPresent()) {
-            return place.at(time.get());
+            return destination.at(time.get());
         }
-        return revision.isPresent() ? place.atRevision(revision.get()) : place.latest();
+        return revision.isPresent() ? destination.atRevision(revision.get()) : destination.latest();
     }
 
     /** @throws OperatorException if both are given */

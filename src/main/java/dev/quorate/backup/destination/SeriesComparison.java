@@ -35,9 +35,9 @@ public final class SeriesComparison {
         SnapshotName newest = snapshots.getLast();
         for (SnapshotName base : snapshots.subList(0, snapshots.size() - 1).reversed()) {
             if (keys.isAt(base) || load(base)) {
-                reader.place().discardCopies();
+                reader.destination().discardCopies();
                 try {
-                    return keys.compareWith(reader, newest, reader.place().verified(newest));
+                    return keys.compareWith(reader, newest, reader.destination().verified(newest));
                 } catch (DamagedException _) {
                     return SelfCheckResult.UNKNOWN;
                 }
@@ -48,9 +48,9 @@ public final class SeriesComparison {
 
     /** Returns false if the snapshot is damaged. */
     private boolean load(SnapshotName snapshot) throws InterruptedException {
-        reader.place().discardCopies();
+        reader.destination().discardCopies();
         try {
-            keys.load(snapshot, reader.place().verified(snapshot));
+            keys.load(snapshot, reader.destination().verified(snapshot));
             return true;
         } catch (DamagedException _) {
             return false;

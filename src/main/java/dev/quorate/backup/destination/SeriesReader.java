@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Reads the change files of a series, and finds where one does not lead to the next. */
-public record SeriesReader(DestinationFiles place, Series series) {
+public record SeriesReader(DestinationFiles destination, Series series) {
 
     /** Empty if no change file can be read. */
     public Optional<SeriesEnd> end() throws InterruptedException {
@@ -26,7 +26,7 @@ public record SeriesReader(DestinationFiles place, Series series) {
     }
 
     ChangeFileSummary read(int index, Optional<Consumer<ChangeBatch>> batches) throws InterruptedException {
-        return place.read(series.files().get(index), batches);
+        return destination.read(series.files().get(index), batches);
     }
 
     /** The last revision of the file {@code index}, of which {@code read} is the summary. */
@@ -66,7 +66,7 @@ public record SeriesReader(DestinationFiles place, Series series) {
 
     /** The backup agent may have begun the file {@code next} since the destination was listed. */
     private Optional<String> unlessJustBegun(String next) throws InterruptedException {
-        boolean exists = place.storage().names().stream().anyMatch(name -> name.startsWith(next));
+        boolean exists = destination.storage().names().stream().anyMatch(name -> name.startsWith(next));
         return exists ? Optional.empty() : Optional.of(location(next) + " is missing");
     }
 
@@ -85,6 +85,6 @@ public record SeriesReader(DestinationFiles place, Series series) {
     }
 
     String location(String name) {
-        return place.storage().location(name);
+        return destination.storage().location(name);
     }
 }

@@ -217,7 +217,7 @@ public record SnapshotLocations(
             return directoryPath.open(word);
         }
         Found found = snapshot(word, _ -> {});
-        return OpenedSnapshot.fetched(found.storage(), found.snapshot(), directoryPath.home());
+        return OpenedSnapshot.fetched(found.storage(), found.snapshot(), directoryPath.stateDirectory());
     }
 
     /** A missing file such as {@code 10:42.db} is not taken for one on a host. */
@@ -243,7 +243,7 @@ public record SnapshotLocations(
         return ScheduledSnapshots.of(
                 cluster.get(),
                 new InstalledServices(new ClusterDirectory(
-                        directoryPath.home().cluster(cluster.get().name()))),
+                        directoryPath.stateDirectory().cluster(cluster.get().name()))),
                 name -> member(cluster.get(), name),
                 rclone);
     }

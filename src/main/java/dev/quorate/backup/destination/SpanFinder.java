@@ -21,7 +21,7 @@ final class SpanFinder {
     /** How many change files are fetched at once. */
     private static final int AT_ONCE = 32;
 
-    private final DestinationFiles place;
+    private final DestinationFiles destination;
     private final Optional<BackupKeys> keys;
     private final boolean thorough;
     private final SequencedMap<String, SelfCheckResult> checks = new LinkedHashMap<>();
@@ -34,15 +34,15 @@ final class SpanFinder {
      * @param keys if present, every file is read and each snapshot is compared with the changes before it; otherwise only those
      *     files are read at which the names show an end
      */
-    SpanFinder(DestinationFiles place, Optional<BackupKeys> keys) {
-        this.place = place;
+    SpanFinder(DestinationFiles destination, Optional<BackupKeys> keys) {
+        this.destination = destination;
         this.keys = keys;
         this.thorough = keys.isPresent();
     }
 
     DestinationSurvey survey(List<Series> all) throws InterruptedException {
         for (Series series : all) {
-            SeriesReader reader = new SeriesReader(place, series);
+            SeriesReader reader = new SeriesReader(destination, series);
             gap = reader.end()
                     .map(end -> end.header().gap())
                     .filter(text -> !text.isEmpty())
@@ -76,15 +76,15 @@ final class SpanFinder {
 
     private SelfCheckResult verify(SeriesReader reader, SnapshotName name, BackupKeys loaded)
             throws InterruptedException, DamagedException {
-        place.discardCopies();
+        destination.discardCopies();
         List<SnapshotName> all = reader.series().snapshots();
         if (name.equals(all.getFirst())) {
-            loaded.load(name, place.verified(name));
+            loaded.load(name, destination.verified(name));
             return SelfCheckResult.UNKNOWN;
         }
         String location = reader.location(name.text());
         checks.put(location, SelfCheckResult.UNKNOWN);
-        SnapshotFile file = place.verified(name);
+        SnapshotFile file = destination.verified(name);
         if (all.stream().noneMatch(loaded::isAt)) {
             loaded.load(name, file);
             return SelfCheckResult.UNKNOWN;
@@ -105,8 +105,8 @@ final class SpanFinder {
         int begin = 0;
         for (int index = 0; index < series.files().size(); index++) {
             if (thorough && index % AT_ONCE == 0) {
-                place.discardCopies();
-                place.fetch(series.files()
+                destination.discardCopies();
+                destination.fetch(series.files()
                         .subList(index, Math.min(index + AT_ONCE, series.files().size())));
             }
             if (thorough || !isFollowedByItsSuccessor(series, index)) {

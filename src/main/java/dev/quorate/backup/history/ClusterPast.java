@@ -62,8 +62,8 @@ public record ClusterPast(ContinuousBackups backups, SeenRevisions seen, Clock c
         }
 
         PastKeys find() throws InterruptedException {
-            List<String> places = backups.known().all();
-            for (String word : places) {
+            List<String> destinations = backups.known().all();
+            for (String word : destinations) {
                 Optional<PastKeys> found = fromBackup(word);
                 if (found.isPresent()) {
                     return found.get();
@@ -75,7 +75,7 @@ public record ClusterPast(ContinuousBackups backups, SeenRevisions seen, Clock c
             if (isInHistory(estimate.revision())) {
                 return PastKeys.inCluster(keys, estimate.revision());
             }
-            String place = places.stream()
+            String destination = destinations.stream()
                     .findFirst()
                     .or(() -> seen.snapshots().directory().map(Object::toString))
                     .orElse("DIRECTORY");
@@ -84,13 +84,13 @@ public record ClusterPast(ContinuousBackups backups, SeenRevisions seen, Clock c
                     "etcd no longer has revision %d because it has been compacted".formatted(estimate.revision()),
                     ("use snapshot get or snapshot put-back to read from a backup; to list the keys in the"
                                     + " backup: snapshot ls %s --at %s")
-                            .formatted(Quoting.of(place), time));
+                            .formatted(Quoting.of(destination), time));
         }
 
         /** A backup that cannot be used does not keep the operator from the cluster's own history. */
         private Optional<PastKeys> fromBackup(String word) throws InterruptedException {
             try {
-                return fromPlace(backups.open(word));
+                return fromDestination(backups.open(word));
             } catch (OperatorException e) {
                 notes.accept("warning: cannot use the continuous backup: "
                         + e.failure().what());
@@ -98,13 +98,14 @@ public record ClusterPast(ContinuousBackups backups, SeenRevisions seen, Clock c
             }
         }
 
-        private Optional<PastKeys> fromPlace(BackupDestination place) throws InterruptedException {
+        private Optional<PastKeys> fromDestination(BackupDestination destination) throws InterruptedException {
             boolean inUse = false;
             try {
-                RestorePoint point = place.at(time);
+                RestorePoint point = destination.at(time);
                 boolean sameHistory = point.clusterId() == now.clusterId()
                         && point.revision() <= now.revision()
-                        && place.newest()
+                        && destination
+                                .newest()
                                 .filter(series -> series.id().equals(point.series()))
                                 .isPresent();
                 if (sameHistory && point.moment().isBefore(time)) {
@@ -112,15 +113,15 @@ public record ClusterPast(ContinuousBackups backups, SeenRevisions seen, Clock c
                     return Optional.empty();
                 }
                 if (sameHistory && isInHistory(point.revision())) {
-                    SnapshotPast.tell(place, point, notes);
+                    SnapshotPast.tell(destination, point, notes);
                     return Optional.of(PastKeys.inCluster(keys, point.revision()));
                 }
-                PastKeys rebuilt = SnapshotPast.of(place, point, notes);
+                PastKeys rebuilt = SnapshotPast.of(destination, point, notes);
                 inUse = true;
                 return Optional.of(rebuilt);
             } finally {
                 if (!inUse) {
-                    place.close();
+                    destination.close();
                 }
             }
         }

@@ -35,12 +35,12 @@ public record SnapshotChoice(ContinuousBackups backups, SeenRevisions seen, Cloc
             throws InterruptedException {
         PointFlags.requireOne(at, revision);
         Optional<Instant> time = at.map(typed -> typed.instant(clock));
-        if (backups.isPlace(word)) {
-            BackupDestination place = backups.open(word);
-            if (!place.isEmpty() || time.isEmpty()) {
-                return fromPlace(place, time, revision, notes);
+        if (backups.isDestination(word)) {
+            BackupDestination destination = backups.open(word);
+            if (!destination.isEmpty() || time.isEmpty()) {
+                return fromDestination(destination, time, revision, notes);
             }
-            place.close();
+            destination.close();
             return fromDirectory(word, time.get(), notes);
         }
         if (time.isPresent() && Files.isDirectory(Path.of(word))) {
@@ -60,13 +60,13 @@ public record SnapshotChoice(ContinuousBackups backups, SeenRevisions seen, Cloc
         }
     }
 
-    private static SnapshotPast fromPlace(
-            BackupDestination place, Optional<Instant> time, Optional<Long> revision, Consumer<String> notes)
+    private static SnapshotPast fromDestination(
+            BackupDestination destination, Optional<Instant> time, Optional<Long> revision, Consumer<String> notes)
             throws InterruptedException {
         try {
-            return SnapshotPast.of(place, PointFlags.point(place, time, revision), notes);
+            return SnapshotPast.of(destination, PointFlags.point(destination, time, revision), notes);
         } catch (RuntimeException | InterruptedException e) {
-            place.close();
+            destination.close();
             throw e;
         }
     }
@@ -93,7 +93,7 @@ public record SnapshotChoice(ContinuousBackups backups, SeenRevisions seen, Cloc
         StoredSnapshot last = before.getFirst();
         String name = storage.location(last.name());
         notes.accept(older(name, last.saved(), time));
-        OpenedSnapshot opened = OpenedSnapshot.fetched(storage, last, backups.home());
+        OpenedSnapshot opened = OpenedSnapshot.fetched(storage, last, backups.stateDirectory());
         return new SnapshotPast(name, opened.file(), 0, opened::close);
     }
 

@@ -17,18 +17,18 @@ import java.util.function.Consumer;
  */
 public record SnapshotPast(String name, SnapshotFile file, long revision, Runnable cleanUp) implements PastKeys {
 
-    /** Closing the result closes {@code place}. */
-    static SnapshotPast of(BackupDestination place, RestorePoint point, Consumer<String> notes)
+    /** Closing the result closes {@code destination}. */
+    static SnapshotPast of(BackupDestination destination, RestorePoint point, Consumer<String> notes)
             throws InterruptedException {
-        BackupDestination.Rebuilt rebuilt = place.snapshot(point);
-        tell(place, point, notes);
+        BackupDestination.Rebuilt rebuilt = destination.snapshot(point);
+        tell(destination, point, notes);
         rebuilt.warnings()
                 .forEach(warning -> notes.accept("warning: " + warning + ". An older snapshot is used instead"));
-        return new SnapshotPast(place.location(), rebuilt.file(), point.revision(), place::close);
+        return new SnapshotPast(destination.location(), rebuilt.file(), point.revision(), destination::close);
     }
 
-    static void tell(BackupDestination place, RestorePoint point, Consumer<String> notes) {
-        notes.accept(point.text() + ", according to the continuous backup in " + place.location());
+    static void tell(BackupDestination destination, RestorePoint point, Consumer<String> notes) {
+        notes.accept(point.text() + ", according to the continuous backup in " + destination.location());
         point.warnings().forEach(warning -> notes.accept("warning: " + warning));
     }
 

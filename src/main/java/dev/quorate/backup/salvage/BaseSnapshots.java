@@ -28,7 +28,7 @@ import java.util.function.Predicate;
 
 /** The snapshots that the log of a member may continue. They are listed only when one is needed. Not thread-safe. */
 public final class BaseSnapshots {
-    private final StateDirectory home;
+    private final StateDirectory stateDirectory;
     private final List<Listing> listings;
     private final List<SnapshotLocations.Found> found = new ArrayList<>();
     private final List<String> unread = new ArrayList<>();
@@ -41,14 +41,14 @@ public final class BaseSnapshots {
         List<SnapshotLocations.Found> list() throws InterruptedException;
     }
 
-    private BaseSnapshots(StateDirectory home, List<Listing> listings) {
-        this.home = home;
+    private BaseSnapshots(StateDirectory stateDirectory, List<Listing> listings) {
+        this.stateDirectory = stateDirectory;
         this.listings = listings;
     }
 
     /** Only these. */
-    public static BaseSnapshots of(StateDirectory home, List<SnapshotLocations.Found> snapshots) {
-        return new BaseSnapshots(home, List.of(() -> snapshots));
+    public static BaseSnapshots of(StateDirectory stateDirectory, List<SnapshotLocations.Found> snapshots) {
+        return new BaseSnapshots(stateDirectory, List.of(() -> snapshots));
     }
 
     /** Those in the cluster's directory and its continuous backups on this machine, and those that schedules have saved on {@code hosts}. */
@@ -150,6 +150,6 @@ public final class BaseSnapshots {
                 .filter(each -> each.location().equals(location))
                 .findFirst()
                 .orElseThrow();
-        return OpenedSnapshot.fetched(snapshot.storage(), snapshot.snapshot(), home);
+        return OpenedSnapshot.fetched(snapshot.storage(), snapshot.snapshot(), stateDirectory);
     }
 }

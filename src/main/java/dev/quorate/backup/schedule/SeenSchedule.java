@@ -23,9 +23,9 @@ public record SeenSchedule(Instant checked, Optional<Duration> age, String resul
     private static final Pattern TEXT = Pattern.compile("(\\d{1,12}) (\\d{1,12})? (\\P{Cc}+)\n");
 
     /** Empty if none is recorded, or if the record cannot be read. */
-    public static Optional<SeenSchedule> of(ClusterDirectory home) {
+    public static Optional<SeenSchedule> of(ClusterDirectory clusterDirectory) {
         try {
-            return Optional.of(TEXT.matcher(Files.readString(home.schedule())))
+            return Optional.of(TEXT.matcher(Files.readString(clusterDirectory.schedule())))
                     .filter(Matcher::matches)
                     .map(found -> new SeenSchedule(
                             Instant.ofEpochSecond(Long.parseLong(found.group(1))),
@@ -39,7 +39,8 @@ public record SeenSchedule(Instant checked, Optional<Duration> age, String resul
     }
 
     /** Records what {@code hosts} have answered. The last record stays if only hosts that did not answer may have a schedule. */
-    public static void keep(ClusterDirectory home, List<HostReply<Optional<ScheduleStatus>>> hosts, Instant now) {
+    public static void keep(
+            ClusterDirectory clusterDirectory, List<HostReply<Optional<ScheduleStatus>>> hosts, Instant now) {
         List<ScheduleStatus> schedules = hosts.stream()
                 .flatMap(host -> host.value().stream())
                 .flatMap(Optional::stream)
@@ -48,9 +49,10 @@ public record SeenSchedule(Instant checked, Optional<Duration> age, String resul
                 schedules.stream().flatMap(schedule -> schedule.age().stream()).min(Duration::compareTo);
         try {
             if (!schedules.isEmpty()) {
-                AtomicFile.write(home.schedule(), new SeenSchedule(now, age, result(hosts, schedules)).text());
+                AtomicFile.write(
+                        clusterDirectory.schedule(), new SeenSchedule(now, age, result(hosts, schedules)).text());
             } else if (hosts.stream().allMatch(host -> host.value().isPresent())) {
-                Files.deleteIfExists(home.schedule());
+                Files.deleteIfExists(clusterDirectory.schedule());
             }
         } catch (IOException _) {
             return; // the operator's command does not depend on the record

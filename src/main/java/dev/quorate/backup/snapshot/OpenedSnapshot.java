@@ -17,12 +17,12 @@ import java.util.Optional;
 public record OpenedSnapshot(SnapshotFile file, Optional<WorkDirectory> copy) implements AutoCloseable {
 
     /** @throws OperatorException if {@code stored} cannot be unpacked */
-    public static OpenedSnapshot of(SnapshotFile stored, StateDirectory home) {
+    public static OpenedSnapshot of(SnapshotFile stored, StateDirectory stateDirectory) {
         Optional<Packing> format = Packing.of(stored);
         if (format.isEmpty()) {
             return new OpenedSnapshot(stored, Optional.empty());
         }
-        WorkDirectory work = WorkDirectory.in(home);
+        WorkDirectory work = WorkDirectory.in(stateDirectory);
         try {
             Path target = work.path().resolve("unpacked.db");
             return new OpenedSnapshot(
@@ -34,9 +34,9 @@ public record OpenedSnapshot(SnapshotFile file, Optional<WorkDirectory> copy) im
     }
 
     /** A temporary copy of {@code stored}. Messages name the original, and the file has the time of the original. */
-    public static OpenedSnapshot fetched(SnapshotStorage storage, StoredSnapshot stored, StateDirectory home)
+    public static OpenedSnapshot fetched(SnapshotStorage storage, StoredSnapshot stored, StateDirectory stateDirectory)
             throws InterruptedException {
-        WorkDirectory work = WorkDirectory.in(home);
+        WorkDirectory work = WorkDirectory.in(stateDirectory);
         try {
             var fetched = new SnapshotFile(
                     storage.fetch(stored.name(), work.path()), Path.of(storage.location(stored.name())));

@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  * @param remote as rclone names it: {@code REMOTE:PATH}
  * @param environment of the program; rclone gets the variables that name its configuration and its CA from it
  */
-public record RcloneStorage(Host here, String remote, StateDirectory home, Map<String, String> environment)
+public record RcloneStorage(Host here, String remote, StateDirectory stateDirectory, Map<String, String> environment)
         implements SnapshotStorage {
 
     public static final String PREFIX = "rclone:";
@@ -53,8 +53,8 @@ public record RcloneStorage(Host here, String remote, StateDirectory home, Map<S
     /** Their values are file names, so they may be on a command line. */
     private static final List<String> FILE_VARIABLES = List.of("RCLONE_CONFIG", "AWS_CA_BUNDLE");
 
-    public RcloneStorage(Host here, String remote, StateDirectory home) {
-        this(here, remote, home, Map.of());
+    public RcloneStorage(Host here, String remote, StateDirectory stateDirectory) {
+        this(here, remote, stateDirectory, Map.of());
     }
 
     /** The {@code REMOTE:PATH} in {@code rclone:REMOTE:PATH}; empty for any other word. */
@@ -71,7 +71,7 @@ public record RcloneStorage(Host here, String remote, StateDirectory home, Map<S
     @Override
     public List<StoredSnapshot> snapshots() throws InterruptedException {
         List<StoredSnapshot> snapshots = new ArrayList<>();
-        try (WorkDirectory manifests = WorkDirectory.in(home)) {
+        try (WorkDirectory manifests = WorkDirectory.in(stateDirectory)) {
             download(command("copy", "--max-depth=1", "--max-size=64k", "--include=*.json", remote, manifests.path()));
             for (StoredSnapshot file : files()) {
                 if (StoredSnapshot.mayBeSnapshot(file.name(), file.size())) {

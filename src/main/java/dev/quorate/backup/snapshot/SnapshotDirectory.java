@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** The directory with the snapshots of the cluster in use. Commands accept the file name alone for a snapshot in it. */
-public record SnapshotDirectory(StateDirectory home, Sessions sessions, Clock clock) {
+public record SnapshotDirectory(StateDirectory stateDirectory, Sessions sessions, Clock clock) {
 
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -32,19 +32,21 @@ public record SnapshotDirectory(StateDirectory home, Sessions sessions, Clock cl
 
     /** Empty if no context is in use. */
     public Optional<Path> directory() {
-        return sessions.current().cluster().map(name -> home.cluster(name).resolve("snapshots"));
+        return sessions.current()
+                .cluster()
+                .map(name -> stateDirectory.cluster(name).resolve("snapshots"));
     }
 
     /** When the cluster in use got its present data, if this machine knows. */
     public Optional<RevisionRecord> revisionRecord() {
         return sessions.current()
                 .cluster()
-                .flatMap(name -> RevisionRecord.of(new ClusterDirectory(home.cluster(name))));
+                .flatMap(name -> RevisionRecord.of(new ClusterDirectory(stateDirectory.cluster(name))));
     }
 
     /** The snapshot that {@code word} names, which must exist. */
     public OpenedSnapshot open(String word) {
-        return OpenedSnapshot.of(SnapshotFile.existing(resolved(word)), home);
+        return OpenedSnapshot.of(SnapshotFile.existing(resolved(word)), stateDirectory);
     }
 
     /** Returns what {@code reading} finds in the snapshot that {@code word} names. */

@@ -21,8 +21,8 @@ public record WorkDirectory(Path path) implements AutoCloseable {
     private static final Pattern OWNER = Pattern.compile("(\\d{1,18})-\\d+");
 
     /** Creates one, and deletes those of consoles that were killed. */
-    public static WorkDirectory in(StateDirectory home) {
-        Path parent = home.clusters().resolveSibling("tmp").toAbsolutePath();
+    public static WorkDirectory in(StateDirectory stateDirectory) {
+        Path parent = stateDirectory.clusters().resolveSibling("tmp").toAbsolutePath();
         try {
             PrivateFiles.createDirectory(parent);
             try (Stream<Path> others = Files.list(parent)) {

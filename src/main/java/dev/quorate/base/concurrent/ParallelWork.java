@@ -36,7 +36,7 @@ public final class ParallelWork {
     }
 
     /** For work that only computes: uses as many threads as there are processors. */
-    public static ParallelWork onAllProcessors() {
+    public static ParallelWork onAllCpus() {
         return new ParallelWork(Runtime.getRuntime().availableProcessors());
     }
 

@@ -22,7 +22,7 @@ import java.util.function.Function;
  *
  * @param here the operator's machine
  */
-public record ChangeRecords(List<Node> members, Host here, ClusterDirectory home) {
+public record ChangeRecords(List<Node> members, Host here, ClusterDirectory clusterDirectory) {
     private static final int HOSTS_AT_ONCE = 16;
 
     public ChangeRecords {
@@ -49,7 +49,7 @@ public record ChangeRecords(List<Node> members, Host here, ClusterDirectory home
                 .formatted(
                         System.getProperty("user.name"),
                         here.run(ShellCommand.reads("uname", "-n")).text().strip(),
-                        home.directory());
+                        clusterDirectory.directory());
     }
 
     public List<ChangeRecord> read() throws InterruptedException {
@@ -89,7 +89,7 @@ public record ChangeRecords(List<Node> members, Host here, ClusterDirectory home
                     .write(file(member), change.text().getBytes(StandardCharsets.UTF_8), FileAccess.PRIVATE);
             return member;
         });
-        return new ChangeRecords(written, here, home);
+        return new ChangeRecords(written, here, clusterDirectory);
     }
 
     public void delete() throws InterruptedException {

@@ -27,7 +27,8 @@ record CopyLogin(OperationContext cluster) implements Step {
 
     @Override
     public StepState inspect() throws InterruptedException {
-        if (file().filter(cluster.home().memberCertificate()::equals).isEmpty()) {
+        if (file().filter(cluster.clusterDirectory().memberCertificate()::equals)
+                .isEmpty()) {
             return ofOperator();
         }
         return source().map(node -> StepState.needed(
@@ -72,8 +73,11 @@ record CopyLogin(OperationContext cluster) implements Step {
         Path directory = NodeCertificates.directoryOf(node);
         HostFiles here = cluster.tools().here().files();
         byte[] certificate = node.host().files().read(COPIED.certificate(directory));
-        here.write(cluster.home().memberKey(), node.host().files().read(COPIED.key(directory)), FileAccess.PRIVATE);
-        here.write(cluster.home().memberCertificate(), certificate, FileAccess.PRIVATE);
+        here.write(
+                cluster.clusterDirectory().memberKey(),
+                node.host().files().read(COPIED.key(directory)),
+                FileAccess.PRIVATE);
+        here.write(cluster.clusterDirectory().memberCertificate(), certificate, FileAccess.PRIVATE);
     }
 
     private Optional<Path> file() {

@@ -25,7 +25,7 @@ public enum MemberAccess {
                             .formatted(operation.name(), cluster.spec().name(), owner.noun()),
                     MemberOwner.procedure(OwnerTask.CONFIGURE, cluster.spec()));
         }
-        if (!cluster.home().isAdopted() || cluster.isNew()) {
+        if (!cluster.clusterDirectory().isAdopted() || cluster.isNew()) {
             MemberOwner.require(OwnerTask.CREATE, cluster.spec());
         }
     }

@@ -108,8 +108,8 @@ public record OperationContext(
         return cluster.spec();
     }
 
-    public ClusterDirectory home() {
-        return cluster.home();
+    public ClusterDirectory clusterDirectory() {
+        return cluster.clusterDirectory();
     }
 
     /** The cluster's certificates and keys on this machine. */
@@ -146,7 +146,7 @@ public record OperationContext(
     public NodeLayout layout(NodeSpec member, State state) {
         return new NodeLayout(spec(), member, hosts.apply(member), state, false)
                 .withUnverified(cluster.unverified())
-                .withAdopted(home().isAdopted());
+                .withAdopted(clusterDirectory().isAdopted());
     }
 
     /** The running cluster through its etcd API, for steps that change members, move the leader or check the quorum. */
@@ -174,7 +174,7 @@ public record OperationContext(
     public EtcdSettings settings(List<NodeLayout> members) {
         List<NodeSpec> served = members.stream().map(NodeLayout::member).toList();
         ClusterSpec serving = served.isEmpty() ? spec() : spec().withMembers(served);
-        EtcdSettings known = ClientSettings.of(serving, home(), pki(), saved);
+        EtcdSettings known = ClientSettings.of(serving, clusterDirectory(), pki(), saved);
         // The saved connection to an adopted cluster has the endpoints of the other members too.
         EtcdSettings settings = known.withEndpoints(known.endpoints().stream()
                 .filter(endpoint -> serving.hasHost(endpoint.host()) || !spec().hasHost(endpoint.host()))
@@ -196,7 +196,7 @@ public record OperationContext(
         if (!spec().tls().needsCertificates() || !MemberOwner.of(spec()).allows(OwnerTask.REPLACE_CA)) {
             return true;
         }
-        if (!home().isAdopted() || AppliedFile.isWithoutCertificates(home())) {
+        if (!clusterDirectory().isAdopted() || AppliedFile.isWithoutCertificates(clusterDirectory())) {
             return false;
         }
         boolean needed = all.stream()
@@ -262,9 +262,9 @@ public record OperationContext(
         String text = change.apply(new ClusterText(cluster.document().text())).text();
         Set<Path> files = new LinkedHashSet<>();
         if (AppliedFile.isCurrent(cluster)) {
-            files.add(home().applied()); // first: it is compared with the others
+            files.add(clusterDirectory().applied()); // first: it is compared with the others
         }
-        files.addAll(List.of(cluster.document().file(), home().file()));
+        files.addAll(List.of(cluster.document().file(), clusterDirectory().file()));
         return Stage.oneByOne(files, file -> new UpdateClusterFile(tools.here(), file, text));
     }
 
@@ -277,7 +277,7 @@ public record OperationContext(
                 .map(NodeSpec::name)
                 .filter(members::contains)
                 .toList();
-        return new KeepRecord(tools.here(), REMEMBER_MEMBERS, home().joined(), JoinedMembers.text(inOrder));
+        return new KeepRecord(tools.here(), REMEMBER_MEMBERS, clusterDirectory().joined(), JoinedMembers.text(inOrder));
     }
 
     /**

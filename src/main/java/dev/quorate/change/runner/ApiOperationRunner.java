@@ -45,19 +45,19 @@ public final class ApiOperationRunner {
 
     private final Sessions sessions;
     private final Connections connections;
-    private final StateDirectory home;
+    private final StateDirectory stateDirectory;
     private final OperationTools tools;
     private final Auditor auditor;
     private final ClusterHosts hosts;
 
     /** Where the clusters are kept that this console knows, and how it connects to their hosts. */
-    public record Clusters(StateDirectory home, ClusterHosts hosts) {}
+    public record Clusters(StateDirectory stateDirectory, ClusterHosts hosts) {}
 
     public ApiOperationRunner(
             Sessions sessions, Connections connections, Clusters clusters, OperationTools tools, Auditor auditor) {
         this.sessions = sessions;
         this.connections = connections;
-        this.home = clusters.home();
+        this.stateDirectory = clusters.stateDirectory();
         this.hosts = clusters.hosts();
         this.tools = tools;
         this.auditor = auditor;
@@ -95,7 +95,7 @@ public final class ApiOperationRunner {
                     .flatMap(this::known)
                     .map(known -> new LockRequest(invocation, known, operation.name(), kind, tools));
             return ClusterLock.during(
-                    home(session.cluster(), state),
+                    clusterDirectory(session.cluster(), state),
                     operation.name(),
                     tools.clock(),
                     () -> runAlone(agreement, plan, lock, operation.listener(invocation)));
@@ -106,16 +106,17 @@ public final class ApiOperationRunner {
      * The directory with the lock. A cluster with a name uses the same one as {@link OperationRunner}, so that only one
      * operation changes it at a time.
      */
-    private ClusterDirectory home(Optional<String> name, ClusterState state) {
-        return new ClusterDirectory(name.map(home::cluster).orElseGet(() -> home.seen(state.clusterId())));
+    private ClusterDirectory clusterDirectory(Optional<String> name, ClusterState state) {
+        return new ClusterDirectory(
+                name.map(stateDirectory::cluster).orElseGet(() -> stateDirectory.seen(state.clusterId())));
     }
 
     /** Empty if there is no cluster file that can be used: these operations must work without one. */
     private Optional<KnownCluster> known(String name) {
-        ClusterFiles files = new ClusterFiles(home.clusters());
+        ClusterFiles files = new ClusterFiles(stateDirectory.clusters());
         try {
             return files.has(name)
-                    ? Optional.of(KnownCluster.of(ClusterFile.read(files.of(name)), home))
+                    ? Optional.of(KnownCluster.of(ClusterFile.read(files.of(name)), stateDirectory))
                     : Optional.empty();
         } catch (OperatorException _) {
             return Optional.empty();

@@ -43,13 +43,14 @@ import java.util.function.BiFunction;
  * Gives a replaced member's host its snapshot timer and its backup agent back. This follows the replacement, and is not part of
  * its plan: a failure here must not make the operator replace the member again.
  */
-public record BackupReinstaller(ClusterHosts hosts, OperationRunner operations, StateDirectory home) {
+public record BackupReinstaller(ClusterHosts hosts, OperationRunner operations, StateDirectory stateDirectory) {
 
     /** What one host has. */
     private record Services(Optional<SnapshotSchedule> timer, boolean agent) {
         static Services of(NodeLayout member) throws InterruptedException {
             return new Services(
-                    ScheduleReader.on(member), BackupAgentLayout.placeOf(member).isPresent());
+                    ScheduleReader.on(member),
+                    BackupAgentLayout.destinationOf(member).isPresent());
         }
     }
 
@@ -113,7 +114,7 @@ public record BackupReinstaller(ClusterHosts hosts, OperationRunner operations, 
     /** The other hosts know a schedule for all members better than this machine, whose record may be outdated. */
     private void installTimer(Invocation invocation, KnownCluster cluster, String member, Collection<Services> all)
             throws Exception {
-        Optional<InstalledServices.Service> own = new InstalledServices(cluster.home())
+        Optional<InstalledServices.Service> own = new InstalledServices(cluster.clusterDirectory())
                 .of(InstalledServices.Kind.TIMER, member)
                 .filter(service -> !service.isForEveryMember() || all.size() == 1);
         Optional<SnapshotSchedule> shared = all.stream()
@@ -136,9 +137,11 @@ public record BackupReinstaller(ClusterHosts hosts, OperationRunner operations, 
     private void installAgent(Invocation invocation, KnownCluster cluster, String member) throws Exception {
         String command = "snapshot schedule --continuous --member " + member;
         Optional<InstalledServices.Service> own =
-                new InstalledServices(cluster.home()).of(InstalledServices.Kind.AGENT, member);
+                new InstalledServices(cluster.clusterDirectory()).of(InstalledServices.Kind.AGENT, member);
         if (own.isEmpty()) {
-            if (!new KnownDestinations(cluster.home().backups()).all().isEmpty()) {
+            if (!new KnownDestinations(cluster.clusterDirectory().backups())
+                    .all()
+                    .isEmpty()) {
                 invocation.note(
                         "warning: no backup agent was found on the hosts; if it ran on %s, install it again with its earlier flags: %s"
                                 .formatted(member, command));
@@ -149,7 +152,8 @@ public record BackupReinstaller(ClusterHosts hosts, OperationRunner operations, 
             var layout = new BackupAgentLayout(host);
             QuoratePackage source =
                     own.get().sources().archive().map(QuoratePackage::archive).orElseGet(QuoratePackage::running);
-            var program = new InstallBackupAgent(layout, source, context.tools().here(), () -> WorkDirectory.in(home));
+            var program = new InstallBackupAgent(
+                    layout, source, context.tools().here(), () -> WorkDirectory.in(stateDirectory));
             var files = new WriteBackupAgent(layout, new BackupAgentService(ScheduleReader.of(own.get())));
             return List.of(program, files, new StartBackupAgent(files, program));
         }));

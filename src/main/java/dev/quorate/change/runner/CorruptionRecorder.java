@@ -8,5 +8,5 @@ import java.time.Instant;
 @FunctionalInterface
 public interface CorruptionRecorder {
 
-    void record(ClusterDirectory home, ClusterState state, Instant now);
+    void record(ClusterDirectory clusterDirectory, ClusterState state, Instant now);
 }

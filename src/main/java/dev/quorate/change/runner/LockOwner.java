@@ -25,7 +25,7 @@ record LockOwner(String run, String console, LockKind kind, String holder) {
     private static final Path BOOT = Path.of("/proc/sys/kernel/random/boot_id");
 
     /** @param change the command, as other operators are to see it */
-    static LockOwner of(String change, LockKind kind, ClusterDirectory home, OperationTools tools)
+    static LockOwner of(String change, LockKind kind, ClusterDirectory clusterDirectory, OperationTools tools)
             throws InterruptedException {
         String machine =
                 tools.here().run(ShellCommand.reads("uname", "-n")).text().strip();
@@ -37,7 +37,7 @@ record LockOwner(String run, String console, LockKind kind, String holder) {
                         machine,
                         ProcessHandle.current().pid(),
                         tools.clock().instant().truncatedTo(ChronoUnit.SECONDS));
-        return new LockOwner(run, console(machine, home.directory(), run), kind, printable(holder));
+        return new LockOwner(run, console(machine, clusterDirectory.directory(), run), kind, printable(holder));
     }
 
     /** Cloned machines and containers share names and paths, but not the boot and the inode too. */

@@ -43,7 +43,7 @@ record LockRequest(Invocation invocation, KnownCluster cluster, String operation
         if (!MemberRuntime.of(cluster.spec()).hasSshHosts()) {
             return List.of();
         }
-        LockOwner claim = LockOwner.of(change(), kind, cluster.home(), tools);
+        LockOwner claim = LockOwner.of(change(), kind, cluster.clusterDirectory(), tools);
         return cluster.spec().members().stream()
                 .filter(members)
                 .sorted(Comparator.comparing(NodeSpec::name))

@@ -109,7 +109,7 @@ public final class OperationRunner {
         Dialogue none = new Dialogue(PlanListener.NONE, PlanQuestions.NONE);
         try {
             ClusterLock.during(
-                            cluster.home(),
+                            cluster.clusterDirectory(),
                             operation.name(),
                             tools.clock(),
                             () -> change(cluster, operation, tools.timestamp(), none, control))
@@ -158,11 +158,11 @@ public final class OperationRunner {
             return found;
         }
         PlanReport report = ClusterLock.during(
-                cluster.home(),
+                cluster.clusterDirectory(),
                 operation.name(),
                 tools.clock(),
                 () -> runAlone(invocation, cluster, operation, timestamp, control));
-        ReturnedData returned = ReturnedData.after(report, cluster.home(), corruption, tools.clock());
+        ReturnedData returned = ReturnedData.after(report, cluster.clusterDirectory(), corruption, tools.clock());
         operation.done(invocation, cluster, report);
         returned.report(invocation::note);
         report.requireClear();
@@ -274,7 +274,7 @@ public final class OperationRunner {
         PlanReport report =
                 change(cluster, operation, tools.timestamp(), new Dialogue(listener, PlanQuestions.NONE), Control.NONE);
         try {
-            ReturnedData.after(report, cluster.home(), corruption, tools.clock())
+            ReturnedData.after(report, cluster.clusterDirectory(), corruption, tools.clock())
                     .report(listener::warned);
         } catch (InterruptedException e) {
             throw new Interruption(e);
@@ -339,7 +339,8 @@ public final class OperationRunner {
         try (Hosts open = hosts.open(cluster.spec())) {
             PlanAudit audit = auditor.plan(cluster.spec().name());
             List<NodeLayout> members = cluster.layouts(member -> audit.audited(open.of(member)));
-            return work.on(new ChangeRecords(OperationContext.nodes(members), tools.here(), cluster.home()));
+            return work.on(
+                    new ChangeRecords(OperationContext.nodes(members), tools.here(), cluster.clusterDirectory()));
         }
     }
 
@@ -358,7 +359,8 @@ public final class OperationRunner {
 
     /** How a client on this machine connects to the cluster. */
     public EtcdSettings connection(KnownCluster cluster) {
-        EtcdSettings settings = ClientSettings.of(cluster.spec(), cluster.home(), cluster.pki(tools.clock()), saved);
+        EtcdSettings settings =
+                ClientSettings.of(cluster.spec(), cluster.clusterDirectory(), cluster.pki(tools.clock()), saved);
         return ReachedMembers.of(cluster.spec(), tools.clients())
                 .reachable(saved.login(cluster.spec().name())
                         .map(settings::withCredentials)

@@ -30,7 +30,8 @@ import java.util.function.Consumer;
 record ReturnedData(Optional<String> difference, List<UncomparedMember> uncompared) {
 
     /** Compares the members if the plan of {@code report} has started one with its old data. */
-    static ReturnedData after(PlanReport report, ClusterDirectory home, CorruptionRecorder corruption, Clock clock)
+    static ReturnedData after(
+            PlanReport report, ClusterDirectory clusterDirectory, CorruptionRecorder corruption, Clock clock)
             throws InterruptedException {
         Map<String, RunningCluster> returned = new LinkedHashMap<>();
         for (StepOutcome outcome : report.outcomes()) {
@@ -47,7 +48,7 @@ record ReturnedData(Optional<String> difference, List<UncomparedMember> uncompar
             MemberHashes hashes = MemberHashes.of(client, state.members(), RunningCluster.PROBE_TIMEOUT);
             ReturnedData found = of(hashes, state, returned.keySet());
             if (found.difference.isPresent()) {
-                corruption.record(home, state, clock.instant());
+                corruption.record(clusterDirectory, state, clock.instant());
             }
             return found;
         }

@@ -165,7 +165,7 @@ public final class RollingChange {
             List<Node> nodes = OperationContext.nodes(cluster.current()).stream()
                     .filter(node -> members.test(node.name()))
                     .toList();
-            return new ChangeRecords(nodes, cluster.tools().here(), cluster.home());
+            return new ChangeRecords(nodes, cluster.tools().here(), cluster.clusterDirectory());
         }
 
         private void claim(ChangeRecords records) throws InterruptedException {

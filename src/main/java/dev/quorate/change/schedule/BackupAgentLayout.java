@@ -12,15 +12,15 @@ import java.util.Optional;
 public record BackupAgentLayout(NodeLayout member) {
 
     /** The destination that the backup agent on the host of {@code member} writes to, as an operator types it; empty if it has none. */
-    public static Optional<String> placeOf(NodeLayout member) throws InterruptedException {
+    public static Optional<String> destinationOf(NodeLayout member) throws InterruptedException {
         return member.host()
                 .files()
-                .present(new BackupAgentLayout(member).place())
+                .present(new BackupAgentLayout(member).destination())
                 .map(file -> new String(file.content(), StandardCharsets.UTF_8)
                         .lines()
                         .findFirst()
                         .orElse(""))
-                .filter(place -> place.matches("\\P{Cc}+"));
+                .filter(destination -> destination.matches("\\P{Cc}+"));
     }
 
     Host host() {
@@ -44,7 +44,7 @@ public record BackupAgentLayout(NodeLayout member) {
         return configuration().resolve("follow.sh");
     }
 
-    Path place() {
+    Path destination() {
         return configuration().resolve("place");
     }
 

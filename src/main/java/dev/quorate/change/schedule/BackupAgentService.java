@@ -21,11 +21,11 @@ import java.util.stream.Collectors;
 public record BackupAgentService(SnapshotSchedule settings) {
 
     /** The destination, as an operator types it. */
-    public String place(String member) {
-        return uploads() ? ownPlace() : member + ":" + ownPlace();
+    public String destination(String member) {
+        return uploads() ? ownDestination() : member + ":" + ownDestination();
     }
 
-    private String ownPlace() {
+    private String ownDestination() {
         return uploads()
                 ? "rclone:" + settings.upload().location()
                 : settings.directory().toString();
@@ -38,8 +38,8 @@ public record BackupAgentService(SnapshotSchedule settings) {
     List<RenderedFile> files(BackupAgentLayout layout) {
         List<RenderedFile> files = new ArrayList<>();
         files.add(new RenderedFile(layout.script(), script(layout), FileAccess.PRIVATE));
-        files.add(
-                new RenderedFile(layout.place(), place(layout.member().member().name()) + "\n", FileAccess.PRIVATE));
+        files.add(new RenderedFile(
+                layout.destination(), destination(layout.member().member().name()) + "\n", FileAccess.PRIVATE));
         login(1).ifPresent(password ->
                 files.add(new RenderedFile(layout.password(), password + "\n", FileAccess.PRIVATE)));
         settings.logins()
@@ -63,7 +63,7 @@ public record BackupAgentService(SnapshotSchedule settings) {
                 layout.program().resolve("bin/quorate").toString(),
                 "snapshot",
                 "follow",
-                ownPlace(),
+                ownDestination(),
                 "--name=" + layout.member().spec().name(),
                 "--every=" + DurationText.text(settings.every()),
                 "--keep=" + settings.keep(),

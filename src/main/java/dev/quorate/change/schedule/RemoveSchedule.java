@@ -21,7 +21,7 @@ public record RemoveSchedule(ScheduleLayout layout) implements Step {
 
     @Override
     public StepState inspect() throws InterruptedException {
-        List<String> changes = Stream.concat(present().stream(), follower().present().stream())
+        List<String> changes = Stream.concat(present().stream(), agent().present().stream())
                 .map(path -> "delete " + path)
                 .toList();
         return changes.isEmpty() ? StepState.done("none") : StepState.needed("currently installed", changes);
@@ -30,8 +30,8 @@ public record RemoveSchedule(ScheduleLayout layout) implements Step {
     @Override
     public void apply() throws InterruptedException {
         Host host = layout.host();
-        if (!follower().present().isEmpty()) {
-            follower().apply();
+        if (!agent().present().isEmpty()) {
+            agent().apply();
         }
         if (present().contains(layout.timerFile())) {
             host.run(ShellCommand.changes("systemctl", "disable", "--now", layout.timer()))
@@ -46,7 +46,7 @@ public record RemoveSchedule(ScheduleLayout layout) implements Step {
         host.run(ShellCommand.changes("systemctl", "daemon-reload")).orThrow();
     }
 
-    private RemoveBackupAgent follower() {
+    private RemoveBackupAgent agent() {
         return new RemoveBackupAgent(new BackupAgentLayout(layout.member()));
     }
 

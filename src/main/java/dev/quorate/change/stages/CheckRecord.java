@@ -28,7 +28,8 @@ record CheckRecord(OperationContext cluster, PlanOptions options) implements Che
 
     @Override
     public StepState inspect() throws InterruptedException {
-        RecordCopies copies = RecordCopies.read(cluster.home().identity(), OperationContext.nodes(cluster.reached()));
+        RecordCopies copies =
+                RecordCopies.read(cluster.clusterDirectory().identity(), OperationContext.nodes(cluster.reached()));
         Optional<ClusterRecord> record = copies.newest()
                 .filter(found -> found.token().equals(cluster.spec().token()));
         if (record.isEmpty()) {
@@ -55,9 +56,9 @@ record CheckRecord(OperationContext cluster, PlanOptions options) implements Che
     }
 
     private StepState done() {
-        boolean unfinished = Files.exists(cluster.home().recovery())
+        boolean unfinished = Files.exists(cluster.clusterDirectory().recovery())
                 && !options.recovering()
-                && ClusterLock.otherHolder(cluster.home()).isEmpty();
+                && ClusterLock.otherHolder(cluster.clusterDirectory()).isEmpty();
         String warning = ("a recovery has not finished. Run 'recover %1$s' to see how to continue it, or 'recover"
                         + " abort %1$s' to cancel it")
                 .formatted(target());

@@ -88,7 +88,7 @@ public final class ClusterStages {
         if (MemberRuntime.of(spec).hasSshHosts()) {
             steps.add(new CheckClocks(spec.name(), hosts(), cluster.tools().clock()));
         }
-        List<String> onRecord = JoinedMembers.of(cluster.home()).names();
+        List<String> onRecord = JoinedMembers.of(cluster.clusterDirectory()).names();
         if (!onRecord.isEmpty()) {
             List<JoiningMember> expected =
                     nodes(cluster.all()).stream().map(JoiningMember::new).toList();
@@ -225,7 +225,7 @@ public final class ClusterStages {
                         reached,
                         layout -> new ConfigureFirewall(
                                 layout.firewall(),
-                                cluster.home().isAdopted()
+                                cluster.clusterDirectory().isAdopted()
                                         ? FirewallRule.withoutImplied(layout.firewallRules())
                                         : layout.firewallRules()))
                 .onlyIf(spec.firewall().kind() != FirewallSpec.Kind.NONE);
@@ -375,7 +375,7 @@ public final class ClusterStages {
     public Stage writeAndRead() {
         return Stage.of(new WriteReadCheck(
                         spec.name(), nodes(reached), cluster.tools().clients(), cluster.settings(reached)))
-                .onlyIf(!cluster.home().isAdopted());
+                .onlyIf(!cluster.clusterDirectory().isAdopted());
     }
 
     /** The steps of members that are already in the cluster or that start a new one. */

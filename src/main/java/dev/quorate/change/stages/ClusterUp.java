@@ -81,8 +81,10 @@ public record ClusterUp(PlanOptions options, Ending ending) implements ClusterOp
                         stages.moveMembers(),
                         stages.awaitHealthy(),
                         stages.rememberMembers(),
-                        stages.preventEmptyStart().onlyIf(!cluster.home().isAdopted()),
-                        stages.recordCluster().onlyIf(!cluster.home().isAdopted()),
+                        stages.preventEmptyStart()
+                                .onlyIf(!cluster.clusterDirectory().isAdopted()),
+                        stages.recordCluster()
+                                .onlyIf(!cluster.clusterDirectory().isAdopted()),
                         ObsoleteRules.afterEdit(cluster)),
                 dropFormerAddresses(cluster),
                 stages.joinMembers(),
@@ -153,7 +155,7 @@ public record ClusterUp(PlanOptions options, Ending ending) implements ClusterOp
     public void begin(KnownCluster cluster) {
         cluster.keep();
         if (cluster.isNew()) {
-            RevisionRecord.write(cluster.home(), 0);
+            RevisionRecord.write(cluster.clusterDirectory(), 0);
         }
     }
 
@@ -161,10 +163,10 @@ public record ClusterUp(PlanOptions options, Ending ending) implements ClusterOp
     public void done(Invocation invocation, KnownCluster cluster, PlanReport report) throws Exception {
         if (report.obstacles().none()) {
             cluster.recordApplied();
-            cluster.home().recordAdoptionVerified();
+            cluster.clusterDirectory().recordAdoptionVerified();
         }
-        if (RevisionRecord.of(cluster.home()).isEmpty()) {
-            RevisionRecord.write(cluster.home(), 0);
+        if (RevisionRecord.of(cluster.clusterDirectory()).isEmpty()) {
+            RevisionRecord.write(cluster.clusterDirectory(), 0);
         }
         ending.of(invocation, cluster);
     }
@@ -174,7 +176,7 @@ public record ClusterUp(PlanOptions options, Ending ending) implements ClusterOp
         return new KeepRecord(
                 cluster.tools().here(),
                 "record new addresses",
-                cluster.home().applied(),
+                cluster.clusterDirectory().applied(),
                 Optional.of(cluster.cluster().document().text()));
     }
 }

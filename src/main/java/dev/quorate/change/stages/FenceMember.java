@@ -65,14 +65,16 @@ public final class FenceMember implements Step {
         return Stage.parallel(
                 members,
                 member -> new FenceMember(
-                        cluster, member, () -> RecordCopies.in(cluster.home().identity())));
+                        cluster,
+                        member,
+                        () -> RecordCopies.in(cluster.clusterDirectory().identity())));
     }
 
     /** Fences the members on record whose hosts an operation has reached anyway. */
     static Stage reached(OperationContext cluster) {
         return all(
                 cluster,
-                RecordCopies.in(cluster.home().identity()).stream()
+                RecordCopies.in(cluster.clusterDirectory().identity()).stream()
                         .flatMap(record -> record.leftOut().stream())
                         .filter(member -> cluster.joining().stream()
                                 .map(NodeLayout::member)

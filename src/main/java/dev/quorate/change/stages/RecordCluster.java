@@ -57,7 +57,7 @@ public final class RecordCluster extends InformedStep<RecordCluster.Found> {
     @Override
     protected Found find() throws InterruptedException {
         return new Found(
-                RecordCopies.read(cluster.home().identity(), hosts),
+                RecordCopies.read(cluster.clusterDirectory().identity(), hosts),
                 new PresentCluster(cluster, members, hosts, leftOut).read());
     }
 
@@ -98,7 +98,7 @@ public final class RecordCluster extends InformedStep<RecordCluster.Found> {
         ClusterRecord record = earlier(found)
                 .map(earlier -> earlier.followedBy(seen, addresses))
                 .orElse(seen);
-        RecordCopies.write(record, cluster.home().identity());
+        RecordCopies.write(record, cluster.clusterDirectory().identity());
         RecordCopies.write(record, hosts);
     }
 }

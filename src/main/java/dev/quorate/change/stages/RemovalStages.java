@@ -102,7 +102,8 @@ public record RemovalStages(OperationContext cluster, List<NodeLayout> leaving, 
     }
 
     private boolean isAdopted() {
-        return cluster.home().isAdopted() && MemberRuntime.of(cluster.spec()).installsOnHosts();
+        return cluster.clusterDirectory().isAdopted()
+                && MemberRuntime.of(cluster.spec()).installsOnHosts();
     }
 
     private Step removeService(NodeLayout layout) {
@@ -118,7 +119,7 @@ public record RemovalStages(OperationContext cluster, List<NodeLayout> leaving, 
         layout.configurationFile().ifPresent(file -> files.add(file.path()));
         layout.profileFile().ifPresent(file -> files.add(file.path()));
         files.addAll(records);
-        Path pki = cluster.home().pki();
+        Path pki = cluster.clusterDirectory().pki();
         layout.certificates(pki, pki.resolve("ca.crt")).forEach(file -> files.add(file.target()));
         List<Path> directories = layout.directories().reversed().stream()
                 .filter(directory -> !directory.shared())

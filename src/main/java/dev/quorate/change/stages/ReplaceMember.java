@@ -95,7 +95,7 @@ public record ReplaceMember(String name, NodeSpec old, NodeSpec member, PlanOpti
             return List.of(); // its host is reported
         }
         cluster.cluster().requireSameTls();
-        boolean leaves = JoinedMembers.of(cluster.home()).has(member.name());
+        boolean leaves = JoinedMembers.of(cluster.clusterDirectory()).has(member.name());
         OperationContext joining = cluster.joining(cluster.layout(member, State.EXISTING));
         // check() has refused data that must not be moved aside
         ClusterStages stages = new ClusterStages(joining, options.withPark(true));
@@ -206,7 +206,7 @@ public record ReplaceMember(String name, NodeSpec old, NodeSpec member, PlanOpti
 
     /** Whether the member has been removed; still true after it has joined again. */
     private boolean hasLeft(OperationContext cluster, AtomicBoolean before) {
-        if (JoinedMembers.of(cluster.home()).isNewcomer(member.name())) {
+        if (JoinedMembers.of(cluster.clusterDirectory()).isNewcomer(member.name())) {
             before.set(true);
         }
         return before.get();

@@ -34,7 +34,7 @@ public record SaveSnapshot(Host here, Path file, RunningCluster from, SnapshotTa
     /** @param change for the name of the file: {@code 3.6.16} */
     public static SaveSnapshot before(
             String change, OperationContext cluster, RunningCluster from, SnapshotTaker snapshots, Progress state) {
-        Path file = file(cluster.home().directory(), change, cluster.timestamp());
+        Path file = file(cluster.clusterDirectory().directory(), change, cluster.timestamp());
         return new SaveSnapshot(cluster.tools().here(), file, from, snapshots, state);
     }
 

@@ -21,8 +21,8 @@ public final class AppliedFile {
      * none, or if the cluster has not been created yet.
      */
     public static Optional<ClusterSpec> of(KnownCluster cluster) {
-        Path record = cluster.home().applied();
-        Path copy = cluster.home().file();
+        Path record = cluster.clusterDirectory().applied();
+        Path copy = cluster.clusterDirectory().file();
         if (cluster.isNew() || (!Files.exists(record) && !Files.exists(copy))) {
             return Optional.empty();
         }
@@ -39,30 +39,31 @@ public final class AppliedFile {
      * may have been edited since it was copied.
      */
     public static boolean isCurrent(KnownCluster cluster) {
-        Path record = cluster.home().applied();
+        Path record = cluster.clusterDirectory().applied();
         Path given = cluster.document().file();
-        Path file = Files.exists(given) ? given : cluster.home().file();
+        Path file = Files.exists(given) ? given : cluster.clusterDirectory().file();
         return Files.exists(record)
                 && Files.exists(file)
                 && ClusterFile.read(record).text().equals(ClusterFile.read(file).text());
     }
 
     /** Records {@code document} as the file that the hosts match. */
-    static void keep(ClusterDirectory home, ClusterDocument document) {
-        ClusterFile.write(home.applied(), document.text(), true);
+    static void keep(ClusterDirectory clusterDirectory, ClusterDocument document) {
+        ClusterFile.write(clusterDirectory.applied(), document.text(), true);
     }
 
     /** Records the saved copy of the file, which is about to be replaced, unless there is a record. */
     static void keepCopy(KnownCluster cluster) {
-        Path copy = cluster.home().file();
-        if (!cluster.isNew() && !Files.exists(cluster.home().applied()) && Files.exists(copy)) {
-            ClusterFile.write(cluster.home().applied(), ClusterFile.read(copy).text(), true);
+        Path copy = cluster.clusterDirectory().file();
+        if (!cluster.isNew() && !Files.exists(cluster.clusterDirectory().applied()) && Files.exists(copy)) {
+            ClusterFile.write(
+                    cluster.clusterDirectory().applied(), ClusterFile.read(copy).text(), true);
         }
     }
 
     /** Whether the members are on record as using no certificates. */
-    public static boolean isWithoutCertificates(ClusterDirectory home) {
-        return Optional.of(home.applied())
+    public static boolean isWithoutCertificates(ClusterDirectory clusterDirectory) {
+        return Optional.of(clusterDirectory.applied())
                 .filter(Files::exists)
                 .map(ClusterFile::read)
                 .filter(file -> file.faults().isEmpty() && !file.spec().tls().needsCertificates())

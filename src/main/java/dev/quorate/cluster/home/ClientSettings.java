@@ -39,20 +39,22 @@ public final class ClientSettings {
      * @throws OperatorException if no certificate of the cluster authenticates clients, or no connection to an adopted
      *     cluster was saved
      */
-    public static EtcdSettings of(ClusterSpec spec, ClusterDirectory home, PkiStore store, SavedConnection wayIn) {
+    public static EtcdSettings of(
+            ClusterSpec spec, ClusterDirectory clusterDirectory, PkiStore store, SavedConnection wayIn) {
         if (!spec.tls().clients().needsCertificate()) {
-            return withoutCertificates(spec, home.isAdopted() ? wayIn.to(spec.name()) : Optional.empty());
+            return withoutCertificates(spec, clusterDirectory.isAdopted() ? wayIn.to(spec.name()) : Optional.empty());
         }
         Optional<FileNames> client = client(spec);
         boolean here = client.filter(files -> Files.exists(store.directory().resolve(files.certificate())))
                 .isPresent();
-        if (home.isAdopted() && !here && !AppliedFile.isWithoutCertificates(home)) {
+        if (clusterDirectory.isAdopted() && !here && !AppliedFile.isWithoutCertificates(clusterDirectory)) {
             return withMembers(wayIn.require(spec.name()), spec);
         }
         EtcdSettings own =
                 of(spec, authority(spec, store), store.directory(), client.orElseThrow(() -> nobodyIsLetIn(spec)));
-        Optional<EtcdSettings.Identity> user =
-                home.isAdopted() ? wayIn.to(spec.name()).flatMap(EtcdSettings::credentials) : Optional.empty();
+        Optional<EtcdSettings.Identity> user = clusterDirectory.isAdopted()
+                ? wayIn.to(spec.name()).flatMap(EtcdSettings::credentials)
+                : Optional.empty();
         return new EtcdSettings(own.endpoints(), own.tls(), user, own.timeouts(), own.keepAlive());
     }
 

@@ -40,13 +40,13 @@ public final class ClusterChoice {
     /** The endpoint of a session that has no other. */
     private static final List<Endpoint> NONE = List.of(new Endpoint("127.0.0.1:2379"));
 
-    private final StateDirectory home;
+    private final StateDirectory stateDirectory;
     private final ClusterFiles files;
     private final Sessions sessions;
 
-    public ClusterChoice(StateDirectory home, Sessions sessions) {
-        this.home = home;
-        this.files = new ClusterFiles(home.clusters());
+    public ClusterChoice(StateDirectory stateDirectory, Sessions sessions) {
+        this.stateDirectory = stateDirectory;
+        this.files = new ClusterFiles(stateDirectory.clusters());
         this.sessions = sessions;
     }
 
@@ -72,7 +72,7 @@ public final class ClusterChoice {
 
     /** @throws OperatorException if the cluster file has errors */
     public KnownCluster cluster(Values values) {
-        return KnownCluster.of(read(values), home);
+        return KnownCluster.of(read(values), stateDirectory);
     }
 
     /**
@@ -81,12 +81,12 @@ public final class ClusterChoice {
      * @throws OperatorException if the cluster file has errors
      */
     public KnownCluster cluster(Values values, Optional<String> name) {
-        return KnownCluster.of(ClusterFile.read(file(values, name)), home);
+        return KnownCluster.of(ClusterFile.read(file(values, name)), stateDirectory);
     }
 
     /** The cluster in use, whatever the line names. */
     public KnownCluster current() {
-        return KnownCluster.of(ClusterFile.read(inUse().toAbsolutePath()), home);
+        return KnownCluster.of(ClusterFile.read(inUse().toAbsolutePath()), stateDirectory);
     }
 
     /** The file of the cluster that a line refers to if it names none. */
@@ -165,7 +165,8 @@ public final class ClusterChoice {
         boolean foreign = given.tls().equals(sessions.standing().etcd().tls())
                 && given.tls()
                         .certificate()
-                        .filter(file -> file.startsWith(home.clusters()) && !file.startsWith(home.cluster(name)))
+                        .filter(file -> file.startsWith(stateDirectory.clusters())
+                                && !file.startsWith(stateDirectory.cluster(name)))
                         .isPresent();
         return foreign ? given.withTls(EtcdSettings.Tls.NONE) : given;
     }

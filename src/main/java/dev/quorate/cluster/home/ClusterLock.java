@@ -29,8 +29,9 @@ public final class ClusterLock {
      * @param command the running command, which other consoles are shown: {@code cluster up}
      * @throws OperatorException if another console holds the lock; the message says which
      */
-    public static <T> T during(ClusterDirectory home, String command, Clock clock, Work<T> work) throws Exception {
-        try (LockFile lock = take(home)) {
+    public static <T> T during(ClusterDirectory clusterDirectory, String command, Clock clock, Work<T> work)
+            throws Exception {
+        try (LockFile lock = take(clusterDirectory)) {
             lock.sign("%s of %s, process %d, since %s"
                     .formatted(
                             command,
@@ -41,27 +42,27 @@ public final class ClusterLock {
         }
     }
 
-    private static LockFile take(ClusterDirectory home) {
+    private static LockFile take(ClusterDirectory clusterDirectory) {
         try {
-            Optional<LockFile> lock = LockFile.tryTake(home.lock());
+            Optional<LockFile> lock = LockFile.tryTake(clusterDirectory.lock());
             if (lock.isEmpty()) {
-                throw taken(home, LockFile.holder(home.lock()));
+                throw taken(clusterDirectory, LockFile.holder(clusterDirectory.lock()));
             }
             return lock.get();
         } catch (IOException e) {
-            String what = "cannot lock %s: %s".formatted(home.lock(), e.getMessage());
+            String what = "cannot lock %s: %s".formatted(clusterDirectory.lock(), e.getMessage());
             throw new OperatorException(
                     new Failure(what, "choose a writable state directory: QUORATE_HOME=DIRECTORY", ExitCode.IO), e);
         }
     }
 
-    private static OperatorException taken(ClusterDirectory home, String holder) {
+    private static OperatorException taken(ClusterDirectory clusterDirectory, String holder) {
         return OperatorException.of(
                 ExitCode.ERROR,
                 "%s is changing %s: %s"
                         .formatted(
                                 isOwn(holder) ? "a job in this console" : "another console",
-                                home.directory().getFileName(),
+                                clusterDirectory.directory().getFileName(),
                                 holder.isEmpty() ? "the change has just started" : holder),
                 isOwn(holder)
                         ? "wait until the job has finished; use 'jobs' to see its progress, or 'stop' to cancel it"
@@ -69,14 +70,14 @@ public final class ClusterLock {
     }
 
     /** The command with which another console is changing the cluster, with its user and its start; empty if there is none. */
-    public static Optional<String> otherHolder(ClusterDirectory home) {
-        return holder(home).filter(holder -> !isOwn(holder));
+    public static Optional<String> otherHolder(ClusterDirectory clusterDirectory) {
+        return holder(clusterDirectory).filter(holder -> !isOwn(holder));
     }
 
     /** Like {@link #otherHolder}, but a job of this console counts too. */
-    public static Optional<String> holder(ClusterDirectory home) {
+    public static Optional<String> holder(ClusterDirectory clusterDirectory) {
         try {
-            return Optional.of(LockFile.holder(home.lock()))
+            return Optional.of(LockFile.holder(clusterDirectory.lock()))
                     .filter(holder -> process(holder).isPresent());
         } catch (IOException _) {
             return Optional.empty();

@@ -20,8 +20,8 @@ public record JoinedMembers(List<String> names) {
         names = List.copyOf(names);
     }
 
-    public static JoinedMembers of(ClusterDirectory home) {
-        Path file = home.joined();
+    public static JoinedMembers of(ClusterDirectory clusterDirectory) {
+        Path file = clusterDirectory.joined();
         try {
             return new JoinedMembers(Files.exists(file) ? Files.readAllLines(file) : List.of());
         } catch (IOException e) {
@@ -39,13 +39,13 @@ public record JoinedMembers(List<String> names) {
     }
 
     /** Records all members of {@code spec}, a cluster that is already running. */
-    public static void keep(ClusterDirectory home, ClusterSpec spec) {
+    public static void keep(ClusterDirectory clusterDirectory, ClusterSpec spec) {
         List<String> names = spec.members().stream().map(NodeSpec::name).toList();
         try {
-            Files.createDirectories(home.joined().resolveSibling(""));
-            Files.writeString(home.joined(), text(names).orElse(""));
+            Files.createDirectories(clusterDirectory.joined().resolveSibling(""));
+            Files.writeString(clusterDirectory.joined(), text(names).orElse(""));
         } catch (IOException e) {
-            throw new OperatorException(Failure.of(ExitCode.IO, "cannot write " + home.joined()), e);
+            throw new OperatorException(Failure.of(ExitCode.IO, "cannot write " + clusterDirectory.joined()), e);
         }
     }
 

@@ -27,12 +27,12 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** A cluster as its file describes it, and the directory with its other files. */
-public record KnownCluster(ClusterDocument document, ClusterSpec spec, ClusterDirectory home) {
+public record KnownCluster(ClusterDocument document, ClusterSpec spec, ClusterDirectory clusterDirectory) {
 
     /** @throws OperatorException if the file has errors */
-    public static KnownCluster of(ClusterDocument document, StateDirectory home) {
+    public static KnownCluster of(ClusterDocument document, StateDirectory stateDirectory) {
         ClusterSpec spec = document.spec();
-        return new KnownCluster(document, spec, new ClusterDirectory(home.cluster(spec.name())));
+        return new KnownCluster(document, spec, new ClusterDirectory(stateDirectory.cluster(spec.name())));
     }
 
     /**
@@ -44,12 +44,12 @@ public record KnownCluster(ClusterDocument document, ClusterSpec spec, ClusterDi
     public KnownCluster with(UnaryOperator<ClusterText> change) {
         String text = change.apply(new ClusterText(document.text())).text();
         ClusterDocument changed = ClusterDocument.parse(document.file(), text);
-        return new KnownCluster(changed, changed.spec(), home);
+        return new KnownCluster(changed, changed.spec(), clusterDirectory);
     }
 
     /** The members on their hosts. {@code hosts} returns the host of a member. */
     public List<NodeLayout> layouts(Function<NodeSpec, Host> hosts) {
-        JoinedMembers joined = JoinedMembers.of(home);
+        JoinedMembers joined = JoinedMembers.of(clusterDirectory);
         Optional<ClusterSpec> applied = AppliedFile.of(this);
         return spec.members().stream()
                 .map(member -> layout(member, hosts.apply(member), joined, applied))
@@ -65,12 +65,14 @@ public record KnownCluster(ClusterDocument document, ClusterSpec spec, ClusterDi
         return new NodeLayout(spec, member, host, state, known)
                 .after(former)
                 .withUnverified(unverified())
-                .withAdopted(home.isAdopted());
+                .withAdopted(clusterDirectory.isAdopted());
     }
 
     /** The cluster as adoption described it; empty if that is known to match all hosts. */
     public Optional<ClusterSpec> unverified() {
-        if (!home.isAdopted() || !MemberRuntime.of(spec).installsOnHosts() || Files.exists(home.adoptionVerified())) {
+        if (!clusterDirectory.isAdopted()
+                || !MemberRuntime.of(spec).installsOnHosts()
+                || Files.exists(clusterDirectory.adoptionVerified())) {
             return Optional.empty();
         }
         return AppliedFile.of(this).or(() -> Optional.of(spec));
@@ -136,7 +138,7 @@ public record KnownCluster(ClusterDocument document, ClusterSpec spec, ClusterDi
 
     /** Whether the cluster has not been created yet: no member is on record as joined. */
     public boolean isNew() {
-        return JoinedMembers.of(home).names().isEmpty();
+        return JoinedMembers.of(clusterDirectory).names().isEmpty();
     }
 
     /** Remarks on settings that work but should be written differently, one per line. */
@@ -161,19 +163,19 @@ public record KnownCluster(ClusterDocument document, ClusterSpec spec, ClusterDi
         if (!isKept()) {
             ClusterFile.write(document.file(), document.text(), true);
         }
-        if (!document.file().equals(home.file())) {
-            ClusterFile.write(home.file(), document.text(), true);
+        if (!document.file().equals(clusterDirectory.file())) {
+            ClusterFile.write(clusterDirectory.file(), document.text(), true);
         }
     }
 
     /** Records that all hosts match the file. From then on, the next file is compared with this one. */
     public void recordApplied() {
-        AppliedFile.keep(home, document);
+        AppliedFile.keep(clusterDirectory, document);
     }
 
     /** The cluster's certificates and keys on this machine. */
     public PkiStore pki(Clock clock) {
-        return PkiStore.at(home.pki(), clock);
+        return PkiStore.at(clusterDirectory.pki(), clock);
     }
 
     /**
@@ -203,7 +205,7 @@ public record KnownCluster(ClusterDocument document, ClusterSpec spec, ClusterDi
                 .orElseThrow(() -> OperatorException.of(
                         ExitCode.INVALID_INPUT,
                         "%s has no member named \"%s\"".formatted(spec.name(), member),
-                        JoinedMembers.of(home).has(member) ? onRecord(member) : members()));
+                        JoinedMembers.of(clusterDirectory).has(member) ? onRecord(member) : members()));
     }
 
     private String onRecord(String member) {

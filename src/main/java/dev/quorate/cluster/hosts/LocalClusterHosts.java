@@ -14,14 +14,15 @@ import java.nio.file.Path;
  *
  * @param others connects to the hosts of all other clusters
  */
-public record LocalClusterHosts(StateDirectory home, Sleeper pause, ClusterHosts others) implements ClusterHosts {
+public record LocalClusterHosts(StateDirectory stateDirectory, Sleeper pause, ClusterHosts others)
+        implements ClusterHosts {
 
     @Override
     public Hosts open(ClusterSpec spec) {
         if (MemberRuntime.of(spec).hasSshHosts()) {
             return others.open(spec);
         }
-        ClusterDirectory cluster = new ClusterDirectory(home.cluster(spec.name()));
+        ClusterDirectory cluster = new ClusterDirectory(stateDirectory.cluster(spec.name()));
         return new Open(spec, cluster.members(), pause);
     }
 

@@ -25,11 +25,11 @@ import java.util.List;
  *
  * @param all connects to every host
  */
-public record LostHosts(StateDirectory home, ClusterHosts all) implements ClusterHosts {
+public record LostHosts(StateDirectory stateDirectory, ClusterHosts all) implements ClusterHosts {
 
     @Override
     public Hosts open(ClusterSpec spec) {
-        List<String> lost = addresses(new ClusterDirectory(home.cluster(spec.name())).lostHosts());
+        List<String> lost = addresses(new ClusterDirectory(stateDirectory.cluster(spec.name())).lostHosts());
         return lost.isEmpty() ? all.open(spec) : new Remaining(all.open(spec), lost);
     }
 

@@ -20,7 +20,8 @@ public final class LearnedRecord {
     /** The newest record here or on {@code nodes}. Hosts that fail are skipped: the record is needed most when some do. */
     public static Optional<ClusterRecord> newest(KnownCluster cluster, List<Node> nodes) throws InterruptedException {
         List<Optional<ClusterRecord>> found = new ParallelWork(Math.max(1, nodes.size())).all(nodes, LearnedRecord::on);
-        return Stream.concat(Stream.of(RecordCopies.in(cluster.home().identity())), found.stream())
+        return Stream.concat(
+                        Stream.of(RecordCopies.in(cluster.clusterDirectory().identity())), found.stream())
                 .flatMap(Optional::stream)
                 .filter(record -> record.token().equals(cluster.spec().token()))
                 .max(ClusterRecord.BY_AGE);
@@ -36,23 +37,23 @@ public final class LearnedRecord {
 
     /** Keeps {@code record} if it is newer than this home's. The members that it leaves out are then still to join. */
     public static void keep(KnownCluster cluster, ClusterRecord record) {
-        ClusterDirectory home = cluster.home();
-        Optional<ClusterRecord> own = RecordCopies.in(home.identity());
+        ClusterDirectory clusterDirectory = cluster.clusterDirectory();
+        Optional<ClusterRecord> own = RecordCopies.in(clusterDirectory.identity());
         if (own.filter(known -> ClusterRecord.BY_AGE.compare(known, record) >= 0)
                 .isPresent()) {
             return;
         }
-        JoinedMembers joined = JoinedMembers.of(home);
+        JoinedMembers joined = JoinedMembers.of(clusterDirectory);
         List<NodeSpec> members = cluster.spec().members().stream()
                 .filter(member -> record.members().containsValue(member.name())
                         || (joined.has(member.name()) && !record.outsiders().contains(member.name())))
                 .toList();
         if (!members.isEmpty()) {
-            JoinedMembers.keep(home, cluster.spec().withMembers(members));
+            JoinedMembers.keep(clusterDirectory, cluster.spec().withMembers(members));
         }
         if (own.filter(known -> known.since().equals(record.since())).isEmpty()) {
-            RevisionRecord.write(home, record.revision(), record.since());
+            RevisionRecord.write(clusterDirectory, record.revision(), record.since());
         }
-        RecordCopies.write(record, home.identity());
+        RecordCopies.write(record, clusterDirectory.identity());
     }
 }

@@ -15,7 +15,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /** What the records of this machine say against the cluster in use, although it may look healthy. */
-public record RecordWarnings(StateDirectory home, Sessions sessions, SizeLog sizes, Clock clock) {
+public record RecordWarnings(StateDirectory stateDirectory, Sessions sessions, SizeLog sizes, Clock clock) {
 
     /** Says so if a recovery was begun on this machine and is not complete. */
     public Optional<String> unfinishedRecovery() {
@@ -71,7 +71,7 @@ public record RecordWarnings(StateDirectory home, Sessions sessions, SizeLog siz
 
     /** Says so if the member that has sent {@code header} from {@code endpoint} was left behind by a recovery. */
     public Optional<String> retired(Endpoint endpoint, ResponseHeader header) {
-        return new RecordedRetirements(home).refusal(endpoint, header).map(Failure::what);
+        return new RecordedRetirements(stateDirectory).refusal(endpoint, header).map(Failure::what);
     }
 
     /** Empty if the line names endpoints, which may be those of another cluster. */
@@ -79,6 +79,6 @@ public record RecordWarnings(StateDirectory home, Sessions sessions, SizeLog siz
         Session session = sessions.current();
         return session.cluster()
                 .filter(_ -> session.layers().line().find(SettingName.ENDPOINTS).isEmpty())
-                .map(name -> new ClusterDirectory(home.cluster(name)));
+                .map(name -> new ClusterDirectory(stateDirectory.cluster(name)));
     }
 }

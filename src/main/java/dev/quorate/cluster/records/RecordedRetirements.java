@@ -22,12 +22,12 @@ import java.util.Optional;
 public final class RecordedRetirements implements RetiredMembers {
     private static final long VALID_NANOS = Duration.ofSeconds(1).toNanos();
 
-    private final StateDirectory home;
+    private final StateDirectory stateDirectory;
     private Map<String, ClusterRecord> records = Map.of();
     private long readAt = System.nanoTime() - 2 * VALID_NANOS;
 
-    public RecordedRetirements(StateDirectory home) {
-        this.home = home;
+    public RecordedRetirements(StateDirectory stateDirectory) {
+        this.stateDirectory = stateDirectory;
     }
 
     @Override
@@ -53,9 +53,9 @@ public final class RecordedRetirements implements RetiredMembers {
     private synchronized Map<String, ClusterRecord> records() {
         if (System.nanoTime() - readAt > VALID_NANOS) {
             Map<String, ClusterRecord> found = new LinkedHashMap<>();
-            for (String name :
-                    Objects.requireNonNullElse(home.clusters().toFile().list(), new String[0])) {
-                RecordCopies.withLeftOut(new ClusterDirectory(home.cluster(name)).identity())
+            for (String name : Objects.requireNonNullElse(
+                    stateDirectory.clusters().toFile().list(), new String[0])) {
+                RecordCopies.withLeftOut(new ClusterDirectory(stateDirectory.cluster(name)).identity())
                         .ifPresent(record -> found.put(name, record));
             }
             records = found;

@@ -36,8 +36,8 @@ public record Replacement(String name, long formerId, List<String> peerUrls) {
     }
 
     /** The records of one cluster. */
-    public static List<Replacement> of(StateDirectory home, long clusterId) {
-        Path directory = directory(home, clusterId);
+    public static List<Replacement> of(StateDirectory stateDirectory, long clusterId) {
+        Path directory = directory(stateDirectory, clusterId);
         if (!Files.isDirectory(directory)) {
             return List.of();
         }
@@ -70,13 +70,13 @@ public record Replacement(String name, long formerId, List<String> peerUrls) {
                 record.get("peerUrls").texts());
     }
 
-    private static Path directory(StateDirectory home, long clusterId) {
-        return home.seen(clusterId).resolve("replacements");
+    private static Path directory(StateDirectory stateDirectory, long clusterId) {
+        return stateDirectory.seen(clusterId).resolve("replacements");
     }
 
     /** Each member name has one file. The name is encoded, because a member can have any name. */
-    public Path file(StateDirectory home, long clusterId) {
-        return directory(home, clusterId)
+    public Path file(StateDirectory stateDirectory, long clusterId) {
+        return directory(stateDirectory, clusterId)
                 .resolve(UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)) + ".json");
     }
 

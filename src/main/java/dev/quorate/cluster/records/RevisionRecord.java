@@ -33,27 +33,27 @@ public record RevisionRecord(Path file, Instant time, long revision, boolean exa
     }
 
     /** Records that the cluster has new data now. */
-    public static void write(ClusterDirectory home, long revision) {
+    public static void write(ClusterDirectory clusterDirectory, long revision) {
         try {
-            AtomicFile.write(home.revision(), revision + "\n");
+            AtomicFile.write(clusterDirectory.revision(), revision + "\n");
         } catch (IOException e) {
-            throw new OperatorException(Failure.of(ExitCode.IO, "cannot write " + home.revision()), e);
+            throw new OperatorException(Failure.of(ExitCode.IO, "cannot write " + clusterDirectory.revision()), e);
         }
     }
 
     /** Records that the cluster got its data at {@code time}. */
-    static void write(ClusterDirectory home, long revision, Instant time) {
-        write(home, revision);
+    static void write(ClusterDirectory clusterDirectory, long revision, Instant time) {
+        write(clusterDirectory, revision);
         try {
-            Files.setLastModifiedTime(home.revision(), FileTime.from(time));
+            Files.setLastModifiedTime(clusterDirectory.revision(), FileTime.from(time));
         } catch (IOException e) {
-            throw new OperatorException(Failure.of(ExitCode.IO, "cannot write " + home.revision()), e);
+            throw new OperatorException(Failure.of(ExitCode.IO, "cannot write " + clusterDirectory.revision()), e);
         }
     }
 
     /** Empty if there is none, or if it is damaged. */
-    public static Optional<RevisionRecord> of(ClusterDirectory home) {
-        return in(home.revision());
+    public static Optional<RevisionRecord> of(ClusterDirectory clusterDirectory) {
+        return in(clusterDirectory.revision());
     }
 
     static Optional<RevisionRecord> in(Path file) {

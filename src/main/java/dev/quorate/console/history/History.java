@@ -26,7 +26,7 @@ public final class History {
 
     private static final String FILE = "history";
 
-    private final StateDirectory home;
+    private final StateDirectory stateDirectory;
     private final Sessions sessions;
     private final Clock clock;
     private final Supplier<SafeText> text;
@@ -35,8 +35,8 @@ public final class History {
     private record Stored(Path file, HistoryEntry entry) {}
 
     /** @param text writes lines without their secrets */
-    public History(StateDirectory home, Sessions sessions, Clock clock, Supplier<SafeText> text) {
-        this.home = home;
+    public History(StateDirectory stateDirectory, Sessions sessions, Clock clock, Supplier<SafeText> text) {
+        this.stateDirectory = stateDirectory;
         this.sessions = sessions;
         this.clock = clock;
         this.text = text;
@@ -44,7 +44,8 @@ public final class History {
 
     /** The history file of the current cluster. */
     public Path path() {
-        Path directory = sessions.standing().cluster().map(home::cluster).orElse(home.directory());
+        Path directory =
+                sessions.standing().cluster().map(stateDirectory::cluster).orElse(stateDirectory.directory());
         return directory.resolve(FILE);
     }
 

@@ -171,7 +171,7 @@ public final class Binder {
 
     /** Refuses values that could add a flag, a key or a command to a text that is parsed again. */
     private static void checkVariables(ParsedCommand parsed) throws BindException {
-        if (!parsed.source().reshaped()) {
+        if (!parsed.source().unsafeToReparse()) {
             return;
         }
         try {

@@ -66,7 +66,7 @@ final class Cursor {
      * The text from {@code begin} to {@code end} without the blanks at its end. One that a backslash precedes is part of the
      * last word and stays.
      */
-    String withoutBlanksAtEnd(int begin, int end) {
+    String withoutSpacesAtEnd(int begin, int end) {
         String text = source.substring(begin, end);
         int last = text.stripTrailing().length();
         int backslashes = 0;

@@ -79,7 +79,7 @@ final class HereDocuments {
     /** Receives the text for the {@code index}th line of the source. */
     @FunctionalInterface
     interface Taker {
-        void take(int index, String text, boolean reshaped, List<OpenVariable> open);
+        void take(int index, String text, boolean unsafeToReparse, List<OpenVariable> open);
     }
 
     /** Reads the announced texts, starting at the beginning of a line. Returns false if one of them is not closed. */
@@ -94,8 +94,8 @@ final class HereDocuments {
                 return false;
             }
             List<OpenVariable> open = variables == null ? List.of() : variables.takeOpen();
-            boolean reshaped = variables != null && variables.takeReshaped();
-            taker.take(next.index(), text.toString(), reshaped, open);
+            boolean unsafeToReparse = variables != null && variables.takeUnsafeToReparse();
+            taker.take(next.index(), text.toString(), unsafeToReparse, open);
         }
         return true;
     }

@@ -278,7 +278,7 @@ public final class Lexer {
         }
         ShellText.End end = ShellText.endOf(cursor.source(), cursor.position(), endsAtJob);
         end.unfinished().ifPresent(what -> unfinish(what, "the shell command is incomplete"));
-        String typed = cursor.withoutBlanksAtEnd(cursor.position(), end.position());
+        String typed = cursor.withoutSpacesAtEnd(cursor.position(), end.position());
         if (!typed.isEmpty()) {
             words.add(symbol(typed));
         }
@@ -335,9 +335,10 @@ public final class Lexer {
             return;
         }
         List<OpenVariable> open = variables == null ? List.of() : variables.takeOpen();
-        boolean reshaped = variables != null && variables.takeReshaped();
+        boolean unsafeToReparse = variables != null && variables.takeUnsafeToReparse();
         String word = open.isEmpty() ? RawText.normal(text.toString()) : text.toString();
-        words.add(new Word(word, wordStart, cursor.position(), wordLine, wordColumn, quoted, data, reshaped, open));
+        words.add(new Word(
+                word, wordStart, cursor.position(), wordLine, wordColumn, quoted, data, unsafeToReparse, open));
         text.setLength(0);
         wordStart = -1;
         quoted = false;
@@ -361,9 +362,9 @@ public final class Lexer {
         }
     }
 
-    private void give(int line, String document, boolean reshaped, List<OpenVariable> open) {
+    private void give(int line, String document, boolean unsafeToReparse, List<OpenVariable> open) {
         if (line < lines.size()) {
-            lines.set(line, lines.get(line).withInput(document, reshaped, open));
+            lines.set(line, lines.get(line).withInput(document, unsafeToReparse, open));
         }
     }
 

@@ -102,7 +102,7 @@ final class LineWords {
     SourceText take(Cursor cursor, int begin) {
         endPart();
         boolean background = ampersand >= 0;
-        String text = cursor.withoutBlanksAtEnd(begin, background ? ampersand : cursor.position())
+        String text = cursor.withoutSpacesAtEnd(begin, background ? ampersand : cursor.position())
                 .stripLeading();
         SourceText line = new SourceText(
                 command, text, Optional.empty(), false, List.of(), parts, background, begin == afterShell);

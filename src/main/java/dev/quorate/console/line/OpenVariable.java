@@ -20,7 +20,7 @@ public record OpenVariable(String name, int start, Position position) {
     }
 
     /** Whether one of the {@code values} would change the meaning of a text with {@code variables} that is parsed again. */
-    static boolean reshape(List<OpenVariable> variables, Map<String, String> values) {
+    static boolean areUnsafeToReparse(List<OpenVariable> variables, Map<String, String> values) {
         return variables.stream()
                 .anyMatch(variable ->
                         values.containsKey(variable.name) && !VariableText.isPlain(values.get(variable.name)));

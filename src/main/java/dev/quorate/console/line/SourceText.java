@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * @param words empty only in {@link #NONE}
  * @param text as it was typed, before variables are replaced
  * @param input the here-document below it, from {@code <<END}
- * @param inputReshaped whether the value of a variable in {@code input} would change its meaning if it is parsed
+ * @param inputUnsafeToReparse whether the value of a variable in {@code input} would change its meaning if it is parsed
  * @param openInput the variables of {@code input} whose values are not known yet
  * @param parts the pipes and redirections behind its command
  * @param background whether it ends with {@code &}, which is not part of {@code text}
@@ -24,7 +24,7 @@ public record SourceText(
         List<Word> words,
         String text,
         Optional<String> input,
-        boolean inputReshaped,
+        boolean inputUnsafeToReparse,
         List<OpenVariable> openInput,
         List<LinePart> parts,
         boolean background,
@@ -42,8 +42,8 @@ public record SourceText(
         this(words, text, Optional.empty(), false, List.of(), List.of(), false, false);
     }
 
-    SourceText withInput(String given, boolean reshaped, List<OpenVariable> open) {
-        return new SourceText(words, text, Optional.of(given), reshaped, open, parts, background, afterShell);
+    SourceText withInput(String given, boolean unsafeToReparse, List<OpenVariable> open) {
+        return new SourceText(words, text, Optional.of(given), unsafeToReparse, open, parts, background, afterShell);
     }
 
     /** The line made from {@code words} of another line, with that line's here-document. */
@@ -55,7 +55,7 @@ public record SourceText(
 
     /** The same, as if it ended with {@code &}. */
     public SourceText inBackground() {
-        return new SourceText(words, text, input, inputReshaped, openInput, parts, true, afterShell);
+        return new SourceText(words, text, input, inputUnsafeToReparse, openInput, parts, true, afterShell);
     }
 
     /** A line that begins as this one and stands for all of {@code whole}, such as a block of statements. */
@@ -65,7 +65,7 @@ public record SourceText(
 
     /** The same, with other words. */
     public SourceText saying(List<Word> others) {
-        return new SourceText(others, text, input, inputReshaped, openInput, parts, background, afterShell);
+        return new SourceText(others, text, input, inputUnsafeToReparse, openInput, parts, background, afterShell);
     }
 
     /** The variables whose values are not known yet, in its words, its input and its parts. */
@@ -81,7 +81,7 @@ public record SourceText(
                 words.stream().map(word -> word.filled(values)).toList(),
                 text,
                 input.map(given -> OpenVariable.fill(given, openInput, values)),
-                inputReshaped || OpenVariable.reshape(openInput, values),
+                inputUnsafeToReparse || OpenVariable.areUnsafeToReparse(openInput, values),
                 List.of(),
                 parts.stream().map(part -> part.filled(values)).toList(),
                 background,
@@ -94,7 +94,7 @@ public record SourceText(
                 words.stream().map(word -> word.assuming(values)).toList(),
                 text,
                 input.map(given -> OpenVariable.assume(given, openInput, values)),
-                inputReshaped || OpenVariable.reshape(openInput, values),
+                inputUnsafeToReparse || OpenVariable.areUnsafeToReparse(openInput, values),
                 OpenVariable.without(openInput, values),
                 parts.stream().map(part -> part.assuming(values)).toList(),
                 background,
@@ -111,8 +111,8 @@ public record SourceText(
     }
 
     /** Whether the value of a variable would change the meaning of its words or its input if they were parsed again. */
-    boolean reshaped() {
-        return inputReshaped || words.stream().anyMatch(Word::reshaped);
+    boolean unsafeToReparse() {
+        return inputUnsafeToReparse || words.stream().anyMatch(Word::unsafeToReparse);
     }
 
     /** The number of its first line in its source, from 1. */

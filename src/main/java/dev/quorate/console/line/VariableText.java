@@ -19,7 +19,7 @@ final class VariableText {
     private final ScriptVariables variables;
     private final List<Finding> faults;
     private final List<OpenVariable> open = new ArrayList<>();
-    private boolean reshaped;
+    private boolean unsafeToReparse;
 
     VariableText(Cursor cursor, ScriptVariables variables, List<Finding> faults) {
         this.cursor = cursor;
@@ -35,9 +35,9 @@ final class VariableText {
     }
 
     /** Whether a value since the last call {@linkplain #isPlain was not plain}. */
-    boolean takeReshaped() {
-        boolean taken = reshaped;
-        reshaped = false;
+    boolean takeUnsafeToReparse() {
+        boolean taken = unsafeToReparse;
+        unsafeToReparse = false;
         return taken;
     }
 
@@ -76,7 +76,7 @@ final class VariableText {
         Optional<String> value = variables.value(name);
         if (value.isPresent()) {
             text.append(value.get());
-            reshaped |= !isPlain(value.get());
+            unsafeToReparse |= !isPlain(value.get());
         } else if (ScriptVariables.isName(name)) {
             open.add(new OpenVariable(name, text.length(), new Position(cursor.line(), cursor.column())));
             text.append(OpenVariable.placeholder(name));

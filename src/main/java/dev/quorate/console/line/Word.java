@@ -15,7 +15,7 @@ import java.util.Map;
  * @param column column of its first character, from 1
  * @param quoted whether any part was quoted or escaped, or is the value of a variable
  * @param data whether it begins with the value of a variable, so that it is never a command or a flag
- * @param reshaped whether the value of a variable in it would change its meaning if it were parsed again
+ * @param unsafeToReparse whether the value of a variable in it would change its meaning if it were parsed again
  * @param open its variables whose values are not known yet
  */
 public record Word(
@@ -26,7 +26,7 @@ public record Word(
         int column,
         boolean quoted,
         boolean data,
-        boolean reshaped,
+        boolean unsafeToReparse,
         List<OpenVariable> open) {
 
     public Word {
@@ -72,7 +72,7 @@ public record Word(
                         column,
                         quoted,
                         data,
-                        reshaped || OpenVariable.reshape(open, values),
+                        unsafeToReparse || OpenVariable.areUnsafeToReparse(open, values),
                         List.of())
                 : this;
     }
@@ -88,7 +88,7 @@ public record Word(
                         column,
                         quoted,
                         data,
-                        reshaped || OpenVariable.reshape(open, values),
+                        unsafeToReparse || OpenVariable.areUnsafeToReparse(open, values),
                         OpenVariable.without(open, values))
                 : this;
     }

@@ -75,7 +75,7 @@ public final class CommandChecker {
      * {@code let x = ! "ls $y"}, is refused if the value could add a command.
      */
     private void checkForShell(Word command) throws BindException {
-        if (command.isOpen() || command.reshaped()) {
+        if (command.isOpen() || command.unsafeToReparse()) {
             throw new BindException(
                     command,
                     "the values of variables could be run as part of this shell command",

@@ -30,8 +30,8 @@ public record AssessedCluster(
         Optional<UnknownCluster> unknown) {
 
     /** Its state directory; empty if it has no cluster file. */
-    Optional<ClusterDirectory> home() {
-        return unknown.isPresent() ? Optional.empty() : known.map(KnownCluster::home);
+    Optional<ClusterDirectory> clusterDirectory() {
+        return unknown.isPresent() ? Optional.empty() : known.map(KnownCluster::clusterDirectory);
     }
 
     EvidenceSubject subject() {

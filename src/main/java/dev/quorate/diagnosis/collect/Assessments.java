@@ -55,8 +55,8 @@ public record Assessments(
         if (alwaysLogged || !found.diagnosis().healthy()) {
             auditor.recordIfPossible(start, evidence.cluster(), found.event(), 0);
         }
-        if (cluster.home().isPresent()) {
-            found.remember(cluster.home().get(), start);
+        if (cluster.clusterDirectory().isPresent()) {
+            found.remember(cluster.clusterDirectory().get(), start);
         }
         return found;
     }

@@ -19,7 +19,9 @@ import java.util.function.Function;
  * @param snapshots finds the newest snapshot of a context
  */
 public record EndpointRecords(
-        StateDirectory home, SnapshotDirectory directory, Function<String, Optional<LastSnapshot>> snapshots) {
+        StateDirectory stateDirectory,
+        SnapshotDirectory directory,
+        Function<String, Optional<LastSnapshot>> snapshots) {
 
     /** @throws OperatorException if {@code word} does not name an undamaged snapshot */
     RestorableSnapshot snapshot(String word) {
@@ -35,8 +37,8 @@ public record EndpointRecords(
             return evidence;
         }
         List<Replacement> open = evidence.state().stream()
-                .flatMap(state ->
-                        Replacement.of(home, state.clusterId()).stream().filter(record -> record.isUnderWay(state)))
+                .flatMap(state -> Replacement.of(stateDirectory, state.clusterId()).stream()
+                        .filter(record -> record.isUnderWay(state)))
                 .toList();
         return evidence.with(evidence.records()
                 .with(open, chosen.isEmpty() && isGone(cluster, evidence) ? newest(evidence) : chosen));

@@ -126,7 +126,10 @@ public record EvidenceCollector(
                                 Optional.ofNullable(findings.get(name))))
                         .toList();
                 List<MemberEvidence> all = Stream.concat(
-                                (endpoints.quorum() ? members : combined(members, cluster.home(), answering)).stream(),
+                                (endpoints.quorum()
+                                                ? members
+                                                : combined(members, cluster.clusterDirectory(), answering))
+                                        .stream(),
                                 others(endpoints, layouts))
                         .toList();
                 return evidence(assessed, endpoints, all, onHosts(assessed, layouts, answering));
@@ -136,7 +139,7 @@ public record EvidenceCollector(
 
     /** Each of {@code members} with the database on which its log keeps most. */
     private static List<MemberEvidence> combined(
-            List<MemberEvidence> members, ClusterDirectory home, List<NodeLayout> answering)
+            List<MemberEvidence> members, ClusterDirectory clusterDirectory, List<NodeLayout> answering)
             throws InterruptedException {
         Map<String, DataDirectory> data = new HashMap<>();
         members.forEach(member -> member.data().ifPresent(found -> data.put(member.name(), found)));
@@ -146,7 +149,7 @@ public record EvidenceCollector(
                         layout.node(),
                         Objects.requireNonNull(data.get(layout.member().name()))))
                 .toList();
-        new CombinedData(files, BaseSnapshots.of(home, answering))
+        new CombinedData(files, BaseSnapshots.of(clusterDirectory, answering))
                 .best()
                 .forEach(best -> data.put(best.name(), best.data()));
         return members.stream()
@@ -207,7 +210,7 @@ public record EvidenceCollector(
                 state,
                 state.isPresent() || endpoints.state().isEmpty(),
                 host.value(),
-                findings.map(Answer::trouble).filter(text -> !text.isEmpty()).orElse(host.trouble()),
+                findings.map(Answer::problem).filter(text -> !text.isEmpty()).orElse(host.problem()),
                 findings.flatMap(Answer::value));
     }
 
@@ -275,7 +278,7 @@ public record EvidenceCollector(
         Optional<Long> clusterId = clusterId(endpoints, members);
         Optional<RevisionRecord> highest = assessed.known()
                 .filter(_ -> !endpoints.quorum())
-                .flatMap(known -> clusterId.flatMap(new SeenRevision(known.home())::of))
+                .flatMap(known -> clusterId.flatMap(new SeenRevision(known.clusterDirectory())::of))
                 .or(() -> endpoints.state().flatMap(state -> highest(assessed, state, endpoints.asked(), history)));
         var client = new ClientEvidence(
                 endpoints.state(),
@@ -303,7 +306,7 @@ public record EvidenceCollector(
             List<MemberEvidence> members,
             Optional<RevisionRecord> highest) {
         boolean needed = !endpoints.quorum()
-                || members.stream().anyMatch(member -> member.custody().alone())
+                || members.stream().anyMatch(member -> member.management().alone())
                 || highest.filter(earlier -> ClusterEvidence.hasFallen(endpoints.state(), earlier))
                         .isPresent();
         return needed ? assessed.known().flatMap(known -> snapshots.apply(known.spec())) : Optional.empty();
@@ -311,8 +314,9 @@ public record EvidenceCollector(
 
     private LocalRecords records(AssessedCluster assessed, EndpointAnswers endpoints) {
         Instant now = clock.instant();
-        List<SeenDiagnosis> remembered = assessed.home()
-                .flatMap(home -> endpoints.state().map(state -> SeenDiagnosis.of(home, state, now)))
+        List<SeenDiagnosis> remembered = assessed.clusterDirectory()
+                .flatMap(clusterDirectory ->
+                        endpoints.state().map(state -> SeenDiagnosis.of(clusterDirectory, state, now)))
                 .orElse(List.of());
         return new LocalRecords(now, remembered, List.of(), false, false);
     }
@@ -325,9 +329,9 @@ public record EvidenceCollector(
         Optional<ResponseHeader> leader =
                 state.leader().flatMap(MemberState::status).map(EndpointStatus::header);
         return assessed.known()
-                .map(KnownCluster::home)
-                .flatMap(home -> RevisionRecord.of(home)
-                        .map(record -> leader.flatMap(header -> new SeenRevision(home).above(header, asked))
+                .map(KnownCluster::clusterDirectory)
+                .flatMap(clusterDirectory -> RevisionRecord.of(clusterDirectory)
+                        .map(record -> leader.flatMap(header -> new SeenRevision(clusterDirectory).above(header, asked))
                                 .orElseGet(() -> record.highest(sizes.of(state.clusterId()), asked))));
     }
 

@@ -34,7 +34,7 @@ public record HostAnswers<T>(ExecutorService threads, Map<String, Future<T>> ans
     private static final long POLL_MILLISECONDS = 20;
 
     /** What a host answered, or else why it did not. */
-    public record Answer<T>(Optional<T> value, String trouble) {}
+    public record Answer<T>(Optional<T> value, String problem) {}
 
     public static <T> HostAnswers<T> ask(List<NodeLayout> members, Clock clock, Work<NodeLayout, T> question) {
         ExecutorService threads = Daemons.perTask("host");
@@ -65,12 +65,12 @@ public record HostAnswers<T>(ExecutorService threads, Map<String, Future<T>> ans
                             String.format(Locale.ROOT, "no response within %.1f s", timeout.toMillis() / 1e3));
                 }
             } catch (ExecutionException e) {
-                return new Answer<>(Optional.empty(), trouble(Objects.requireNonNullElse(e.getCause(), e)));
+                return new Answer<>(Optional.empty(), problem(Objects.requireNonNullElse(e.getCause(), e)));
             }
         }
     }
 
-    private static String trouble(Throwable thrown) throws InterruptedException {
+    private static String problem(Throwable thrown) throws InterruptedException {
         return switch (thrown) {
             case OperatorException failure -> failure.failure().what();
             case InterruptedException interruption -> throw interruption;

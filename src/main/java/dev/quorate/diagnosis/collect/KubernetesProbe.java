@@ -38,7 +38,7 @@ record KubernetesProbe(Clock clock, Clock working) {
             Map<String, Answer<OnHost>> answers = new TreeMap<>(asked.within(TIMEOUT));
             answers.forEach((name, answer) -> {
                 if (answer.value().isEmpty()) {
-                    unread.put(name, answer.trouble());
+                    unread.put(name, answer.problem());
                     return;
                 }
                 if (answer.value().get().stopped()) {

@@ -45,7 +45,7 @@ final class PeerProbes {
                 answering, working, layout -> HostPeerProbe.from(layout.member().name(), layout.host(), urls))) {
             asked.within(TIMEOUT)
                     .forEach((from, answer) ->
-                            links.addAll(answer.value().orElseGet(() -> unknown(from, urls, answer.trouble()))));
+                            links.addAll(answer.value().orElseGet(() -> unknown(from, urls, answer.problem()))));
         }
         return new PeerNetwork(links);
     }

@@ -36,9 +36,11 @@ public record ClusterHistory(Instant since, Set<String> outsiders, Set<String> m
         if (hasFile) {
             record.ifPresent(found -> LearnedRecord.keep(cluster, found));
         }
-        JoinedMembers joined = JoinedMembers.of(cluster.home());
+        JoinedMembers joined = JoinedMembers.of(cluster.clusterDirectory());
         return new ClusterHistory(
-                RevisionRecord.of(cluster.home()).map(RevisionRecord::time).orElse(Instant.MIN),
+                RevisionRecord.of(cluster.clusterDirectory())
+                        .map(RevisionRecord::time)
+                        .orElse(Instant.MIN),
                 names(layouts, layout -> joined.isNewcomer(layout.member().name())),
                 names(
                         layouts,

@@ -90,12 +90,12 @@ public record EvidenceObservations(ClusterEvidence evidence) {
     private List<Observation> host(MemberEvidence member) {
         String name = member.name();
         if (member.host().isEmpty()) {
-            return withoutHost(subject -> member.trouble().isEmpty()
+            return withoutHost(subject -> member.problem().isEmpty()
                     ? Observation.skipped(subject, name, "the member is not in the cluster file")
                     : Observation.unknown(subject, name, "the host is not responding"));
         }
         HostEvidence host = member.host().get();
-        String unread = evidence.site().kubernetes().unread().getOrDefault(name, member.trouble());
+        String unread = evidence.site().kubernetes().unread().getOrDefault(name, member.problem());
         return List.of(
                 host.knowsFree()
                         ? Observation.of(Subject.FREE_SPACE, name, !host.diskFull())

@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param state how the cluster sees it; empty if no member answers, or the cluster does not know it
  * @param listed whether it is in the member list; true as well if there is no member list
  * @param host empty if its host does not answer, or is not known
- * @param trouble why its host does not answer, or why its files cannot be read; empty if all is well, or the host is not known
+ * @param problem why its host does not answer, or why its files cannot be read; empty if all is well, or the host is not known
  * @param findings empty if it serves with a quorum, its host does not answer, or its files cannot be read
  */
 public record MemberEvidence(
@@ -24,7 +24,7 @@ public record MemberEvidence(
         Optional<MemberState> state,
         boolean listed,
         Optional<HostEvidence> host,
-        String trouble,
+        String problem,
         Optional<MemberFindings> findings) {
 
     /** @param clusterId of the cluster; empty if not known */
@@ -45,7 +45,7 @@ public record MemberEvidence(
         if (host.isPresent()) {
             return MemberCondition.UNREADABLE;
         }
-        return trouble.isEmpty() ? MemberCondition.SILENT : MemberCondition.HOST_SILENT;
+        return problem.isEmpty() ? MemberCondition.SILENT : MemberCondition.HOST_SILENT;
     }
 
     private MemberCondition found(MemberFindings files, Optional<Long> clusterId) {
@@ -114,7 +114,7 @@ public record MemberEvidence(
     }
 
     public MemberEvidence with(DataDirectory data) {
-        return new MemberEvidence(name, state, listed, host, trouble, findings.map(found -> found.with(data)));
+        return new MemberEvidence(name, state, listed, host, problem, findings.map(found -> found.with(data)));
     }
 
     public static List<String> names(List<MemberEvidence> members) {
@@ -132,8 +132,8 @@ public record MemberEvidence(
     }
 
     /** What other systems have to do with it. */
-    public ExternalManagement custody() {
-        return findings.map(MemberFindings::custody).orElse(ExternalManagement.OWN);
+    public ExternalManagement management() {
+        return findings.map(MemberFindings::management).orElse(ExternalManagement.OWN);
     }
 
     /** The version of etcd that it runs, or else would start. */

@@ -31,7 +31,7 @@ public record MemberFindings(
         CertificateFindings certificates,
         MemberInstallation installation,
         Optional<Instant> lastBackup,
-        ExternalManagement custody) {
+        ExternalManagement management) {
 
     public MemberFindings {
         differences = List.copyOf(differences);
@@ -55,7 +55,7 @@ public record MemberFindings(
 
     public MemberFindings with(DataDirectory other) {
         return new MemberFindings(
-                Optional.of(other), reason, differences, certificates, installation, lastBackup, custody);
+                Optional.of(other), reason, differences, certificates, installation, lastBackup, management);
     }
 
     private static List<String> differences(NodeLayout layout) throws InterruptedException {

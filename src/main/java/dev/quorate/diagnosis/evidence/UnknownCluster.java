@@ -60,14 +60,15 @@ public record UnknownCluster(String name, List<String> hosts, String flags, Stri
     }
 
     /** Reads what its cluster file would say from its hosts. Nothing is written. */
-    public KnownCluster find(Values values, ClusterHosts connections, StateDirectory home) throws InterruptedException {
+    public KnownCluster find(Values values, ClusterHosts connections, StateDirectory stateDirectory)
+            throws InterruptedException {
         SshSpec ssh = values.get(SSH_USER).map(SshSpec.UNSET::withUser).orElse(SshSpec.UNSET);
         try (ClusterHosts.Hosts open = connections.open(
                 ClusterSpec.of(name, HostAdopter.unnamed(hosts)).withSsh(ssh))) {
             ClusterSpec spec = new HostAdopter(member -> new ReadOnlyHost(open.of(member)), values.get(UNIT), ssh)
                     .adopt(name, hosts)
                     .spec();
-            ClusterDirectory unused = new ClusterDirectory(home.cluster(name));
+            ClusterDirectory unused = new ClusterDirectory(stateDirectory.cluster(name));
             return new KnownCluster(ClusterDocument.parse(unused.file(), SpecWriter.write(spec, name)), spec, unused);
         }
     }

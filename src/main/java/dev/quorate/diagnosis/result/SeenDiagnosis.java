@@ -32,28 +32,30 @@ public record SeenDiagnosis(Instant checked, ClusterCondition condition, Severit
         return new SeenDiagnosis(now, condition, severity, members(state, condition));
     }
 
-    private static Path file(ClusterDirectory home) {
-        return home.directory().resolve("journal").resolve("diagnosis");
+    private static Path file(ClusterDirectory clusterDirectory) {
+        return clusterDirectory.directory().resolve("journal").resolve("diagnosis");
     }
 
     /** Records that the members' data differs, in addition to the findings that still hold. */
-    public static void addCorruption(ClusterDirectory home, ClusterState state, Instant now) {
+    public static void addCorruption(ClusterDirectory clusterDirectory, ClusterState state, Instant now) {
         ClusterCondition condition = ClusterCondition.CORRUPT;
-        Stream<SeenDiagnosis> others = of(home, state, now).stream().filter(seen -> seen.condition != condition);
+        Stream<SeenDiagnosis> others =
+                of(clusterDirectory, state, now).stream().filter(seen -> seen.condition != condition);
         replace(
-                home,
+                clusterDirectory,
                 Stream.concat(Stream.of(found(state, condition, condition.severity(), now)), others)
                         .toList());
     }
 
     /** Makes {@code findings} the only ones on record. */
-    public static void replace(ClusterDirectory home, List<SeenDiagnosis> findings) {
+    public static void replace(ClusterDirectory clusterDirectory, List<SeenDiagnosis> findings) {
         try {
             if (findings.isEmpty()) {
-                Files.deleteIfExists(file(home));
+                Files.deleteIfExists(file(clusterDirectory));
             } else {
                 AtomicFile.write(
-                        file(home), findings.stream().map(SeenDiagnosis::line).collect(Collectors.joining()));
+                        file(clusterDirectory),
+                        findings.stream().map(SeenDiagnosis::line).collect(Collectors.joining()));
             }
         } catch (IOException _) {
             return; // the operator's command does not depend on the record
@@ -65,12 +67,12 @@ public record SeenDiagnosis(Instant checked, ClusterCondition condition, Severit
     }
 
     /** The findings that still hold. Lines that cannot be read are skipped. */
-    public static List<SeenDiagnosis> of(ClusterDirectory home, ClusterState state, Instant now) {
+    public static List<SeenDiagnosis> of(ClusterDirectory clusterDirectory, ClusterState state, Instant now) {
         try {
-            return Files.readAllLines(file(home)).stream()
+            return Files.readAllLines(file(clusterDirectory)).stream()
                     .flatMap(line -> parse(line).stream())
                     .filter(seen -> seen.holds(state, now))
-                    .filter(seen -> RevisionRecord.of(home).stream()
+                    .filter(seen -> RevisionRecord.of(clusterDirectory).stream()
                             .noneMatch(data -> data.time().isAfter(seen.checked)))
                     .toList();
         } catch (IOException _) {

@@ -57,18 +57,18 @@ public record Assessment(ClusterEvidence evidence, Diagnosis diagnosis, List<Dia
     }
 
     /** Records the findings that the endpoints do not show. An earlier finding stays if it could not be checked again. */
-    public void remember(ClusterDirectory home, Instant now) {
+    public void remember(ClusterDirectory clusterDirectory, Instant now) {
         if (evidence.state().isEmpty()) {
             return;
         }
         ClusterState state = evidence.state().get();
-        rememberRevision(home, Duration.ZERO);
+        rememberRevision(clusterDirectory, Duration.ZERO);
         Map<ClusterCondition, SeenDiagnosis> kept = new LinkedHashMap<>();
         RecordRules.unsettled(evidence).forEach(seen -> kept.put(seen.condition(), seen));
         hidden(DiagnosisRules.diagnose(state))
                 .forEach((condition, severity) ->
                         kept.putIfAbsent(condition, SeenDiagnosis.found(state, condition, severity, now)));
-        SeenDiagnosis.replace(home, List.copyOf(kept.values()));
+        SeenDiagnosis.replace(clusterDirectory, List.copyOf(kept.values()));
     }
 
     /**
@@ -76,13 +76,13 @@ public record Assessment(ClusterEvidence evidence, Diagnosis diagnosis, List<Dia
      *
      * @param interval the least time since the last record
      */
-    void rememberRevision(ClusterDirectory home, Duration interval) {
+    void rememberRevision(ClusterDirectory clusterDirectory, Duration interval) {
         if (diagnosis.conditions().contains(ClusterCondition.SPLIT)
                 || diagnosis.conditions().contains(ClusterCondition.OLDER_DATA)
-                || RevisionRecord.of(home).isEmpty()) {
+                || RevisionRecord.of(clusterDirectory).isEmpty()) {
             return;
         }
-        var seen = new SeenRevision(home);
+        var seen = new SeenRevision(clusterDirectory);
         Instant due = evidence.records().now().minus(interval);
         evidence.state()
                 .filter(ClusterState::quorum)

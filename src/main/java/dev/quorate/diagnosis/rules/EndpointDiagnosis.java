@@ -48,7 +48,8 @@ public record EndpointDiagnosis(RecordWarnings records) {
         Instant now = records.clock().instant();
         var local = new LocalRecords(
                 now,
-                state.flatMap(seen -> records.cluster().map(home -> SeenDiagnosis.of(home, seen, now)))
+                state.flatMap(seen -> records.cluster()
+                                .map(clusterDirectory -> SeenDiagnosis.of(clusterDirectory, seen, now)))
                         .orElse(List.of()),
                 List.of(),
                 state.flatMap(records::retired).isPresent(),
@@ -59,7 +60,7 @@ public record EndpointDiagnosis(RecordWarnings records) {
         var serving = new ServingEvidence(Optional.empty(), hashes, Map.of(), MassDeletion.Search.NONE, quotas);
         Assessment found = DiagnosisRules.assess(
                 ClusterEvidence.ofEndpoints(result, ConnectionFlags.of(records.sessions()), serving, highest, local));
-        records.cluster().ifPresent(home -> found.rememberRevision(home, RECORD_INTERVAL));
+        records.cluster().ifPresent(clusterDirectory -> found.rememberRevision(clusterDirectory, RECORD_INTERVAL));
         return found;
     }
 }

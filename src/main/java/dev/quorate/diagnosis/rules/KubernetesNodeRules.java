@@ -35,7 +35,7 @@ final class KubernetesNodeRules {
     }
 
     private static boolean isBlank(MemberEvidence member) {
-        return member.custody().lacksManifest() && member.data().isEmpty();
+        return member.management().lacksManifest() && member.data().isEmpty();
     }
 
     /** kubeadm checks all members before it adds one, so the old member must be removed first. */

@@ -84,10 +84,10 @@ final class KubernetesRules {
             if (KubernetesNodeRules.needsJoin(evidence, member) || KubernetesNodeRules.joinsLater(evidence, member)) {
                 continue;
             }
-            member.custody().obstacle().ifPresent(obstacle -> {
+            member.management().obstacle().ifPresent(obstacle -> {
                 causes.add(Cause.fact(Cause.Kind.HOST_OBSTACLE, member.name(), obstacle.reason()));
                 advice.add(
-                        member.custody().foreign()
+                        member.management().foreign()
                                 ? evidence.advise(Action.USE_OTHER_SYSTEM, obstacle.remedy())
                                 : evidence.advise(Action.REMOVE_OBSTACLE, List.of(member.name()), obstacle.remedy()));
             });

@@ -21,7 +21,7 @@ final class MemberCauses {
     static List<Cause> of(ClusterEvidence evidence) {
         if (!evidence.examined()
                 || evidence.members().stream()
-                        .anyMatch(member -> member.custody().foreign())) {
+                        .anyMatch(member -> member.management().foreign())) {
             return List.of();
         }
         List<Cause> causes = new ArrayList<>();
@@ -37,9 +37,9 @@ final class MemberCauses {
             causes.add(Cause.fact(
                     Kind.LEARNER, name, "it is a learner, so it does not vote until it is promoted (member promote)"));
         }
-        if (!member.trouble().isEmpty()) {
+        if (!member.problem().isEmpty()) {
             causes.add(Cause.fact(
-                    member.host().isEmpty() ? Kind.HOST_UNREACHABLE : Kind.FILES_UNREADABLE, name, member.trouble()));
+                    member.host().isEmpty() ? Kind.HOST_UNREACHABLE : Kind.FILES_UNREADABLE, name, member.problem()));
         }
         if (member.diskFull()) {
             causes.add(Cause.fact(Kind.DISK_FULL, name, "its disk is full"));
@@ -90,7 +90,7 @@ final class MemberCauses {
 
     private static List<Cause> of(String name, MemberFindings found) {
         List<Cause> causes = new ArrayList<>();
-        found.custody()
+        found.management()
                 .movedTo()
                 .ifPresent(file ->
                         causes.add(Cause.fact(Kind.MANIFEST_MOVED, name, "its manifest has been moved to " + file)));

@@ -36,7 +36,7 @@ final class SplitRules {
         List<String> restored = new ArrayList<>();
         List<Cause> causes = new ArrayList<>();
         for (MemberEvidence member : evidence.members()) {
-            member.custody().restored().ifPresent(restore -> {
+            member.management().restored().ifPresent(restore -> {
                 restored.add(member.name());
                 causes.add(Cause.fact(Cause.Kind.SEPARATE_CLUSTER, member.name(), restore.problem()));
                 causes.add(
@@ -69,7 +69,7 @@ final class SplitRules {
             return new MemberAdvice(evidence).rebuildEach(restored);
         }
         return Advice.inOrder(evidence.members().stream()
-                .flatMap(member -> member.custody().restored().stream()
+                .flatMap(member -> member.management().restored().stream()
                         .map(restore -> evidence.advise(
                                         Action.REVERT_DATA_DIRECTORY,
                                         List.of(member.name()),
@@ -88,9 +88,9 @@ final class SplitRules {
                 .filter(member -> !evidence.site().history().outsiders().contains(member.name()))
                 .toList();
         List<MemberEvidence> alone =
-                joined.stream().filter(member -> member.custody().alone()).toList();
+                joined.stream().filter(member -> member.management().alone()).toList();
         List<MemberEvidence> others =
-                joined.stream().filter(member -> !member.custody().alone()).toList();
+                joined.stream().filter(member -> !member.management().alone()).toList();
         if (alone.isEmpty() || joined.size() < 2) {
             return Optional.empty();
         }

@@ -70,7 +70,7 @@ final class StartRules {
      * have the advice for certificates that are known to be expired or rejected.
      */
     private static List<StartObstacle> obstacles(ClusterEvidence evidence, MemberEvidence member) {
-        if (member.custody().foreign() || !evidence.created()) {
+        if (member.management().foreign() || !evidence.created()) {
             return List.of();
         }
         boolean renewed = !evidence.allExpired().isEmpty()

@@ -49,7 +49,7 @@ public final class ChangeFrames {
             out.writeInt(VERSION);
             out.writeLong(header.clusterId());
             for (String text :
-                    List.of(header.name(), header.cluster(), header.follower(), header.snapshot(), header.gap())) {
+                    List.of(header.name(), header.cluster(), header.agent(), header.snapshot(), header.gap())) {
                 write(out, text.getBytes(StandardCharsets.UTF_8));
             }
         });

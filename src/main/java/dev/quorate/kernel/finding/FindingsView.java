@@ -22,26 +22,26 @@ import java.util.stream.Stream;
  * @param file that was checked; empty if it was not a file. Plain lines begin with the position in the file, as
  *     compiler messages do, so that editors can jump there
  * @param findings in the order they are shown
- * @param allWell message if there are no findings
+ * @param textIfEmpty message if there are no findings
  * @param ids the ID of each finding, in the same order; empty if the findings have no IDs
  */
-public record FindingsView(String file, List<Finding> findings, String allWell, List<String> ids) implements View {
+public record FindingsView(String file, List<Finding> findings, String textIfEmpty, List<String> ids) implements View {
 
     public FindingsView {
         findings = List.copyOf(findings);
         ids = List.copyOf(ids);
     }
 
-    public FindingsView(String file, List<Finding> findings, String allWell) {
-        this(file, findings, allWell, List.of());
+    public FindingsView(String file, List<Finding> findings, String textIfEmpty) {
+        this(file, findings, textIfEmpty, List.of());
     }
 
-    public FindingsView(List<Finding> findings, String allWell) {
-        this("", findings, allWell);
+    public FindingsView(List<Finding> findings, String textIfEmpty) {
+        this("", findings, textIfEmpty);
     }
 
     public FindingsView withIds(List<String> inOrder) {
-        return new FindingsView(file, findings, allWell, inOrder);
+        return new FindingsView(file, findings, textIfEmpty, inOrder);
     }
 
     private Optional<String> id(int index) {
@@ -75,7 +75,7 @@ public record FindingsView(String file, List<Finding> findings, String allWell, 
             }
         }
         String text = String.join(", ", counts);
-        return counts.isEmpty() ? allWell : text + (file.isEmpty() ? "" : " in " + file);
+        return counts.isEmpty() ? textIfEmpty : text + (file.isEmpty() ? "" : " in " + file);
     }
 
     private long count(Severity severity) {
@@ -184,7 +184,7 @@ public record FindingsView(String file, List<Finding> findings, String allWell, 
     @Override
     public void lines(LineSink out) {
         if (findings.isEmpty()) {
-            out.words(allWell);
+            out.words(textIfEmpty);
         }
         each((finding, id) -> line(id.map(word -> labelled(finding, word)).orElse(finding)))
                 .forEach(out::words);

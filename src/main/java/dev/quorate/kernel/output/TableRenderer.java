@@ -103,10 +103,10 @@ final class TableRenderer {
         return row.stream().map(cell -> CellText.of(cell, asEtcdctl)).toList();
     }
 
-    /** {@code line} in the middle of {@code blanks}, which fill the rest of the column. */
-    private static String centred(String line, String blanks) {
-        int left = blanks.length() / 2;
-        return blanks.substring(0, left) + line + blanks.substring(left);
+    /** {@code line} in the middle of {@code spaces}, which fill the rest of the column. */
+    private static String centred(String line, String spaces) {
+        int left = spaces.length() / 2;
+        return spaces.substring(0, left) + line + spaces.substring(left);
     }
 
     /** How rows are arranged. */
@@ -131,7 +131,7 @@ final class TableRenderer {
             this.widths = widths;
             this.alignment = switch (alignment) {
                 case LEFT -> String::concat;
-                case RIGHT -> (line, blanks) -> blanks + line;
+                case RIGHT -> (line, spaces) -> spaces + line;
             };
         }
 
@@ -170,8 +170,8 @@ final class TableRenderer {
             var text = new StringBuilder(border.vertical());
             for (int i = 0; i < columns.size(); i++) {
                 String cell = line < columns.get(i).size() ? columns.get(i).get(line) : "";
-                String blanks = " ".repeat(Math.max(0, widths[i] - DisplayWidth.of(cell)));
-                text.append(' ').append(aligned.apply(cell, blanks)).append(' ').append(border.vertical());
+                String spaces = " ".repeat(Math.max(0, widths[i] - DisplayWidth.of(cell)));
+                text.append(' ').append(aligned.apply(cell, spaces)).append(' ').append(border.vertical());
             }
             out.line(text.toString());
         }

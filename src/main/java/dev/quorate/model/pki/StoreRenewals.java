@@ -44,7 +44,7 @@ public record StoreRenewals(PkiStore store) {
      */
     public List<IssuedCertificate> renew(
             CertificateAuthority authority, List<IssuedCertificate> certificates, boolean newKeys) {
-        List<Renewed> all = KeyPairs.onAllProcessors(
+        List<Renewed> all = KeyPairs.onAllCpus(
                 certificates, old -> newKeys ? withNewKey(authority, old) : withItsKey(authority, old));
         List<byte[]> contents =
                 all.stream().map(each -> store.withChain(each.certificate())).toList();

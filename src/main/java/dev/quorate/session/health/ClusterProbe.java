@@ -73,15 +73,14 @@ public final class ClusterProbe {
                 .thenComparingLong(Side::answeringVoters)
                 .thenComparingInt(side -> side.state.votes().voters())
                 .thenComparingLong(side -> side.state.leaderRevision().orElse(0L))
-                .thenComparing(side -> side.state.strangers().toString());
+                .thenComparing(side -> side.state.foreign().toString());
 
         /** A member that was forced into a cluster of its own keeps its IDs, and is still listed by the others. */
         long answeringVoters() {
             return state.members().stream()
                     .filter(member -> member.votes() && member.status().isPresent())
-                    .filter(member -> member.endpoint()
-                            .filter(state.strangers()::contains)
-                            .isEmpty())
+                    .filter(member ->
+                            member.endpoint().filter(state.foreign()::contains).isEmpty())
                     .count();
         }
     }
@@ -165,18 +164,18 @@ public final class ClusterProbe {
             return new ProbeResult.Nothing(inOrder(lists));
         }
         Side first = side(lists.getLast().endpoint(), members.get());
-        return first.state().strangers().isEmpty() ? first.state() : majority(first);
+        return first.state().foreign().isEmpty() ? first.state() : majority(first);
     }
 
     private Side side(Endpoint endpoint, MemberList list) throws InterruptedException {
         ClusterState state = probe(list);
-        return new Side(state, !state.strangers().isEmpty() && client.isRetired(endpoint, list.header()));
+        return new Side(state, !state.foreign().isEmpty() && client.isRetired(endpoint, list.header()));
     }
 
     /** In a split, every side is checked, so that the result does not depend on which endpoint has answered first. */
     private ClusterState majority(Side first) throws InterruptedException {
         List<Side> sides = new ArrayList<>(List.of(first));
-        List<Endpoint> left = new ArrayList<>(first.state().strangers());
+        List<Endpoint> left = new ArrayList<>(first.state().foreign());
         while (!left.isEmpty()) {
             Reply<MemberList> reply =
                     EndpointQuery.untilFirst(left, time.silent(), this::list).getLast();
@@ -186,7 +185,7 @@ public final class ClusterProbe {
             sides.add(new ClusterProbe(client, time)
                     .side(reply.endpoint(), reply.value().get()));
             left.remove(reply.endpoint());
-            left.retainAll(sides.getLast().state().strangers());
+            left.retainAll(sides.getLast().state().foreign());
         }
         return Collections.max(sides, Side.BY_SUPPORT).state();
     }
@@ -237,13 +236,13 @@ public final class ClusterProbe {
                 .map(status -> status.header().clusterId())
                 .findFirst()
                 .orElse(list.header().clusterId());
-        List<Endpoint> strangers =
+        List<Endpoint> foreign =
                 new ForeignEndpoints(client, list, atLeast(standard, left(time.listening()))).among(replies, clusterId);
-        ClusterState seen = new ClusterState(clusterId, members, Optional.empty(), strangers);
+        ClusterState seen = new ClusterState(clusterId, members, Optional.empty(), foreign);
         if (seen.votes().present()) {
             return seen;
         }
-        return new ClusterState(clusterId, members, decides(members, standard), seen.strangers());
+        return new ClusterState(clusterId, members, decides(members, standard), seen.foreign());
     }
 
     /** The session's endpoints that answer, else the first. A proxy passes a request for the status on to a member. */

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * @param clusterId unsigned
  * @param members sorted by name; members that have never started come last
  * @param decides whether a read that needs a quorum succeeded; empty if none was tried
- * @param strangers the session's endpoints that answer for another cluster
+ * @param foreign the session's endpoints that answer for another cluster
  * @param heard the IDs of members that do not answer here, but send messages to one that does; see {@link PeerTraffic}
  * @param writesHang whether the leader was asked for a request through its log, and did not complete it; see {@link WriteProbe}
  */
@@ -35,7 +35,7 @@ public record ClusterState(
         long clusterId,
         List<MemberState> members,
         Optional<Boolean> decides,
-        List<Endpoint> strangers,
+        List<Endpoint> foreign,
         Set<Long> heard,
         boolean writesHang)
         implements ProbeResult {
@@ -48,29 +48,28 @@ public record ClusterState(
 
     public ClusterState {
         members = List.copyOf(members);
-        strangers = List.copyOf(strangers);
+        foreign = List.copyOf(foreign);
     }
 
     public ClusterState(long clusterId, List<MemberState> members, Optional<Boolean> decides) {
         this(clusterId, members, decides, List.of());
     }
 
-    public ClusterState(
-            long clusterId, List<MemberState> members, Optional<Boolean> decides, List<Endpoint> strangers) {
-        this(clusterId, members, decides, strangers, Set.of(), false);
+    public ClusterState(long clusterId, List<MemberState> members, Optional<Boolean> decides, List<Endpoint> foreign) {
+        this(clusterId, members, decides, foreign, Set.of(), false);
     }
 
     ClusterState hearing(Set<Long> ids) {
-        return new ClusterState(clusterId, members, decides, strangers, ids, writesHang);
+        return new ClusterState(clusterId, members, decides, foreign, ids, writesHang);
     }
 
     /** The same cluster after a write of its leader has succeeded, which proves the quorum. */
     ClusterState writingWith(List<MemberState> checked) {
-        return new ClusterState(clusterId, checked, Optional.of(true), strangers, heard, writesHang);
+        return new ClusterState(clusterId, checked, Optional.of(true), foreign, heard, writesHang);
     }
 
     ClusterState withHangingWrites() {
-        return new ClusterState(clusterId, members, decides, strangers, heard, true);
+        return new ClusterState(clusterId, members, decides, foreign, heard, true);
     }
 
     /** The member list. */
@@ -80,8 +79,8 @@ public record ClusterState(
 
     /** Says so if the endpoints belong to several clusters: clients then get different data, depending on the endpoint. */
     public Optional<String> split() {
-        String others = strangers.stream().map(Endpoint::authority).collect(Collectors.joining(", "));
-        return strangers.isEmpty()
+        String others = foreign.stream().map(Endpoint::authority).collect(Collectors.joining(", "));
+        return foreign.isEmpty()
                 ? Optional.empty()
                 : Optional.of(("the endpoints belong to different clusters: the members shown here form the cluster %x,"
                                 + " but %s do not belong to it")

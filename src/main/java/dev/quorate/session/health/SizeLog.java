@@ -28,7 +28,7 @@ public final class SizeLog {
     /** The entries of about a month in which a console is always open. */
     private static final int MAX_ENTRIES = 10_000;
 
-    private final StateDirectory home;
+    private final StateDirectory stateDirectory;
     private final Clock clock;
     private final Map<Long, Instant> noted = new ConcurrentHashMap<>();
 
@@ -59,8 +59,8 @@ public final class SizeLog {
         }
     }
 
-    public SizeLog(StateDirectory home, Clock clock) {
-        this.home = home;
+    public SizeLog(StateDirectory stateDirectory, Clock clock) {
+        this.stateDirectory = stateDirectory;
         this.clock = clock;
     }
 
@@ -143,6 +143,6 @@ public final class SizeLog {
     }
 
     private Path file(long clusterId) {
-        return home.seen(clusterId).resolve("sizes");
+        return stateDirectory.seen(clusterId).resolve("sizes");
     }
 }

@@ -42,7 +42,7 @@ import java.util.stream.Stream;
  *
  * @param clock the real time, as jobs have it
  */
-public record UndoJournal(StateDirectory home, Sessions sessions, Clock clock) {
+public record UndoJournal(StateDirectory stateDirectory, Sessions sessions, Clock clock) {
 
     private static final String FILE = "undo";
 
@@ -171,8 +171,8 @@ public record UndoJournal(StateDirectory home, Sessions sessions, Clock clock) {
     private Path file(long cluster) {
         Path journal = sessions.current()
                 .cluster()
-                .map(name -> home.cluster(name).resolve("journal"))
-                .orElseGet(() -> home.directory().resolve("journal").resolve(Long.toHexString(cluster)));
+                .map(name -> stateDirectory.cluster(name).resolve("journal"))
+                .orElseGet(() -> stateDirectory.directory().resolve("journal").resolve(Long.toHexString(cluster)));
         return journal.resolve(FILE);
     }
 

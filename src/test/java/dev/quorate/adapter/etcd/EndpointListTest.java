@@ -97,7 +97,7 @@ class EndpointListTest {
     }
 
     @Test
-    void passesOverBlanksAndEmptyOnes() throws BadUrlException {
+    void passesOverSpacesAndEmptyOnes() throws BadUrlException {
         assertThat(EndpointList.parse("\"a:1, ,b:2,,'c:3' \"").stream().map(Endpoint::text))
                 .containsExactly("a:1", "b:2", "c:3");
     }

@@ -74,7 +74,7 @@ class PeerUrlsTest {
     }
 
     @Test
-    void blanksAndLetterCaseOfTheSchemeAreNotSent() {
+    void spacesAndLetterCaseOfTheSchemeAreNotSent() {
         assertThat(PeerUrls.parse(" HTTP://a:2380 , https://b:2380").list())
                 .containsExactly("http://a:2380", "https://b:2380");
     }

@@ -45,26 +45,27 @@ public final class BackupDestinationFuzzer implements Fuzzer {
         if (random.nextInt(4) == 0) {
             Files.delete(files.get(random.nextInt(files.size())));
         }
-        try (BackupDestination place =
+        try (BackupDestination destination =
                 new BackupDestination(new LocalStorage(directory), new StateDirectory(round.directory()))) {
-            for (Span span : place.verify().spans()) {
-                requireRestorable(place, span.lastRevision());
+            for (Span span : destination.verify().spans()) {
+                requireRestorable(destination, span.lastRevision());
             }
             Instant time = WrittenDestination.time(random.nextInt(14)).plusSeconds(30);
-            RestorePoint point = random.nextBoolean() ? place.at(time) : place.atRevision(random.nextInt(14));
-            assertThat(keys(place, point)).isEqualTo(point.revision() - 1);
+            RestorePoint point =
+                    random.nextBoolean() ? destination.at(time) : destination.atRevision(random.nextInt(14));
+            assertThat(keys(destination, point)).isEqualTo(point.revision() - 1);
         }
     }
 
-    private static void requireRestorable(BackupDestination place, long revision) throws InterruptedException {
+    private static void requireRestorable(BackupDestination destination, long revision) throws InterruptedException {
         try {
-            assertThat(keys(place, place.atRevision(revision))).isEqualTo(revision - 1);
+            assertThat(keys(destination, destination.atRevision(revision))).isEqualTo(revision - 1);
         } catch (OperatorException e) {
             throw new AssertionError("revision " + revision + " is in a span, but: " + e.getMessage(), e);
         }
     }
 
-    private static long keys(BackupDestination place, RestorePoint point) throws InterruptedException {
-        return place.snapshot(point).file().inspect().status().liveKeys();
+    private static long keys(BackupDestination destination, RestorePoint point) throws InterruptedException {
+        return destination.snapshot(point).file().inspect().status().liveKeys();
     }
 }

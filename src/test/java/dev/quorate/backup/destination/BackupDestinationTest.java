@@ -51,29 +51,32 @@ class BackupDestinationTest {
 
     @Test
     void restoresEachRevisionByItsNumberAndByItsTime() throws Exception {
-        try (BackupDestination place = open()) {
+        try (BackupDestination destination = open()) {
             for (long revision = 1; revision < 40; revision++) {
-                RestorePoint point = place.at(time(revision).plusSeconds(30));
+                RestorePoint point = destination.at(time(revision).plusSeconds(30));
 
                 assertThat(point.revision()).isEqualTo(revision);
                 assertThat(point.warnings()).isEmpty();
-                assertThat(place.at(time(revision + 1).minusMillis(1)).revision())
+                assertThat(destination.at(time(revision + 1).minusMillis(1)).revision())
                         .isEqualTo(revision);
-                assertThat(keys(place, place.atRevision(revision))).isEqualTo(revision - 1);
+                assertThat(keys(destination, destination.atRevision(revision))).isEqualTo(revision - 1);
             }
-            assertThat(place.latest().revision()).isEqualTo(40);
-            assertThat(place.latest().moment()).isEqualTo(time(40));
+            assertThat(destination.latest().revision()).isEqualTo(40);
+            assertThat(destination.latest().moment()).isEqualTo(time(40));
         }
     }
 
     @Test
     void saysWhatItDoesNotHave() throws Exception {
-        try (BackupDestination place = open()) {
-            assertThatThrownBy(() -> place.at(time(0))).hasMessageContaining("the earliest point is revision 1");
-            assertThatThrownBy(() -> place.atRevision(41))
+        try (BackupDestination destination = open()) {
+            assertThatThrownBy(() -> destination.at(time(0))).hasMessageContaining("the earliest point is revision 1");
+            assertThatThrownBy(() -> destination.atRevision(41))
                     .hasMessageEndingWith("does not contain revision 41; it contains revisions 1 to 40");
-            assertThatThrownBy(() -> place.atRevision(-1)).hasMessageContaining("does not contain revision -1");
-            assertThat(place.at(time(50)).warnings()).singleElement().asString().startsWith("the backup ends at");
+            assertThatThrownBy(() -> destination.atRevision(-1)).hasMessageContaining("does not contain revision -1");
+            assertThat(destination.at(time(50)).warnings())
+                    .singleElement()
+                    .asString()
+                    .startsWith("the backup ends at");
         }
     }
 
@@ -83,8 +86,8 @@ class BackupDestinationTest {
                 41, time(40), time(60), WrittenDestination.revision(41).events());
         Files.write(changes.getLast(), WrittenDestination.batch(late), StandardOpenOption.APPEND);
 
-        try (BackupDestination place = open()) {
-            RestorePoint point = place.at(time(50));
+        try (BackupDestination destination = open()) {
+            RestorePoint point = destination.at(time(50));
 
             assertThat(point.revision()).isEqualTo(40);
             assertThat(point.moment()).isEqualTo(time(40));
@@ -103,8 +106,8 @@ class BackupDestinationTest {
             changed[position] ^= 0x10;
             Files.write(changes.getLast(), changed);
 
-            try (BackupDestination place = open()) {
-                assertThatThrownBy(place::latest)
+            try (BackupDestination destination = open()) {
+                assertThatThrownBy(destination::latest)
                         .as("byte %d", position)
                         .hasMessageContaining(changes.getLast() + " is damaged");
             }
@@ -118,8 +121,8 @@ class BackupDestinationTest {
         for (int length = 0; length < whole.length; length++) {
             Files.write(changes.getLast(), Arrays.copyOf(whole, length));
 
-            try (BackupDestination place = open()) {
-                latest.add(place.latest().revision());
+            try (BackupDestination destination = open()) {
+                latest.add(destination.latest().revision());
             }
         }
         assertThat(latest).containsExactly(30L, 31L, 32L, 33L, 34L, 35L, 36L, 37L, 38L, 39L);
@@ -131,13 +134,13 @@ class BackupDestinationTest {
         bytes[bytes.length - 120] ^= 1;
         Files.write(changes.get(2), bytes);
 
-        try (BackupDestination place = open()) {
-            assertThatThrownBy(() -> place.snapshot(place.latest()))
+        try (BackupDestination destination = open()) {
+            assertThatThrownBy(() -> destination.snapshot(destination.latest()))
                     .hasMessageContainingAll(
                             changes.get(2) + " is damaged after byte",
                             "the latest point that can be restored before it is revision 29");
-            assertThat(keys(place, place.atRevision(29))).isEqualTo(28);
-            assertThat(place.verify().latest()).contains("revision 29");
+            assertThat(keys(destination, destination.atRevision(29))).isEqualTo(28);
+            assertThat(destination.verify().latest()).contains("revision 29");
         }
     }
 
@@ -146,12 +149,12 @@ class BackupDestinationTest {
     void namesAMissingFile(int index, String spans) throws Exception {
         Files.delete(changes.get(index));
 
-        try (BackupDestination place = open()) {
-            assertThat(place.survey().problems()).containsExactly(changes.get(index) + " is missing");
-            assertThat(spans(place.survey())).isEqualTo(spans);
-            assertThatThrownBy(() -> place.snapshot(place.at(time(index * 10L + 2))))
+        try (BackupDestination destination = open()) {
+            assertThat(destination.survey().problems()).containsExactly(changes.get(index) + " is missing");
+            assertThat(spans(destination.survey())).isEqualTo(spans);
+            assertThatThrownBy(() -> destination.snapshot(destination.at(time(index * 10L + 2))))
                     .hasMessageContainingAll(changes.get(index) + " is missing", "revision " + index * 10);
-            assertThatThrownBy(() -> place.snapshot(place.atRevision(index * 10L + 2)))
+            assertThatThrownBy(() -> destination.snapshot(destination.atRevision(index * 10L + 2)))
                     .hasMessageContaining(changes.get(index) + " is missing");
         }
     }
@@ -161,8 +164,8 @@ class BackupDestinationTest {
         Files.write(changes.get(0), Arrays.copyOf(Files.readAllBytes(changes.get(0)), 600));
         Files.copy(changes.get(3), changes.get(1), StandardCopyOption.REPLACE_EXISTING);
 
-        try (BackupDestination place = open()) {
-            assertThat(place.verify().problems())
+        try (BackupDestination destination = open()) {
+            assertThat(destination.verify().problems())
                     .satisfiesExactly(
                             first -> assertThat(first).startsWith(changes.get(0) + " is truncated"),
                             second -> assertThat(second).startsWith(changes.get(1) + " has the content of"));
@@ -175,16 +178,16 @@ class BackupDestinationTest {
         bytes[9000] ^= 1;
         Files.write(secondSnapshot, bytes);
 
-        try (BackupDestination place = open()) {
-            assertThat(place.snapshot(place.latest()).warnings())
+        try (BackupDestination destination = open()) {
+            assertThat(destination.snapshot(destination.latest()).warnings())
                     .singleElement()
                     .asString()
                     .startsWith(secondSnapshot + " was damaged or changed after it was saved");
-            assertThat(keys(place, place.latest())).isEqualTo(39);
+            assertThat(keys(destination, destination.latest())).isEqualTo(39);
         }
         Files.delete(firstSnapshot);
-        try (BackupDestination place = open()) {
-            assertThatThrownBy(() -> place.snapshot(place.atRevision(5)))
+        try (BackupDestination destination = open()) {
+            assertThatThrownBy(() -> destination.snapshot(destination.atRevision(5)))
                     .hasMessage(firstSnapshot + " is missing\nnothing can be restored");
         }
     }
@@ -198,14 +201,14 @@ class BackupDestinationTest {
                     Path.of(changes.getLast() + "." + offset),
                     Arrays.copyOfRange(whole, offset, Math.min(offset + 400, whole.length)));
         }
-        try (BackupDestination place = open()) {
-            assertThat(keys(place, place.latest())).isEqualTo(39);
+        try (BackupDestination destination = open()) {
+            assertThat(keys(destination, destination.latest())).isEqualTo(39);
         }
 
         Files.delete(Path.of(changes.getLast() + ".400"));
 
-        try (BackupDestination place = open()) {
-            assertThatThrownBy(place::latest)
+        try (BackupDestination destination = open()) {
+            assertThatThrownBy(destination::latest)
                     .hasMessageContaining("part " + changes.getLast().getFileName() + ".400 is missing");
         }
     }
@@ -218,10 +221,10 @@ class BackupDestinationTest {
                 .apply();
 
         assertThat(changes).filteredOn(Files::exists).containsExactly(changes.get(2), changes.get(3));
-        try (BackupDestination place = open()) {
-            assertThat(place.verify().problems()).isEmpty();
-            assertThat(spans(place.verify())).isEqualTo("25-40");
-            assertThat(keys(place, place.atRevision(26))).isEqualTo(25);
+        try (BackupDestination destination = open()) {
+            assertThat(destination.verify().problems()).isEmpty();
+            assertThat(spans(destination.verify())).isEqualTo("25-40");
+            assertThat(keys(destination, destination.atRevision(26))).isEqualTo(25);
         }
     }
 
@@ -229,8 +232,8 @@ class BackupDestinationTest {
         return new BackupDestination(new LocalStorage(directory), new StateDirectory(home));
     }
 
-    private static long keys(BackupDestination place, RestorePoint point) throws InterruptedException {
-        return place.snapshot(point).file().inspect().status().liveKeys();
+    private static long keys(BackupDestination destination, RestorePoint point) throws InterruptedException {
+        return destination.snapshot(point).file().inspect().status().liveKeys();
     }
 
     private static String spans(DestinationSurvey survey) {

@@ -46,17 +46,19 @@ class ClockChangeTest {
 
     @Test
     void aTimeThatTheClockShowedTwiceMeansTheEarlierState() throws Exception {
-        try (BackupDestination place = open()) {
-            assertThat(place.at(WrittenDestination.time(10).plusSeconds(30)).revision())
+        try (BackupDestination destination = open()) {
+            assertThat(destination
+                            .at(WrittenDestination.time(10).plusSeconds(30))
+                            .revision())
                     .isEqualTo(10);
-            assertThat(place.latest().revision()).isEqualTo(50);
+            assertThat(destination.latest().revision()).isEqualTo(50);
         }
     }
 
     @Test
     void refusesSuchATimeIfOnlyTheLaterSeriesHasIt() throws Exception {
-        try (BackupDestination place = open()) {
-            assertThatThrownBy(() -> place.at(WrittenDestination.time(2).plusSeconds(30)))
+        try (BackupDestination destination = open()) {
+            assertThatThrownBy(() -> destination.at(WrittenDestination.time(2).plusSeconds(30)))
                     .isInstanceOfSatisfying(OperatorException.class, refused -> {
                         assertThat(refused.failure().what()).contains("is ambiguous");
                         assertThat(refused.failure().hint()).contains("--rev 50");
@@ -66,8 +68,8 @@ class ClockChangeTest {
 
     @Test
     void warnsOfTheClockAtLaterTimes() throws Exception {
-        try (BackupDestination place = open()) {
-            assertThat(place.at(WrittenDestination.time(25)).warnings())
+        try (BackupDestination destination = open()) {
+            assertThat(destination.at(WrittenDestination.time(25)).warnings())
                     .singleElement()
                     .asString()
                     .contains("clock was set back");
@@ -81,8 +83,8 @@ class ClockChangeTest {
                         new SnapshotName(WrittenDestination.time(20), 50, WrittenDestination.time(2)),
                         WrittenDestination::revision);
 
-        try (var place = new BackupDestination(new LocalStorage(pruned), new StateDirectory(home))) {
-            assertThat(place.at(WrittenDestination.time(10)).warnings())
+        try (var destination = new BackupDestination(new LocalStorage(pruned), new StateDirectory(home))) {
+            assertThat(destination.at(WrittenDestination.time(10)).warnings())
                     .anyMatch(warning -> warning.contains("clock was set back"));
         }
     }

@@ -48,12 +48,13 @@ class PruningTest {
         assertThat(storage().names())
                 .filteredOn(name -> name.endsWith(".passed"))
                 .hasSize(5);
-        try (BackupDestination place = open()) {
-            assertThat(place.snapshot(place.at(WrittenDestination.time(40)))
+        try (BackupDestination destination = open()) {
+            assertThat(destination
+                            .snapshot(destination.at(WrittenDestination.time(40)))
                             .file()
                             .currentRevision())
                     .isEqualTo(40);
-            assertThat(place.verify().problems()).isEmpty();
+            assertThat(destination.verify().problems()).isEmpty();
         }
     }
 
@@ -77,13 +78,13 @@ class PruningTest {
         assertThat(Series.among(storage().names()).getFirst().snapshots())
                 .extracting(SnapshotName::revision)
                 .contains(55L);
-        try (BackupDestination place = open()) {
-            assertThat(place.latest().warnings())
+        try (BackupDestination destination = open()) {
+            assertThat(destination.latest().warnings())
                     .singleElement()
                     .asString()
                     .contains("had already lost data", "revision 60");
-            assertThat(place.survey().spans())
-                    .filteredOn(each -> !place.isEmptied(each, Instant.MIN))
+            assertThat(destination.survey().spans())
+                    .filteredOn(each -> !destination.isEmptied(each, Instant.MIN))
                     .extracting(Span::lastRevision)
                     .containsExactly(60L);
         }
@@ -145,8 +146,8 @@ class PruningTest {
 
         assertThat(revisions()).containsExactly(35L, 55L);
         assertThat(changes).filteredOn(Files::exists).isEqualTo(changes.subList(3, 6));
-        try (BackupDestination place = open()) {
-            assertThat(place.verify().problems()).isEmpty();
+        try (BackupDestination destination = open()) {
+            assertThat(destination.verify().problems()).isEmpty();
         }
     }
 

@@ -57,8 +57,8 @@ class SelfCheckResultTest {
                 WrittenDestination.snapshotName(15),
                 revision -> revision == 8 ? other : WrittenDestination.revision(revision));
 
-        try (BackupDestination place = open()) {
-            DestinationSurvey survey = place.verify();
+        try (BackupDestination destination = open()) {
+            DestinationSurvey survey = destination.verify();
 
             assertThat(survey.problems())
                     .containsExactly(different + " differs from the previous snapshot plus the saved changes");
@@ -73,8 +73,8 @@ class SelfCheckResultTest {
     void aSnapshotThatTheChangesHaveNotReachedIsUnknown() throws Exception {
         Path ahead = written.snapshot(25);
 
-        try (BackupDestination place = open()) {
-            assertThat(place.verify().checkReport())
+        try (BackupDestination destination = open()) {
+            assertThat(destination.verify().checkReport())
                     .satisfiesExactly(
                             first -> assertThat(first).startsWith("warning: self-check unknown: " + ahead),
                             second -> assertThat(second).startsWith("self-check: 0 of 1"));
@@ -91,16 +91,17 @@ class SelfCheckResultTest {
 
         assertThatThrownBy(progress(7, WrittenDestination.time(20))::requireWorking)
                 .hasMessageContaining(failed.getFileName() + " differs");
-        try (BackupDestination place = open()) {
-            assertThat(place.survey().spans()).hasSize(2);
-            assertThat(place.atRevision(5).warnings()).isEmpty();
-            assertThat(place.atRevision(6).warnings())
+        try (BackupDestination destination = open()) {
+            assertThat(destination.survey().spans()).hasSize(2);
+            assertThat(destination.atRevision(5).warnings()).isEmpty();
+            assertThat(destination.atRevision(6).warnings())
                     .singleElement()
                     .asString()
                     .contains("failed the backup's self-check");
-            assertThat(place.atRevision(15).warnings()).isEmpty();
+            assertThat(destination.atRevision(15).warnings()).isEmpty();
             Files.write(failed, new byte[32]);
-            assertThatThrownBy(() -> place.snapshot(place.atRevision(16))).hasMessageStartingWith(failed.toString());
+            assertThatThrownBy(() -> destination.snapshot(destination.atRevision(16)))
+                    .hasMessageStartingWith(failed.toString());
         }
     }
 
@@ -117,8 +118,8 @@ class SelfCheckResultTest {
     }
 
     private BackupProgress progress(long clusterId, Instant now) throws InterruptedException {
-        try (BackupDestination place = open()) {
-            return BackupProgress.of(place, directory.toString(), clusterId, new MovableClock(now));
+        try (BackupDestination destination = open()) {
+            return BackupProgress.of(destination, directory.toString(), clusterId, new MovableClock(now));
         }
     }
 

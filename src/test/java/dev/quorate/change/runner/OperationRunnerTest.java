@@ -293,7 +293,7 @@ class OperationRunnerTest {
         String before = hashOf(new RaiseFlag(true));
         ClusterDocument other = ClusterDocument.parse(
                 home.resolve("prod.yaml"), cluster.document().text().replace("10.0.0.", "10.0.1."));
-        cluster = new KnownCluster(other, other.spec(), cluster.home());
+        cluster = new KnownCluster(other, other.spec(), cluster.clusterDirectory());
 
         assertThat(hashOf(new RaiseFlag(true))).isNotEqualTo(before);
     }
@@ -343,7 +343,7 @@ class OperationRunnerTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void saysAfterAFailureOrCtrlCWhichMembersAreDown(boolean interrupted) {
-        JoinedMembers.keep(cluster.home(), cluster.spec());
+        JoinedMembers.keep(cluster.clusterDirectory(), cluster.spec());
         hosts.values().forEach(host -> host.withService("etcd.service", ServiceStatus.State.RUNNING));
         hosts.get("etcd2").withFile(Path.of("/var/lib/etcd/member"), "", FileAccess.PRIVATE);
         hosts.get("etcd3").withService("etcd.service", ServiceStatus.State.DEAD);

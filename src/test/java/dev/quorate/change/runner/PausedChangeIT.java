@@ -37,7 +37,7 @@ class PausedChangeIT {
     static void start() throws IOException {
         cluster = LocalCluster.of(first, 3);
         cluster.up();
-        Path own = cluster.known().home().directory();
+        Path own = cluster.known().clusterDirectory().directory();
         Path copy = Files.createDirectories(second.resolve("clusters/lab"));
         Shell.run(own, List.of("cp", "-a", "cluster.yaml", "journal", "pki", copy.toString()));
         Files.createSymbolicLink(copy.resolve("members"), own.resolve("members"));

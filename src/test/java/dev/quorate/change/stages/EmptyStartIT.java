@@ -85,8 +85,8 @@ class EmptyStartIT {
     }
 
     private void forget() throws IOException {
-        Files.delete(cluster.known().home().joined());
-        Files.delete(cluster.known().home().identity());
+        Files.delete(cluster.known().clusterDirectory().joined());
+        Files.delete(cluster.known().clusterDirectory().identity());
     }
 
     private void assertDoesNotStartEmpty(String... members) throws InterruptedException {

@@ -21,13 +21,13 @@ class ClusterLockTest {
 
     @Test
     void refusesASecondChangeAndTellsWhoIsTheFirst() throws Exception {
-        ClusterDirectory home = new ClusterDirectory(directory.resolve("prod"));
+        ClusterDirectory clusterDirectory = new ClusterDirectory(directory.resolve("prod"));
 
         ClusterLock.during(
-                home,
+                clusterDirectory,
                 "cluster up",
                 NOON,
-                () -> assertThatThrownBy(() -> ClusterLock.during(home, "cluster down", NOON, () -> {
+                () -> assertThatThrownBy(() -> ClusterLock.during(clusterDirectory, "cluster down", NOON, () -> {
                             throw new AssertionError("both change the cluster");
                         }))
                         .isInstanceOf(OperatorException.class)
@@ -40,24 +40,24 @@ class ClusterLockTest {
 
     @Test
     void whatAKilledConsoleLeftBlocksNobody() throws Exception {
-        ClusterDirectory home = new ClusterDirectory(Files.createDirectories(directory.resolve("prod")));
-        Files.writeString(home.lock(), "cluster up of alice, process 1, since 2026-11-20T11:00:00Z\n");
+        ClusterDirectory clusterDirectory = new ClusterDirectory(Files.createDirectories(directory.resolve("prod")));
+        Files.writeString(clusterDirectory.lock(), "cluster up of alice, process 1, since 2026-11-20T11:00:00Z\n");
         StringBuilder done = new StringBuilder();
 
-        ClusterLock.during(home, "cluster up", NOON, () -> done.append("work"));
+        ClusterLock.during(clusterDirectory, "cluster up", NOON, () -> done.append("work"));
 
         assertThat(done).hasToString("work");
-        assertThat(home.lock()).isEmptyFile();
+        assertThat(clusterDirectory.lock()).isEmptyFile();
     }
 
     @Test
     void namesThePlanOfAnotherConsoleOnlyWhileItsProcessRuns() throws Exception {
-        ClusterDirectory home = new ClusterDirectory(directory);
+        ClusterDirectory clusterDirectory = new ClusterDirectory(directory);
         String plan = "defrag of alice, process %d, since 2026-11-20T11:00:00Z";
 
-        Files.writeString(home.lock(), plan.formatted(1));
-        assertThat(ClusterLock.otherHolder(home)).contains(plan.formatted(1));
-        Files.writeString(home.lock(), plan.formatted(Integer.MAX_VALUE));
-        assertThat(ClusterLock.otherHolder(home)).isEmpty();
+        Files.writeString(clusterDirectory.lock(), plan.formatted(1));
+        assertThat(ClusterLock.otherHolder(clusterDirectory)).contains(plan.formatted(1));
+        Files.writeString(clusterDirectory.lock(), plan.formatted(Integer.MAX_VALUE));
+        assertThat(ClusterLock.otherHolder(clusterDirectory)).isEmpty();
     }
 }

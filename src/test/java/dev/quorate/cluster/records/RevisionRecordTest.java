@@ -25,13 +25,15 @@ class RevisionRecordTest {
 
     @Test
     void aDamagedRecordCountsAsNone(@TempDir Path directory) throws IOException {
-        ClusterDirectory home = new ClusterDirectory(directory);
-        RevisionRecord.write(home, 7);
-        assertThat(RevisionRecord.of(home)).map(RevisionRecord::revision).contains(7L);
+        ClusterDirectory clusterDirectory = new ClusterDirectory(directory);
+        RevisionRecord.write(clusterDirectory, 7);
+        assertThat(RevisionRecord.of(clusterDirectory))
+                .map(RevisionRecord::revision)
+                .contains(7L);
 
-        Files.writeString(home.revision(), "seven");
+        Files.writeString(clusterDirectory.revision(), "seven");
 
-        assertThat(RevisionRecord.of(home)).isEmpty();
+        assertThat(RevisionRecord.of(clusterDirectory)).isEmpty();
     }
 
     private static SizeLog.Entry entry(long second, long revision) {

@@ -25,7 +25,7 @@ class LexerTest {
     }
 
     @Test
-    void splitsAtBlanks() {
+    void splitsAtSpaces() {
         assertThat(words("  put \t key   value ")).containsExactly("put", "key", "value");
     }
 

@@ -108,8 +108,8 @@ final class FakeConsole {
 
     public static void main(String[] arguments) {
         Map<String, String> environment = System.getenv();
-        StateDirectory home = StateDirectory.of(environment);
-        ContextStore contexts = new ContextStore(home);
+        StateDirectory stateDirectory = StateDirectory.of(environment);
+        ContextStore contexts = new ContextStore(stateDirectory);
         SessionResolver resolver = new SessionResolver(environment, contexts);
         Sessions sessions = new Sessions(resolver.forOneLine());
         Clock clock = Clock.systemUTC();
@@ -133,7 +133,7 @@ final class FakeConsole {
         lines.set(binder);
         Protection protection = new Protection(contexts, clock);
         SafeText text = new SafeText(binder.catalog());
-        AuditTrail audit = new AuditTrail(new Auditor(new AuditLog(home.audit()), clock, "tester"), text);
+        AuditTrail audit = new AuditTrail(new Auditor(new AuditLog(stateDirectory.audit()), clock, "tester"), text);
         CommandExecutor executor = new CommandExecutor(
                 binder,
                 new CommandSessions(sessions, resolver, names -> names),
@@ -144,11 +144,11 @@ final class FakeConsole {
         LineAssistance assistance = new LineAssistance(
                 new LineCompletion(binder, sources()),
                 new LineHints(binder),
-                new Fence(new DebugLog(home.debugLog(), clock)));
+                new Fence(new DebugLog(stateDirectory.debugLog(), clock)));
         int status = new ReplRunner(
                         executor,
                         assistance,
-                        new History(home, sessions, clock, () -> text),
+                        new History(stateDirectory, sessions, clock, () -> text),
                         new ConsoleServices(
                                 sessions,
                                 FakeConsole::health,

@@ -128,10 +128,10 @@ class EvidenceCollectorIT {
     }
 
     private static EvidenceCollector collector(Path directory) {
-        StateDirectory home = new StateDirectory(directory);
+        StateDirectory stateDirectory = new StateDirectory(directory);
         return new EvidenceCollector(
-                LocalCluster.hosts(home),
-                new SizeLog(home, Clock.systemUTC()),
+                LocalCluster.hosts(stateDirectory),
+                new SizeLog(stateDirectory, Clock.systemUTC()),
                 _ -> Optional.empty(),
                 (_, _) -> Optional.empty(),
                 Clock.systemUTC(),

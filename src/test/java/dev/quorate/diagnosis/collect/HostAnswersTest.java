@@ -48,9 +48,9 @@ class HostAnswersTest {
             Map<String, Answer<String>> answers = asked.within(TIMEOUT);
 
             assertThat(answers.get("etcd1").value()).hasValue("here");
-            assertThat(answers.get("etcd2").trouble()).isEqualTo("no response within 0.2 s");
-            assertThat(answers.get("etcd4").trouble()).isEqualTo("no response within 0.2 s");
-            assertThat(answers.get("etcd5").trouble()).isEqualTo("connection refused");
+            assertThat(answers.get("etcd2").problem()).isEqualTo("no response within 0.2 s");
+            assertThat(answers.get("etcd4").problem()).isEqualTo("no response within 0.2 s");
+            assertThat(answers.get("etcd5").problem()).isEqualTo("connection refused");
             assertThat(Duration.between(asked.begun(), Clock.systemUTC().instant()))
                     .isLessThan(TIMEOUT.multipliedBy(2).plus(Duration.ofSeconds(5)));
         }

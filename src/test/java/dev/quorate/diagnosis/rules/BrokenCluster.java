@@ -301,8 +301,8 @@ public final class BrokenCluster {
     }
 
     /** The last member, which is down, is in this custody. */
-    BrokenCluster in(ExternalManagement custody) {
-        members.add(MemberFixtures.with(members.removeLast(), custody));
+    BrokenCluster in(ExternalManagement management) {
+        members.add(MemberFixtures.with(members.removeLast(), management));
         return this;
     }
 
@@ -381,7 +381,7 @@ public final class BrokenCluster {
     private BrokenCluster add(
             Optional<EndpointStatus> status,
             Optional<HostEvidence> host,
-            String trouble,
+            String problem,
             Optional<MemberFindings> findings) {
         int number = members.size() + 1;
         String name = "etcd" + number;
@@ -390,7 +390,7 @@ public final class BrokenCluster {
         Optional<Failure> failure =
                 status.isPresent() ? Optional.empty() : Optional.of(Failure.of(ExitCode.BAD_CONNECTION, "refused"));
         MemberState state = new MemberState(member, Optional.of(endpoint), status, failure, Duration.ofMillis(2));
-        members.add(new MemberEvidence(name, Optional.of(state), true, host, trouble, findings));
+        members.add(new MemberEvidence(name, Optional.of(state), true, host, problem, findings));
         return this;
     }
 }

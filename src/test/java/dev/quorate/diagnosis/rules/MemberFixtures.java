@@ -138,10 +138,10 @@ final class MemberFixtures {
                 was.member().id(), member.name(), List.of(), was.member().clientUrls(), true);
         var state = new MemberState(learner, was.endpoint(), was.status(), was.failure(), was.latency());
         return new MemberEvidence(
-                member.name(), Optional.of(state), true, member.host(), member.trouble(), member.findings());
+                member.name(), Optional.of(state), true, member.host(), member.problem(), member.findings());
     }
 
-    static MemberEvidence with(MemberEvidence member, ExternalManagement custody) {
+    static MemberEvidence with(MemberEvidence member, ExternalManagement management) {
         MemberFindings found = member.findings().orElseThrow();
         var changed = new MemberFindings(
                 found.data(),
@@ -150,7 +150,7 @@ final class MemberFixtures {
                 found.certificates(),
                 found.installation(),
                 found.lastBackup(),
-                custody);
+                management);
         return new MemberEvidence(member.name(), member.state(), true, member.host(), "", Optional.of(changed));
     }
 }

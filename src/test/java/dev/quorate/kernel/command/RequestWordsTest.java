@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RequestWordsTest {
 
     @Test
-    void splitsAtBlanks() {
+    void splitsAtSpaces() {
         assertThat(RequestWords.split("  put a\tb  --prev-kv ")).containsExactly("put", "a", "b", "--prev-kv");
     }
 

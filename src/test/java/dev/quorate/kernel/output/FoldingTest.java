@@ -68,7 +68,7 @@ class FoldingTest {
     }
 
     @Test
-    void foldsAfterCommasAndBlanksBeforeSlashesAndColons() {
+    void foldsAfterCommasAndSpacesBeforeSlashesAndColons() {
         String list = "https://10.0.0.1:2379,https://10.0.0.2:2379";
 
         assertThat(list.substring(0, Folding.end(list, 30))).isEqualTo("https://10.0.0.1:2379,");
@@ -78,7 +78,7 @@ class FoldingTest {
     }
 
     @Test
-    void foldsTalkAtBlanksAndLeavesLongWordsWhole() {
+    void foldsTalkAtSpacesAndLeavesLongWordsWhole() {
         assertThat(Folding.fold("next: start the member now", 12)).containsExactly("next: start", "the member", "now");
         assertThat(Folding.fold("x".repeat(30), 12)).containsExactly("x".repeat(30));
         assertThat(Folding.fold("", 12)).containsExactly("");

@@ -135,13 +135,13 @@ class PlanRunnerTest {
     @Test
     void whatAPreviewCannotLookAtWaitsForTheEarlierStepThatMayMendIt() {
         var dark = OperatorException.of(ExitCode.ERROR, "it is dark");
-        Plan mendable = plan(Stage.of(step("a", StepState.needed("is broken"))), Stage.of(new Blind(dark)));
+        Plan repairable = plan(Stage.of(step("a", StepState.needed("is broken"))), Stage.of(new Blind(dark)));
         Plan hopeless = plan(Stage.of(step("a", StepState.done())), Stage.of(new Blind(dark)));
         Plan interrupted = plan(
                 Stage.of(step("a", StepState.needed("is broken"))),
                 Stage.of(new Blind(new Interruption("it is dark", null, null))));
 
-        assertThat(runner.preview(mendable, PlanListener.NONE)
+        assertThat(runner.preview(repairable, PlanListener.NONE)
                         .outcomes()
                         .getLast()
                         .before())

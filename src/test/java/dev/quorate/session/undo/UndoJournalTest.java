@@ -41,9 +41,9 @@ class UndoJournalTest {
 
     @Test
     void keepsTheWritesOfOneTransactionInOneFile() throws IOException {
-        StateDirectory home = new StateDirectory(directory);
-        Sessions sessions = new Sessions(new SessionResolver(Map.of(), new ContextStore(home)).forOneLine());
-        UndoJournal journal = new UndoJournal(home, sessions, clock);
+        StateDirectory stateDirectory = new StateDirectory(directory);
+        Sessions sessions = new Sessions(new SessionResolver(Map.of(), new ContextStore(stateDirectory)).forOneLine());
+        UndoJournal journal = new UndoJournal(stateDirectory, sessions, clock);
         Path file =
                 directory.resolve("journal").resolve(Long.toHexString(CLUSTER)).resolve("undo");
         Files.createDirectories(file.getParent());
@@ -66,9 +66,11 @@ class UndoJournalTest {
 
     @Test
     void findsAllWritesOfACommandThoughAnotherWroteBetweenThem() {
-        StateDirectory home = new StateDirectory(directory);
+        StateDirectory stateDirectory = new StateDirectory(directory);
         UndoJournal journal = new UndoJournal(
-                home, new Sessions(new SessionResolver(Map.of(), new ContextStore(home)).forOneLine()), clock);
+                stateDirectory,
+                new Sessions(new SessionResolver(Map.of(), new ContextStore(stateDirectory)).forOneLine()),
+                clock);
         UndoJournal.Entry job = journal.begin();
 
         put(journal, 6, "before");
@@ -83,9 +85,11 @@ class UndoJournalTest {
 
     @Test
     void theLastLineIsTheOneTypedLastThoughAJobWroteLater() {
-        StateDirectory home = new StateDirectory(directory);
+        StateDirectory stateDirectory = new StateDirectory(directory);
         UndoJournal journal = new UndoJournal(
-                home, new Sessions(new SessionResolver(Map.of(), new ContextStore(home)).forOneLine()), clock);
+                stateDirectory,
+                new Sessions(new SessionResolver(Map.of(), new ContextStore(stateDirectory)).forOneLine()),
+                clock);
         JobScope earlier = new JobScope(clock, clock);
         clock.advance(Duration.ofSeconds(1));
 

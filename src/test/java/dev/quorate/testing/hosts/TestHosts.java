@@ -167,7 +167,7 @@ public final class TestHosts {
         each("cut", names);
     }
 
-    public void mend(String... names) {
+    public void repair(String... names) {
         each("mend", names);
     }
 

@@ -21,7 +21,7 @@ class TestHostsIT {
         assertThatThrownBy(() -> hosts.run("etcd1", "ping", "-c1", "-W1", "etcd2"))
                 .hasMessageContaining("0 received");
         assertThat(hosts.run("etcd2", "hostname").strip()).isEqualTo("etcd2");
-        hosts.mend("etcd2");
+        hosts.repair("etcd2");
     }
 
     @Test

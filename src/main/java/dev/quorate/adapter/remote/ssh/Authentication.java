@@ -29,29 +29,29 @@ record Authentication(Secrets secrets) {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /** @throws OperatorException naming the methods tried */
-    void logIn(SSHClient client, SshHop stop) throws IOException, InterruptedException {
+    void logIn(SSHClient client, SshHop hop) throws IOException, InterruptedException {
         client.getTransport().setTimeoutMs((int) TIMEOUT.toMillis());
         List<String> tried = new ArrayList<>();
-        LoginKeys keys = LoginKeys.of(client, stop, tried);
-        if (offered(client, stop, keys.ready())) {
+        LoginKeys keys = LoginKeys.of(client, hop, tried);
+        if (offered(client, hop, keys.ready())) {
             return;
         }
         for (KeyFile file : keys.locked()) {
             Optional<KeyFile> opened = unlock(client, file, tried);
-            if (opened.isPresent() && offered(client, stop, keys.of(opened.get()))) {
+            if (opened.isPresent() && offered(client, hop, keys.of(opened.get()))) {
                 return;
             }
         }
-        if (takesPassword(client, stop) && withPassword(client, stop, tried)) {
+        if (takesPassword(client, hop) && withPassword(client, hop, tried)) {
             return;
         }
-        throw refused(client, stop, tried);
+        throw refused(client, hop, tried);
     }
 
     /** Without a key to offer, the method {@code none} makes the server list the methods it allows. */
-    private static boolean offered(SSHClient client, SshHop stop, List<AuthMethod> methods) throws IOException {
+    private static boolean offered(SSHClient client, SshHop hop, List<AuthMethod> methods) throws IOException {
         try {
-            client.auth(stop.user(), methods.isEmpty() ? List.of(new AuthNone()) : methods);
+            client.auth(hop.user(), methods.isEmpty() ? List.of(new AuthNone()) : methods);
             return true;
         } catch (UserAuthException e) {
             return refusal(e);
@@ -82,24 +82,24 @@ record Authentication(Secrets secrets) {
         return Optional.of(opened[0]);
     }
 
-    private static boolean takesPassword(SSHClient client, SshHop stop) {
+    private static boolean takesPassword(SSHClient client, SshHop hop) {
         return client.isConnected()
-                && (allows(client, stop, LoginMethod.PASSWORD) || allows(client, stop, LoginMethod.KEYBOARD));
+                && (allows(client, hop, LoginMethod.PASSWORD) || allows(client, hop, LoginMethod.KEYBOARD));
     }
 
-    private static boolean allows(SSHClient client, SshHop stop, LoginMethod method) {
-        return method.isOfferedTo(client) && method.turnedOffBy(stop.options()).isEmpty();
+    private static boolean allows(SSHClient client, SshHop hop, LoginMethod method) {
+        return method.isOfferedTo(client) && method.turnedOffBy(hop.options()).isEmpty();
     }
 
-    private boolean withPassword(SSHClient client, SshHop stop, List<String> tried)
+    private boolean withPassword(SSHClient client, SshHop hop, List<String> tried)
             throws IOException, InterruptedException {
         if (secrets.person()) {
             tried.add("a password");
         }
-        String prompt = "Password for " + stop + ": ";
-        return secrets.open("password " + stop.user(), prompt, password -> {
+        String prompt = "Password for " + hop + ": ";
+        return secrets.open("password " + hop.user(), prompt, password -> {
             try {
-                client.auth(stop.user(), passwordMethod(client, stop, PasswordUtils.createOneOff(password.clone())));
+                client.auth(hop.user(), passwordMethod(client, hop, PasswordUtils.createOneOff(password.clone())));
                 return true;
             } catch (UserAuthException e) {
                 return refusal(e);
@@ -108,19 +108,19 @@ record Authentication(Secrets secrets) {
     }
 
     /** Tries one method only: a server counts failed attempts, and ends the connection after a few. */
-    private static AuthMethod passwordMethod(SSHClient client, SshHop stop, PasswordFinder password) {
-        return allows(client, stop, LoginMethod.PASSWORD)
+    private static AuthMethod passwordMethod(SSHClient client, SshHop hop, PasswordFinder password) {
+        return allows(client, hop, LoginMethod.PASSWORD)
                 ? new AuthPassword(password)
                 : new AuthKeyboardInteractive(new PasswordResponseProvider(password));
     }
 
-    private static OperatorException refused(SSHClient client, SshHop stop, List<String> tried) {
+    private static OperatorException refused(SSHClient client, SshHop hop, List<String> tried) {
         String what = tried.isEmpty()
-                ? "no private key is available to log in to %s".formatted(stop)
-                : "%s rejected every login method that was tried: %s".formatted(stop, String.join(", ", tried));
+                ? "no private key is available to log in to %s".formatted(hop)
+                : "%s rejected every login method that was tried: %s".formatted(hop, String.join(", ", tried));
         String hint = "set User and IdentityFile in ~/.ssh/config (or ssh.user and ssh.identity in the cluster"
-                + " file), or copy your public key to the host: host copy-key --hosts " + stop.login();
+                + " file), or copy your public key to the host: host copy-key --hosts " + hop.login();
         return new OperatorException(
-                new Failure(what, hint + LoginMethod.untried(client, stop.options()), ExitCode.BAD_CONNECTION));
+                new Failure(what, hint + LoginMethod.untried(client, hop.options()), ExitCode.BAD_CONNECTION));
     }
 }

@@ -52,9 +52,9 @@ final class Clients {
     }
 
     /** Begins the protocol on a connected socket, which the client then owns. */
-    static void connect(SSHClient client, SshHop stop, Socket socket) throws IOException {
+    static void connect(SSHClient client, SshHop hop, Socket socket) throws IOException {
         client.setSocketFactory(new GivenSocket(new ShortBannerSocket(socket)));
-        client.connect(stop.address(), stop.port());
+        client.connect(hop.address(), hop.port());
     }
 
     /**

@@ -20,12 +20,12 @@ final class ConnectFailure {
     private ConnectFailure() {}
 
     /** @param limit how long the client waited for an answer */
-    static OperatorException of(SshHop stop, IOException e, Duration limit) {
-        return new OperatorException(failure(stop, e, limit), e);
+    static OperatorException of(SshHop hop, IOException e, Duration limit) {
+        return new OperatorException(failure(hop, e, limit), e);
     }
 
     /** @param errors what the ProxyCommand wrote to its standard error */
-    static OperatorException ofProxy(SshHop stop, IOException e, String errors) {
+    static OperatorException ofProxy(SshHop hop, IOException e, String errors) {
         boolean late = e instanceof HandshakeTimeoutException || isTimeout(e);
         String why = late ? "the connection timed out" : why(e);
         if (!errors.isEmpty()) {
@@ -37,47 +37,47 @@ final class ConnectFailure {
                 : "to test the connection, run: ssh ";
         return new OperatorException(
                 bad(
-                        "cannot reach %s through its ProxyCommand: %s".formatted(stop, why),
-                        hint + stop.settings().destination()),
+                        "cannot reach %s through its ProxyCommand: %s".formatted(hop, why),
+                        hint + hop.settings().destination()),
                 e);
     }
 
-    private static Failure failure(SshHop stop, IOException e, Duration limit) {
+    private static Failure failure(SshHop hop, IOException e, Duration limit) {
         if (cause(e, UnknownHostException.class).isPresent()) {
             return bad(
-                    "cannot resolve the host name %s".formatted(stop.address()),
+                    "cannot resolve the host name %s".formatted(hop.address()),
                     "check the spelling, specify the IP address, or set a HostName in ~/.ssh/config");
         }
         if (cause(e, NoRouteToHostException.class).isPresent()) {
-            return bad("no route to " + stop.place(), "check that the host is running and connected to the network");
+            return bad("no route to " + hop.place(), "check that the host is running and connected to the network");
         }
         if (e instanceof HandshakeTimeoutException late) {
             return bad(
                     "%s accepted the connection, but the SSH handshake did not finish within %d s"
-                            .formatted(stop.place(), late.seconds()),
-                    "check that the program on that port is sshd: ssh -v " + stop.login());
+                            .formatted(hop.place(), late.seconds()),
+                    "check that the program on that port is sshd: ssh -v " + hop.login());
         }
         if (isTimeout(e)) {
             return bad(
-                    "no response from %s within %d s".formatted(stop.place(), limit.toSeconds()),
+                    "no response from %s within %d s".formatted(hop.place(), limit.toSeconds()),
                     "check that the address is correct, that the host is running, and that no firewall blocks"
                             + " the connection");
         }
         if (cause(e, ConnectException.class).isPresent()) {
             return bad(
-                    "nothing is listening on %s: connection refused".formatted(stop.place()),
+                    "nothing is listening on %s: connection refused".formatted(hop.place()),
                     "check that sshd is running and listening on this port");
         }
         String why = why(e);
         if (why.contains("Unable to reach a settlement")) {
             return bad(
-                    "%s and Quorate have no SSH algorithm in common: %s".formatted(stop, why),
+                    "%s and Quorate have no SSH algorithm in common: %s".formatted(hop, why),
                     "enable curve25519-sha256, an Ed25519, ECDSA or RSA host key, and aes-ctr in the host's"
                             + " sshd_config");
         }
         return bad(
-                "cannot open an SSH connection to %s: %s".formatted(stop, why),
-                "to test the connection, run: ssh " + stop.login());
+                "cannot open an SSH connection to %s: %s".formatted(hop, why),
+                "to test the connection, run: ssh " + hop.login());
     }
 
     /** sshj's message, which may quote the server. */

@@ -26,8 +26,8 @@ final class Connection implements Transport {
         this.host = host;
     }
 
-    void add(SshHop stop, SSHClient client) {
-        end = stop;
+    void add(SshHop hop, SSHClient client) {
+        end = hop;
         clients.add(client);
     }
 

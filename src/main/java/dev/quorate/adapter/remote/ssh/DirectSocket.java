@@ -29,22 +29,22 @@ final class DirectSocket {
     }
 
     /** Tries the addresses of the server in turn, but waits for only one that does not answer. */
-    static Socket connect(SshHop stop, Duration limit) throws IOException {
-        List<InetAddress> addresses = addresses(stop);
+    static Socket connect(SshHop hop, Duration limit) throws IOException {
+        List<InetAddress> addresses = addresses(hop);
         for (InetAddress address : addresses.subList(0, addresses.size() - 1)) {
             try {
-                return connect(stop, address, limit);
+                return connect(hop, address, limit);
             } catch (SocketException | SettingException _) {
                 // the failure of the last address is reported
             }
         }
-        return connect(stop, addresses.getLast(), limit);
+        return connect(hop, addresses.getLast(), limit);
     }
 
     /** At least one. */
-    static List<InetAddress> addresses(SshHop stop) throws IOException {
-        SshOptions options = stop.options();
-        List<InetAddress> addresses = Stream.of(InetAddress.getAllByName(stop.address()))
+    static List<InetAddress> addresses(SshHop hop) throws IOException {
+        SshOptions options = hop.options();
+        List<InetAddress> addresses = Stream.of(InetAddress.getAllByName(hop.address()))
                 .filter(address -> !options.is("addressfamily", address instanceof Inet4Address ? "inet6" : "inet"))
                 .toList();
         if (addresses.isEmpty()) {
@@ -57,12 +57,12 @@ final class DirectSocket {
      * Small packets are sent at once: waiting for more data costs 40 ms per command. The socket belongs to a channel, because
      * waiting for a channel can be interrupted on any thread.
      */
-    private static Socket connect(SshHop stop, InetAddress address, Duration limit) throws IOException {
+    private static Socket connect(SshHop hop, InetAddress address, Duration limit) throws IOException {
         Socket socket = SocketChannel.open().socket();
         try {
             socket.setTcpNoDelay(true);
-            bind(socket, stop.options(), address);
-            socket.connect(new InetSocketAddress(address, stop.port()), (int) limit.toMillis());
+            bind(socket, hop.options(), address);
+            socket.connect(new InetSocketAddress(address, hop.port()), (int) limit.toMillis());
             return socket;
         } catch (IOException e) {
             socket.close();

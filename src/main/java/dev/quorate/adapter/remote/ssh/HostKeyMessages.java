@@ -9,64 +9,65 @@ final class HostKeyMessages {
 
     private HostKeyMessages() {}
 
-    static String question(SshHop stop, HostKey key) {
+    static String question(SshHop hop, HostKey key) {
         return "The host key of %s is not known: %s. %sDo you trust this key?"
-                .formatted(stop, key, stop.unheeded().isEmpty() ? "" : "(" + unheeded(stop) + ".) ");
+                .formatted(hop, key, hop.ignoredSettings().isEmpty() ? "" : "(" + ignoredSettings(hop) + ".) ");
     }
 
-    static String question(SshHop stop, SeenHostKey seen) {
+    static String question(SshHop hop, SeenHostKey seen) {
         return seen.certificateFault()
-                        .map(fault -> "%s: %s. ".formatted(stop.name(), fault))
+                        .map(fault -> "%s: %s. ".formatted(hop.name(), fault))
                         .orElse("")
-                + question(stop, seen.key());
+                + question(hop, seen.key());
     }
 
     /** Tells operators who turned off host key checks in {@code ~/.ssh/config} why they are asked. */
-    private static String unheeded(SshHop stop) {
-        return "quorate always checks host keys, although ~/.ssh/config sets " + String.join(" and ", stop.unheeded());
+    private static String ignoredSettings(SshHop hop) {
+        return "quorate always checks host keys, although ~/.ssh/config sets "
+                + String.join(" and ", hop.ignoredSettings());
     }
 
-    private static String hint(String what, SshHop stop) {
-        return stop.unheeded().isEmpty() ? what : what + "; " + unheeded(stop);
+    private static String hint(String what, SshHop hop) {
+        return hop.ignoredSettings().isEmpty() ? what : what + "; " + ignoredSettings(hop);
     }
 
-    static Failure unknown(SshHop stop, HostKey key) {
+    static Failure unknown(SshHop hop, HostKey key) {
         return new Failure(
                 "the host key of %s is not known: %s%s"
-                        .formatted(stop, key, stop.strict() ? ", and StrictHostKeyChecking is yes" : ""),
+                        .formatted(hop, key, hop.strict() ? ", and StrictHostKeyChecking is yes" : ""),
                 hint(
                         ("compare each fingerprint with the output of 'ssh-keygen -lf /etc/ssh/ssh_host_%s_key.pub'"
                                                 + " on that host, ")
                                         .formatted(key.shortType().toLowerCase(Locale.ROOT))
                                 + "then trust all the keys at once: run 'host trust' with the same --hosts or --file as this"
                                 + " command",
-                        stop),
+                        hop),
                 ExitCode.BAD_CONNECTION);
     }
 
     /** @param name under which the other key is known */
-    static Failure changed(SshHop stop, HostKey key, String name, KnownHosts.Match.Changed known) {
+    static Failure changed(SshHop hop, HostKey key, String name, KnownHosts.Match.Changed known) {
         String remedy = known.file().equals(KnownHostsCommand.SOURCE)
                 ? "update the source of that command"
                 : "remove the old key: ssh-keygen -f %s -R '%s'".formatted(known.file(), name);
         return new Failure(
                 "the host key of %s has changed: the host now presents %s, but line %d of %s has a different key"
-                        .formatted(stop, key, known.line(), known.file()),
-                hint("this may be a man-in-the-middle attack. If the host was reinstalled, " + remedy, stop),
+                        .formatted(hop, key, known.line(), known.file()),
+                hint("this may be a man-in-the-middle attack. If the host was reinstalled, " + remedy, hop),
                 ExitCode.BAD_CONNECTION);
     }
 
     /** @param key the host's own, or the one that signed its certificate */
-    static Failure revoked(SshHop stop, HostKey key, String where) {
+    static Failure revoked(SshHop hop, HostKey key, String where) {
         return new Failure(
-                "the host key of %s is revoked in %s: %s".formatted(stop, where, key),
+                "the host key of %s is revoked in %s: %s".formatted(hop, where, key),
                 "do not log in to this host; find out why it presents a revoked key",
                 ExitCode.BAD_CONNECTION);
     }
 
-    static Failure forbidden(SshHop stop, String property, String keyword) {
+    static Failure forbidden(SshHop hop, String property, String keyword) {
         return new Failure(
-                "the host key of %s has %s, which %s does not allow".formatted(stop, property, keyword),
+                "the host key of %s has %s, which %s does not allow".formatted(hop, property, keyword),
                 "install another key on the host, or change %s in ~/.ssh/config".formatted(keyword),
                 ExitCode.BAD_CONNECTION);
     }

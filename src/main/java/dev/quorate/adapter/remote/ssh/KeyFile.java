@@ -22,9 +22,9 @@ import net.schmizz.sshj.userauth.password.Resource;
  *
  * @param state whether the private key can be used
  * @param provider gives the keys; present if {@code READY}
- * @param trouble why the key cannot be used, as a clause that follows the path; empty if {@code READY}
+ * @param problem why the key cannot be used, as a clause that follows the path; empty if {@code READY}
  */
-record KeyFile(Path path, State state, Optional<KeyProvider> provider, String trouble) {
+record KeyFile(Path path, State state, Optional<KeyProvider> provider, String problem) {
 
     private static final String OPENSSH_MAGIC = "openssh-key-v1\0";
     private static final int MAX_FILE_BYTES = 1 << 20;
@@ -84,8 +84,8 @@ record KeyFile(Path path, State state, Optional<KeyProvider> provider, String tr
         }
     }
 
-    private static KeyFile broken(Path path, String trouble) {
-        return new KeyFile(path, State.BROKEN, Optional.empty(), trouble);
+    private static KeyFile broken(Path path, String problem) {
+        return new KeyFile(path, State.BROKEN, Optional.empty(), problem);
     }
 
     /** The public key; empty if it cannot be known without a passphrase. */

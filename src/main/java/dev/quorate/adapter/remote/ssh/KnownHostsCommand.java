@@ -22,13 +22,13 @@ final class KnownHostsCommand {
      * @param reason what the name is, or {@code ORDER} before the server has presented a key
      * @throws OperatorException if the program fails: as in ssh, no key is then accepted
      */
-    static List<String> lines(SshHop stop, String name, String reason, Optional<HostKey> key)
+    static List<String> lines(SshHop hop, String name, String reason, Optional<HostKey> key)
             throws InterruptedException {
-        Optional<String> line = stop.options().enabled("knownhostscommand");
+        Optional<String> line = hop.options().enabled("knownhostscommand");
         if (line.isEmpty()) {
             return List.of();
         }
-        stop.tokens().requirePlain("KnownHostsCommand");
+        hop.tokens().requirePlain("KnownHostsCommand");
         Map<String, String> tokens = Map.of(
                 "H", name,
                 "I", reason,
@@ -38,27 +38,26 @@ final class KnownHostsCommand {
                         key.map(each -> Base64.getEncoder().encodeToString(each.blob()))
                                 .orElse("NONE"));
         List<String> command = SshConfigFiles.words(line.get()).stream()
-                .map(word -> stop.tokens().word(word, tokens))
+                .map(word -> hop.tokens().word(word, tokens))
                 .toList();
         if (command.isEmpty()) {
-            throw failed(stop, line.get(), "no program is specified");
+            throw failed(hop, line.get(), "no program is specified");
         }
         try {
-            HelperProgram.Ended answer =
-                    HelperProgram.run(command, stop.tokens().environment());
+            HelperProgram.Ended answer = HelperProgram.run(command, hop.tokens().environment());
             if (answer.status() != 0) {
-                throw failed(stop, command.getFirst(), answer.reason());
+                throw failed(hop, command.getFirst(), answer.reason());
             }
             return answer.output().lines().toList();
         } catch (IOException e) {
-            throw failed(stop, command.getFirst(), String.valueOf(e.getMessage()));
+            throw failed(hop, command.getFirst(), String.valueOf(e.getMessage()));
         }
     }
 
-    private static OperatorException failed(SshHop stop, String program, String reason) {
+    private static OperatorException failed(SshHop hop, String program, String reason) {
         return OperatorException.of(
                 ExitCode.BAD_CONNECTION,
-                "KnownHostsCommand %s failed for %s: %s".formatted(program, stop, reason),
+                "KnownHostsCommand %s failed for %s: %s".formatted(program, hop, reason),
                 "fix the command in ~/.ssh/config, or specify a file of host keys with UserKnownHostsFile");
     }
 }

@@ -25,7 +25,7 @@ import net.schmizz.sshj.userauth.method.AuthPublickey;
 final class LoginKeys {
 
     private final SSHClient client;
-    private final SshHop stop;
+    private final SshHop hop;
     private final List<String> tried;
     private final List<KeyFile> files = new ArrayList<>();
     private final Map<Path, byte[]> certificates = new LinkedHashMap<>();
@@ -41,9 +41,9 @@ final class LoginKeys {
         }
     }
 
-    private LoginKeys(SSHClient client, SshHop stop, List<String> tried) {
+    private LoginKeys(SSHClient client, SshHop hop, List<String> tried) {
         this.client = client;
-        this.stop = stop;
+        this.hop = hop;
         this.tried = tried;
     }
 
@@ -51,22 +51,22 @@ final class LoginKeys {
      * @param tried gets a description of each key that is handed out, or that cannot be used
      * @throws OperatorException if a file that the operator named is missing; those of the configuration may be
      */
-    static LoginKeys of(SSHClient client, SshHop stop, List<String> tried) {
-        var keys = new LoginKeys(client, stop, tried);
-        if (LoginMethod.PUBLIC_KEY.turnedOffBy(stop.options()).isEmpty()) {
+    static LoginKeys of(SSHClient client, SshHop hop, List<String> tried) {
+        var keys = new LoginKeys(client, hop, tried);
+        if (LoginMethod.PUBLIC_KEY.turnedOffBy(hop.options()).isEmpty()) {
             keys.openFiles();
             keys.readCertificates();
-            agent(stop).ifPresent(keys::list);
+            agent(hop).ifPresent(keys::list);
         }
         return keys;
     }
 
     private void openFiles() {
-        for (Path path : stop.identities()) {
-            if (stop.settings().identities().contains(path) && !Files.isReadable(path)) {
+        for (Path path : hop.identities()) {
+            if (hop.settings().identities().contains(path) && !Files.isReadable(path)) {
                 throw OperatorException.of(
                         ExitCode.INVALID_INPUT,
-                        "the private key %s of host %s cannot be read".formatted(path, stop.name()),
+                        "the private key %s of host %s cannot be read".formatted(path, hop.name()),
                         "specify another key with IdentityFile in ~/.ssh/config, or with ssh.identity in the cluster file");
             }
             files.add(KeyFile.open(client, path, new char[0]));
@@ -74,7 +74,7 @@ final class LoginKeys {
     }
 
     private void readCertificates() {
-        List<Path> configured = stop.files("certificatefile");
+        List<Path> configured = hop.files("certificatefile");
         Stream<Path> nextToKeys = files.stream()
                 .map(file -> Path.of(file.path().toString().replaceFirst("(-cert)?\\.pub$", "") + "-cert.pub"));
         Stream.concat(configured.stream(), nextToKeys)
@@ -86,15 +86,15 @@ final class LoginKeys {
                 .forEach(path -> tried.add(path + ", which is missing or not a certificate"));
     }
 
-    private static Optional<Agent> agent(SshHop stop) {
-        String word = stop.options().value("identityagent").orElse("SSH_AUTH_SOCK");
+    private static Optional<Agent> agent(SshHop hop) {
+        String word = hop.options().value("identityagent").orElse("SSH_AUTH_SOCK");
         if (word.equals("none")) {
             return Optional.empty();
         }
         boolean variable = word.equals("SSH_AUTH_SOCK") || word.matches("\\$\\w+");
         String socket = variable
-                ? stop.tokens().environment().getOrDefault(word.replace("$", ""), "")
-                : stop.tokens().path(word).toString();
+                ? hop.tokens().environment().getOrDefault(word.replace("$", ""), "")
+                : hop.tokens().path(word).toString();
         return socket.isEmpty() ? Optional.empty() : Optional.of(new Agent(Path.of(socket)));
     }
 
@@ -103,7 +103,7 @@ final class LoginKeys {
         try {
             agent.identities().forEach(identity -> held.add(new Held(agent, identity)));
         } catch (IOException e) {
-            stop.options()
+            hop.options()
                     .value("identityagent")
                     .ifPresent(word -> tried.add("IdentityAgent %s, which does not respond".formatted(word)));
         }
@@ -118,7 +118,7 @@ final class LoginKeys {
                 .toList();
         first.forEach(key -> methods.addAll(of(key)));
         files.stream().filter(this::isNamedByOperator).forEach(file -> methods.addAll(unlessHeld(file)));
-        if (!stop.identitiesOnly()) {
+        if (!hop.identitiesOnly()) {
             held.stream().filter(key -> !first.contains(key)).forEach(key -> methods.addAll(of(key)));
         }
         files.stream().filter(file -> !isNamedByOperator(file)).forEach(file -> methods.addAll(unlessHeld(file)));
@@ -137,7 +137,7 @@ final class LoginKeys {
     }
 
     private boolean isNamedByOperator(KeyFile file) {
-        return stop.settings().identities().contains(file.path());
+        return hop.settings().identities().contains(file.path());
     }
 
     private boolean isHeld(KeyFile file) {
@@ -154,7 +154,7 @@ final class LoginKeys {
             return List.of();
         }
         if (file.state() == KeyFile.State.BROKEN) {
-            tried.add(file.path() + ", " + file.trouble());
+            tried.add(file.path() + ", " + file.problem());
             return List.of();
         }
         return of(file);
@@ -193,7 +193,7 @@ final class LoginKeys {
 
     /** Records the key as tried, or as forbidden. */
     private boolean isAllowed(byte[] blob, String description) {
-        boolean allowed = stop.options().allowsKey("pubkeyacceptedalgorithms", KeyBlobs.type(blob));
+        boolean allowed = hop.options().allowsKey("pubkeyacceptedalgorithms", KeyBlobs.type(blob));
         tried.add(allowed ? description : description + ", which PubkeyAcceptedAlgorithms does not allow");
         return allowed;
     }

@@ -35,12 +35,12 @@ record PresentedKey(PublicKey presented) {
     }
 
     /** Why this is not a valid certificate of the server at {@code now}; empty if it is one. */
-    Optional<String> fault(SshHop stop, Instant now) {
+    Optional<String> fault(SshHop hop, Instant now) {
         if (!(presented instanceof Certificate<?> certificate) || certificate.getType() != HOST_CERTIFICATE) {
             return Optional.of("is not a host certificate");
         }
         String name =
-                stop.options().enabled("hostkeyalias").orElseGet(stop::address).toLowerCase(Locale.ROOT);
+                hop.options().enabled("hostkeyalias").orElseGet(hop::address).toLowerCase(Locale.ROOT);
         List<String> principals = certificate.getValidPrincipals();
         if (!principals.isEmpty() && !principals.contains(name)) {
             String listed = String.join(", ", principals).replaceAll("[^ -~]", "?");
@@ -56,7 +56,7 @@ record PresentedKey(PublicKey presented) {
         if (!certificate.getCritOptions().isEmpty()) {
             return Optional.of("has critical options");
         }
-        return signatureFault(certificate, name, stop.options());
+        return signatureFault(certificate, name, hop.options());
     }
 
     private static Optional<String> signatureFault(Certificate<?> certificate, String name, SshOptions options) {

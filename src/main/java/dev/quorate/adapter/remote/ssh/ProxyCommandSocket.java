@@ -28,20 +28,20 @@ final class ProxyCommandSocket extends Socket {
     }
 
     /** @throws OperatorException if the command cannot be used */
-    static ProxyCommandSocket start(SshHop stop, String command) {
-        if (stop.options().is("proxyusefdpass", "yes")) {
+    static ProxyCommandSocket start(SshHop hop, String command) {
+        if (hop.options().is("proxyusefdpass", "yes")) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
-                    "the route to %s has ProxyUseFdpass, which is not supported".formatted(stop),
+                    "the route to %s has ProxyUseFdpass, which is not supported".formatted(hop),
                     "in ~/.ssh/config, use a ProxyCommand that relays its standard input and output");
         }
-        stop.tokens().requirePlain("ProxyCommand");
-        Map<String, String> environment = stop.tokens().environment();
+        hop.tokens().requirePlain("ProxyCommand");
+        Map<String, String> environment = hop.tokens().environment();
         String shell = Optional.ofNullable(environment.get("SHELL"))
                 .filter(name -> !name.isEmpty())
                 .orElse("/bin/sh");
         List<String> words =
-                List.of("/bin/sh", "-c", IGNORE_INTERRUPT, shell, stop.tokens().line(command));
+                List.of("/bin/sh", "-c", IGNORE_INTERRUPT, shell, hop.tokens().line(command));
         try {
             Pipe answers = Pipe.open();
             var socket = new ProxyCommandSocket(HelperProgram.start(words, environment), answers);
@@ -49,7 +49,7 @@ final class ProxyCommandSocket extends Socket {
             return socket;
         } catch (IOException e) {
             throw OperatorException.of(
-                    ExitCode.BAD_CONNECTION, "cannot start the ProxyCommand of %s: %s".formatted(stop, e.getMessage()));
+                    ExitCode.BAD_CONNECTION, "cannot start the ProxyCommand of %s: %s".formatted(hop, e.getMessage()));
         }
     }
 

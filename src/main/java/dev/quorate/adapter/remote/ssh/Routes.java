@@ -20,12 +20,12 @@ final class Routes {
 
     /** The servers to connect to, each through the one before; the host is the last. */
     List<SshHop> to(SshSettings settings) throws InterruptedException {
-        List<SshHop> stops = new ArrayList<>();
-        append(settings, false, stops, 0);
-        return stops;
+        List<SshHop> hops = new ArrayList<>();
+        append(settings, false, hops, 0);
+        return hops;
     }
 
-    private void append(SshSettings settings, boolean jumpHost, List<SshHop> stops, int depth)
+    private void append(SshSettings settings, boolean jumpHost, List<SshHop> hops, int depth)
             throws InterruptedException {
         if (depth > MAX_JUMPS) {
             throw OperatorException.of(
@@ -37,9 +37,9 @@ final class Routes {
         Optional<String> jumps = tokens.options().enabled("proxyjump");
         if (jumps.isPresent()) {
             boolean given = settings.jump().isPresent();
-            append(lastJump(settings, tokens.line(jumps.get())), true, stops, given ? depth : depth + 1);
+            append(lastJump(settings, tokens.line(jumps.get())), true, hops, given ? depth : depth + 1);
         }
-        stops.add(new SshHop(settings, tokens, jumpHost));
+        hops.add(new SshHop(settings, tokens, jumpHost));
     }
 
     /** Only the first of several jump hosts takes its route from the configuration: the others follow the one before. */

@@ -40,16 +40,16 @@ record Runner(Transport connection) {
         try {
             return process.run(elevation.line(command), elevation.input(input), command.limit());
         } catch (InterruptedException e) {
-            finish(process, elevation);
+            kill(process, elevation);
             throw e;
         } catch (TimeoutException e) {
-            finish(process, elevation);
+            kill(process, elevation);
             throw OperatorException.of(
                     ExitCode.ERROR,
                     "'%s' did not finish within %d s on %s and was stopped"
                             .formatted(command, command.limit().toSeconds(), connection.host()));
         } catch (OutputLimitException e) {
-            finish(process, elevation);
+            kill(process, elevation);
             throw new OperatorException(tooMuch(command), e);
         } catch (IOException e) {
             Interruptions.rethrow(e);
@@ -86,7 +86,7 @@ record Runner(Transport connection) {
      * Ends the whole process group with another command, which runs as the same user: sshd may not signal processes of root.
      * It runs on its own thread, so that a second Ctrl-C does not prevent it.
      */
-    private void finish(HostProcess process, Elevation elevation) throws InterruptedException {
+    private void kill(HostProcess process, Elevation elevation) throws InterruptedException {
         process.group().ifPresent(group -> {
             Thread ending = Daemons.start("ssh kill", () -> end(group, elevation));
             try {

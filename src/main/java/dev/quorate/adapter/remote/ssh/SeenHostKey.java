@@ -10,20 +10,20 @@ import java.util.Optional;
 /** The key a host presented, and what was known about it at that time. */
 public final class SeenHostKey {
 
-    private final SshHop stop;
+    private final SshHop hop;
     private final HostKey key;
     private final Standing standing;
     private final Optional<Failure> refusal;
     private final Optional<String> certificateFault;
 
     /** @param refusal empty if the key is known */
-    SeenHostKey(SshHop stop, HostKey key, Standing standing, Optional<Failure> refusal) {
-        this(stop, key, standing, refusal, Optional.empty());
+    SeenHostKey(SshHop hop, HostKey key, Standing standing, Optional<Failure> refusal) {
+        this(hop, key, standing, refusal, Optional.empty());
     }
 
     private SeenHostKey(
-            SshHop stop, HostKey key, Standing standing, Optional<Failure> refusal, Optional<String> certificateFault) {
-        this.stop = stop;
+            SshHop hop, HostKey key, Standing standing, Optional<Failure> refusal, Optional<String> certificateFault) {
+        this.hop = hop;
         this.key = key;
         this.standing = standing;
         this.refusal = refusal;
@@ -39,17 +39,17 @@ public final class SeenHostKey {
     }
 
     SeenHostKey withCertificateFault(String fault) {
-        return new SeenHostKey(stop, key, standing, refusal, Optional.of("its certificate " + fault));
+        return new SeenHostKey(hop, key, standing, refusal, Optional.of("its certificate " + fault));
     }
 
     /** The operator's name for the host. */
     public String host() {
-        return stop.name();
+        return hop.name();
     }
 
     /** {@code host} or {@code [host]:port}. */
     public String place() {
-        return stop.place();
+        return hop.place();
     }
 
     public HostKey key() {
@@ -86,17 +86,17 @@ public final class SeenHostKey {
      * @throws OperatorException if the configuration allows none
      */
     public Path file() {
-        return stop.knownHosts().stream()
+        return hop.knownHosts().stream()
                 .findFirst()
                 .orElseThrow(() -> OperatorException.of(
                         ExitCode.INVALID_INPUT,
-                        "cannot save the host key of %s: UserKnownHostsFile does not specify a file".formatted(stop),
+                        "cannot save the host key of %s: UserKnownHostsFile does not specify a file".formatted(hop),
                         "specify a file in ~/.ssh/config, or with ssh.known-hosts in the cluster file"));
     }
 
     /** Adds the key to the known hosts. */
     public void remember() {
-        new KnownHosts(List.of(file())).add(stop.knownAs(), key);
+        new KnownHosts(List.of(file())).add(hop.knownAs(), key);
     }
 
     /** The keys in {@code keys} that nobody has accepted yet. */

@@ -46,10 +46,10 @@ final class SshConnector {
         }
         Connection connection = new Connection(settings.name());
         try {
-            for (SshHop stop : route) {
-                SSHClient client = reach(stop, connection);
-                connection.add(stop, client);
-                logIn(client, stop);
+            for (SshHop hop : route) {
+                SSHClient client = reach(hop, connection);
+                connection.add(hop, client);
+                logIn(client, hop);
             }
             return connection;
         } catch (FailureException | InterruptedException e) {
@@ -59,41 +59,41 @@ final class SshConnector {
     }
 
     /**
-     * Empty unless it is certain that {@code stop} is this machine. A login that works without a question is preferred to a local
+     * Empty unless it is certain that {@code hop} is this machine. A login that works without a question is preferred to a local
      * shell, so that commands keep the environment that sshd gives them.
      */
-    private Optional<Transport> toThisMachine(SshHop stop) throws InterruptedException {
-        Connection connection = new Connection(stop.name());
+    private Optional<Transport> toThisMachine(SshHop hop) throws InterruptedException {
+        Connection connection = new Connection(hop.name());
         Contact contact;
         try {
-            contact = contact(stop, connection, stop.acceptNew());
+            contact = contact(hop, connection, hop.acceptNew());
         } catch (OperatorException e) {
             if (!ConnectFailure.isRefusal(e)) {
                 throw e;
             }
-            if (machine.isNamedBy(stop)) {
-                return Optional.of(new LocalShell(stop));
+            if (machine.isNamedBy(hop)) {
+                return Optional.of(new LocalShell(hop));
             }
             throw ConnectFailure.ofLoopback(e);
         }
-        contact.client().ifPresent(client -> connection.add(stop, client));
+        contact.client().ifPresent(client -> connection.add(hop, client));
         boolean own = machine.hasHostKey(contact.key().key());
         boolean loggedIn = false;
         try {
             loggedIn = own
                     && contact.client().isPresent()
-                    && logsInUnattended(contact.client().get(), stop);
+                    && logsInUnattended(contact.client().get(), hop);
         } finally {
             if (!loggedIn) {
                 connection.close();
             }
         }
-        return own ? Optional.of(loggedIn ? connection : new LocalShell(stop)) : Optional.empty();
+        return own ? Optional.of(loggedIn ? connection : new LocalShell(hop)) : Optional.empty();
     }
 
-    private boolean logsInUnattended(SSHClient client, SshHop stop) throws InterruptedException {
+    private boolean logsInUnattended(SSHClient client, SshHop hop) throws InterruptedException {
         try {
-            new Authentication(new Secrets(SshQuestions.nobody())).logIn(client, stop);
+            new Authentication(new Secrets(SshQuestions.nobody())).logIn(client, hop);
             clients.keepAlive(client);
             return true;
         } catch (IOException e) {
@@ -135,87 +135,87 @@ final class SshConnector {
     }
 
     private <T> T before(SshSettings settings, Arrival<T> arrival) throws InterruptedException {
-        List<SshHop> stops = routes.to(settings);
+        List<SshHop> hops = routes.to(settings);
         try (Connection connection = new Connection(settings.name())) {
-            for (SshHop stop : stops.subList(0, stops.size() - 1)) {
-                SSHClient client = reach(stop, connection);
-                connection.add(stop, client);
-                logIn(client, stop);
+            for (SshHop hop : hops.subList(0, hops.size() - 1)) {
+                SSHClient client = reach(hop, connection);
+                connection.add(hop, client);
+                logIn(client, hop);
             }
-            return arrival.at(stops.getLast(), connection);
+            return arrival.at(hops.getLast(), connection);
         }
     }
 
     /** @param client empty if the key was refused */
     private record Contact(Optional<SSHClient> client, PresentedKey key) {}
 
-    private SSHClient reach(SshHop stop, Connection before) throws InterruptedException {
-        Contact first = contact(stop, before, stop.acceptNew());
+    private SSHClient reach(SshHop hop, Connection before) throws InterruptedException {
+        Contact first = contact(hop, before, hop.acceptNew());
         if (first.client().isPresent()) {
             return first.client().get();
         }
-        admit(stop, new TrustedKeys(stop).check(first.key()));
-        Contact second = contact(stop, before, false);
+        admit(hop, new TrustedKeys(hop).check(first.key()));
+        Contact second = contact(hop, before, false);
         if (second.client().isEmpty()) {
-            new TrustedKeys(stop).check(second.key()).requireKnown();
+            new TrustedKeys(hop).check(second.key()).requireKnown();
         }
         return second.client()
                 .orElseThrow(() -> ConnectFailure.of(
-                        stop, new IOException("two checks of the host key gave different results"), limits.connect()));
+                        hop, new IOException("two checks of the host key gave different results"), limits.connect()));
     }
 
     /** A certificate that is not accepted may be for a key of another type than the known one, which the server has too. */
-    private Contact contact(SshHop stop, Connection before, boolean acceptNew) throws InterruptedException {
-        TrustedKeys trusted = new TrustedKeys(stop);
-        Contact contact = contact(stop, before, new HostKeyCheck(trusted, trusted.algorithms(true), acceptNew));
+    private Contact contact(SshHop hop, Connection before, boolean acceptNew) throws InterruptedException {
+        TrustedKeys trusted = new TrustedKeys(hop);
+        Contact contact = contact(hop, before, new HostKeyCheck(trusted, trusted.algorithms(true), acceptNew));
         if (contact.client().isEmpty()
                 && contact.key().authority().isPresent()
                 && trusted.check(contact.key()).standing() == SeenHostKey.Standing.CHANGED) {
-            Contact bare = contact(stop, before, new HostKeyCheck(trusted, trusted.algorithms(false), false));
+            Contact bare = contact(hop, before, new HostKeyCheck(trusted, trusted.algorithms(false), false));
             return bare.client().isPresent() ? bare : contact;
         }
         return contact;
     }
 
-    private Contact contact(SshHop stop, Connection before, HostKeyCheck check) throws InterruptedException {
-        Optional<SSHClient> client = new SshHandshake(clients, stop, limits).open(check, before);
+    private Contact contact(SshHop hop, Connection before, HostKeyCheck check) throws InterruptedException {
+        Optional<SSHClient> client = new SshHandshake(clients, hop, limits).open(check, before);
         return new Contact(client, check.seen().orElseThrow());
     }
 
-    private void admit(SshHop stop, SeenHostKey seen) throws InterruptedException {
-        if (seen.standing() == SeenHostKey.Standing.UNKNOWN && (stop.acceptNew() || operatorTrusts(stop, seen))) {
+    private void admit(SshHop hop, SeenHostKey seen) throws InterruptedException {
+        if (seen.standing() == SeenHostKey.Standing.UNKNOWN && (hop.acceptNew() || operatorTrusts(hop, seen))) {
             seen.remember();
         } else {
             seen.requireKnown();
         }
     }
 
-    private boolean operatorTrusts(SshHop stop, SeenHostKey seen) throws InterruptedException {
-        return !stop.strict() && secrets.person() && secrets.agrees(HostKeyMessages.question(stop, seen));
+    private boolean operatorTrusts(SshHop hop, SeenHostKey seen) throws InterruptedException {
+        return !hop.strict() && secrets.person() && secrets.agrees(HostKeyMessages.question(hop, seen));
     }
 
-    private void logIn(SSHClient client, SshHop stop) throws InterruptedException {
+    private void logIn(SSHClient client, SshHop hop) throws InterruptedException {
         try {
-            authentication.logIn(client, stop);
+            authentication.logIn(client, hop);
             clients.keepAlive(client);
         } catch (IOException e) {
-            throw failure(stop, e);
+            throw failure(hop, e);
         } catch (IllegalStateException e) { // sshj throws this if the server has gone
-            throw failure(stop, new IOException("the server closed the connection", e));
+            throw failure(hop, new IOException("the server closed the connection", e));
         }
     }
 
-    private OperatorException failure(SshHop stop, IOException e) throws InterruptedException {
+    private OperatorException failure(SshHop hop, IOException e) throws InterruptedException {
         Interruptions.rethrow(e);
         if (String.valueOf(e.getMessage()).contains("Too many authentication failures")) {
             return new OperatorException(
                     new Failure(
-                            stop + " closed the login after too many rejected keys",
+                            hop + " closed the login after too many rejected keys",
                             "correct the path of the private key",
                             ExitCode.BAD_CONNECTION),
                     e);
         }
-        return ConnectFailure.of(stop, e, limits.connect());
+        return ConnectFailure.of(hop, e, limits.connect());
     }
 
     /** Asks a server whether it accepts a key, without signing (RFC 4252, 7): this needs no private key and does not log in. */

@@ -15,14 +15,14 @@ import org.jspecify.annotations.Nullable;
 final class SshHandshake {
 
     private final Clients clients;
-    private final SshHop stop;
+    private final SshHop hop;
     private final SshLimits limits;
     private @Nullable ProxyCommandSocket proxy;
 
-    SshHandshake(Clients clients, SshHop stop, SshLimits defaults) {
+    SshHandshake(Clients clients, SshHop hop, SshLimits defaults) {
         this.clients = clients;
-        this.stop = stop;
-        limits = new SshLimits(stop.timeout(defaults.connect()), defaults.keepAlive());
+        this.hop = hop;
+        limits = new SshLimits(hop.timeout(defaults.connect()), defaults.keepAlive());
     }
 
     /**
@@ -47,23 +47,23 @@ final class SshHandshake {
                 return Optional.empty();
             }
             throw proxy == null
-                    ? ConnectFailure.of(stop, e, limits.connect())
-                    : ConnectFailure.ofProxy(stop, e, proxy.errors());
+                    ? ConnectFailure.of(hop, e, limits.connect())
+                    : ConnectFailure.ofProxy(hop, e, proxy.errors());
         }
     }
 
     private void join(SSHClient client, Connection before) throws IOException {
         SSHClient previous = before.last();
         if (previous != null) {
-            client.connectVia(previous.newDirectConnection(stop.address(), stop.port()));
+            client.connectVia(previous.newDirectConnection(hop.address(), hop.port()));
             return;
         }
-        Optional<String> command = stop.options().enabled("proxycommand");
+        Optional<String> command = hop.options().enabled("proxycommand");
         if (command.isPresent()) {
-            proxy = ProxyCommandSocket.start(stop, command.get());
-            Clients.connect(client, stop, proxy);
+            proxy = ProxyCommandSocket.start(hop, command.get());
+            Clients.connect(client, hop, proxy);
         } else {
-            Clients.connect(client, stop, DirectSocket.connect(stop, limits.connect()));
+            Clients.connect(client, hop, DirectSocket.connect(hop, limits.connect()));
         }
     }
 

@@ -97,19 +97,19 @@ record SshHop(SshSettings settings, SshTokens tokens, boolean jumpHost) {
     }
 
     /** Settings that let ssh accept a host key that no file has. The keys are checked all the same. */
-    List<String> unheeded() {
-        List<String> unheeded = new ArrayList<>();
+    List<String> ignoredSettings() {
+        List<String> ignoredSettings = new ArrayList<>();
         if (options().is("stricthostkeychecking", "no")) {
-            unheeded.add("StrictHostKeyChecking no");
+            ignoredSettings.add("StrictHostKeyChecking no");
         }
         if (hasNoKnownHosts() && !strict()) {
-            unheeded.add(
+            ignoredSettings.add(
                     "UserKnownHostsFile " + options().all("userknownhostsfile").getFirst());
         }
         Stream.of("NoHostAuthenticationForLocalhost", "VerifyHostKeyDNS", "GSSAPIKeyExchange")
                 .filter(name -> options().is(name.toLowerCase(Locale.ROOT), "yes"))
-                .forEach(name -> unheeded.add(name + " yes"));
-        return unheeded;
+                .forEach(name -> ignoredSettings.add(name + " yes"));
+        return ignoredSettings;
     }
 
     /** How long to wait for an answer: {@code standard}, or ConnectTimeout if that is longer. */

@@ -61,16 +61,16 @@ public final class SudoPasswords {
         return List.copyOf(given.get());
     }
 
-    /** @throws OperatorException with the earlier refusal, if sudo of {@code stop} refused before */
-    void requireUntried(SshHop stop) {
-        OperatorException refusal = refusals.get().get(stop.toString());
+    /** @throws OperatorException with the earlier refusal, if sudo of {@code hop} refused before */
+    void requireUntried(SshHop hop) {
+        OperatorException refusal = refusals.get().get(hop.toString());
         if (refusal != null) {
             throw new OperatorException(refusal.failure());
         }
     }
 
-    OperatorException refused(SshHop stop, OperatorException refusal) {
-        refusals.get().put(stop.toString(), refusal);
+    OperatorException refused(SshHop hop, OperatorException refusal) {
+        refusals.get().put(hop.toString(), refusal);
         return refusal;
     }
 }

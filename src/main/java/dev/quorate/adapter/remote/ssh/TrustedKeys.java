@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * Decides whether a server is the one that was meant, from all that the configuration names: files and commands of known
  * hosts, certificate authorities and revoked keys. As in ssh, a certificate that is not accepted counts as its bare key.
  */
-record TrustedKeys(SshHop stop) {
+record TrustedKeys(SshHop hop) {
 
     private static final List<Path> SYSTEM_FILES =
             List.of(Path.of("/etc/ssh/ssh_known_hosts"), Path.of("/etc/ssh/ssh_known_hosts2"));
@@ -43,7 +43,7 @@ record TrustedKeys(SshHop stop) {
     }
 
     private List<String> allowed(Stream<String> types) {
-        return types.filter(type -> stop.options().allowsKey("hostkeyalgorithms", type))
+        return types.filter(type -> hop.options().allowsKey("hostkeyalgorithms", type))
                 .toList();
     }
 
@@ -52,13 +52,13 @@ record TrustedKeys(SshHop stop) {
      * address of a host with an alias: keys that were trusted under the address stay trusted until the alias has its own.
      */
     private List<String> names() {
-        return Stream.of(stop.knownAs(), hasAlias() ? stop.place() : stop.address())
+        return Stream.of(hop.knownAs(), hasAlias() ? hop.place() : hop.address())
                 .distinct()
                 .toList();
     }
 
     private boolean hasAlias() {
-        return stop.options().enabled("hostkeyalias").isPresent();
+        return hop.options().enabled("hostkeyalias").isPresent();
     }
 
     /** @throws OperatorException if the key is of a kind that the configuration forbids, or a source cannot be read */
@@ -70,11 +70,11 @@ record TrustedKeys(SshHop stop) {
         }
         Optional<Failure> revoked = revocation(presented, sources);
         if (revoked.isPresent()) {
-            return new SeenHostKey(stop, presented.key(), Standing.REVOKED, revoked);
+            return new SeenHostKey(hop, presented.key(), Standing.REVOKED, revoked);
         }
         Optional<String> fault = certificateFault(presented, sources);
         if (presented.authority().isPresent() && fault.isEmpty()) {
-            return new SeenHostKey(stop, presented.key(), Standing.KNOWN, Optional.empty());
+            return new SeenHostKey(hop, presented.key(), Standing.KNOWN, Optional.empty());
         }
         SeenHostKey seen = bare(presented.key(), sources);
         return fault.map(seen::withCertificateFault).orElse(seen);
@@ -82,25 +82,25 @@ record TrustedKeys(SshHop stop) {
 
     private void requireAllowed(PresentedKey presented) {
         String type = presented.whole().type();
-        if (!stop.options().allowsKey("hostkeyalgorithms", type)) {
-            throw new OperatorException(HostKeyMessages.forbidden(stop, "type " + type, "HostKeyAlgorithms"));
+        if (!hop.options().allowsKey("hostkeyalgorithms", type)) {
+            throw new OperatorException(HostKeyMessages.forbidden(hop, "type " + type, "HostKeyAlgorithms"));
         }
-        int min = stop.options()
+        int min = hop.options()
                 .value("requiredrsasize")
                 .filter(word -> word.matches("\\d{1,5}"))
                 .map(Integer::parseInt)
                 .orElse(0);
         int bits = presented.rsaBits().orElse(min);
         if (bits < min) {
-            throw new OperatorException(HostKeyMessages.forbidden(stop, bits + " bits", "RequiredRSASize"));
+            throw new OperatorException(HostKeyMessages.forbidden(hop, bits + " bits", "RequiredRSASize"));
         }
     }
 
     private Optional<Failure> revocation(PresentedKey presented, Map<String, KnownHosts> sources)
             throws InterruptedException {
-        for (Path file : stop.files("revokedhostkeys")) {
-            if (RevokedHostKeys.include(file, presented, stop.tokens().environment())) {
-                return Optional.of(HostKeyMessages.revoked(stop, presented.key(), "RevokedHostKeys " + file));
+        for (Path file : hop.files("revokedhostkeys")) {
+            if (RevokedHostKeys.include(file, presented, hop.tokens().environment())) {
+                return Optional.of(HostKeyMessages.revoked(hop, presented.key(), "RevokedHostKeys " + file));
             }
         }
         List<HostKey> keys = Stream.concat(Stream.of(presented.key()), presented.authority().stream())
@@ -109,7 +109,7 @@ record TrustedKeys(SshHop stop) {
             for (HostKey key : keys) {
                 if (source.getValue().judge(source.getKey(), key) instanceof KnownHosts.Match.Revoked line) {
                     String where = "line %d of %s".formatted(line.line(), line.file());
-                    return Optional.of(HostKeyMessages.revoked(stop, key, where));
+                    return Optional.of(HostKeyMessages.revoked(hop, key, where));
                 }
             }
         }
@@ -124,7 +124,7 @@ record TrustedKeys(SshHop stop) {
                     .anyMatch(source ->
                             source.getValue().authorities(source.getKey()).contains(authority));
             return trusted
-                    ? presented.fault(stop, Clock.systemUTC().instant())
+                    ? presented.fault(hop, Clock.systemUTC().instant())
                     : Optional.of("is signed by %s, which is not a @cert-authority for this host".formatted(authority));
         });
     }
@@ -134,20 +134,20 @@ record TrustedKeys(SshHop stop) {
             String name = source.getKey();
             KnownHosts.Match match = source.getValue().judge(name, key);
             if (match instanceof KnownHosts.Match.Known) {
-                return ofAddress(key).orElse(new SeenHostKey(stop, key, Standing.KNOWN, Optional.empty()));
+                return ofAddress(key).orElse(new SeenHostKey(hop, key, Standing.KNOWN, Optional.empty()));
             }
             // Another port of the same host may be another server.
-            if (match instanceof KnownHosts.Match.Changed line && name.equals(stop.knownAs())) {
+            if (match instanceof KnownHosts.Match.Changed line && name.equals(hop.knownAs())) {
                 return changed(key, name, line);
             }
         }
-        Failure unknown = HostKeyMessages.unknown(stop, key);
-        return ofAddress(key).orElse(new SeenHostKey(stop, key, Standing.UNKNOWN, Optional.of(unknown)));
+        Failure unknown = HostKeyMessages.unknown(hop, key);
+        return ofAddress(key).orElse(new SeenHostKey(hop, key, Standing.UNKNOWN, Optional.of(unknown)));
     }
 
     /** With CheckHostIP, another key for the host's address is a contradiction too. */
     private Optional<SeenHostKey> ofAddress(HostKey key) throws InterruptedException {
-        SshOptions options = stop.options();
+        SshOptions options = hop.options();
         boolean direct = options.enabled("proxyjump")
                 .or(() -> options.enabled("proxycommand"))
                 .isEmpty();
@@ -155,10 +155,10 @@ record TrustedKeys(SshHop stop) {
             return Optional.empty();
         }
         try {
-            InetAddress address = DirectSocket.addresses(stop).getFirst();
-            String name = stop.place(InetAddresses.toAddrString(address));
+            InetAddress address = DirectSocket.addresses(hop).getFirst();
+            String name = hop.place(InetAddresses.toAddrString(address));
             return !address.isLoopbackAddress()
-                            && !name.equals(stop.place())
+                            && !name.equals(hop.place())
                             && known(name, "ADDRESS", Optional.of(key)).judge(name, key)
                                     instanceof KnownHosts.Match.Changed line
                     ? Optional.of(changed(key, name, line))
@@ -169,18 +169,17 @@ record TrustedKeys(SshHop stop) {
     }
 
     private SeenHostKey changed(HostKey key, String name, KnownHosts.Match.Changed line) {
-        return new SeenHostKey(
-                stop, key, Standing.CHANGED, Optional.of(HostKeyMessages.changed(stop, key, name, line)));
+        return new SeenHostKey(hop, key, Standing.CHANGED, Optional.of(HostKeyMessages.changed(hop, key, name, line)));
     }
 
     /** A file that the operator named is the only source. */
     private KnownHosts known(String name, String reason, Optional<HostKey> key) throws InterruptedException {
-        List<Path> files = new ArrayList<>(stop.knownHosts());
-        if (stop.settings().knownHosts().isPresent()) {
+        List<Path> files = new ArrayList<>(hop.knownHosts());
+        if (hop.settings().knownHosts().isPresent()) {
             return new KnownHosts(files);
         }
-        boolean usual = stop.options().all("globalknownhostsfile").isEmpty();
-        files.addAll(usual ? SYSTEM_FILES : stop.files("globalknownhostsfile"));
-        return new KnownHosts(files, KnownHostsCommand.lines(stop, name, reason, key));
+        boolean usual = hop.options().all("globalknownhostsfile").isEmpty();
+        files.addAll(usual ? SYSTEM_FILES : hop.files("globalknownhostsfile"));
+        return new KnownHosts(files, KnownHostsCommand.lines(hop, name, reason, key));
     }
 }

@@ -37,14 +37,14 @@ import java.util.function.Supplier;
 /** The SSH tunnels to members whose containers publish no client port. See {@link ContainerSpec#endpointOf}. */
 public final class ContainerTunnels implements Tunnels, AutoCloseable {
 
-    private final Supplier<StateDirectory> home;
+    private final Supplier<StateDirectory> stateDirectory;
     private final Supplier<SshHosts> hosts;
     private final Map<Target, ContainerTunnel> open = new HashMap<>();
 
     private record Target(SshSettings host, ContainerName container, URI listening) {}
 
-    public ContainerTunnels(Supplier<StateDirectory> home, Supplier<SshHosts> hosts) {
-        this.home = home;
+    public ContainerTunnels(Supplier<StateDirectory> stateDirectory, Supplier<SshHosts> hosts) {
+        this.stateDirectory = stateDirectory;
         this.hosts = hosts;
     }
 
@@ -53,10 +53,11 @@ public final class ContainerTunnels implements Tunnels, AutoCloseable {
         if (!endpoint.text().contains(ContainerSpec.TUNNEL_DOMAIN)) {
             return Optional.empty();
         }
-        ClusterFiles files = new ClusterFiles(home.get().clusters());
+        ClusterFiles files = new ClusterFiles(stateDirectory.get().clusters());
         return files.names().stream()
                 .filter(name -> endpoint.host().endsWith("." + name + ContainerSpec.TUNNEL_DOMAIN))
-                .map(name -> ClusterFile.load(new ClusterDirectory(home.get().cluster(name)).file()))
+                .map(name -> ClusterFile.load(
+                        new ClusterDirectory(stateDirectory.get().cluster(name)).file()))
                 .flatMap(cluster -> cluster.members().stream()
                         .filter(member ->
                                 new MemberUrls(cluster).advertiseClients(member).equals(endpoint.text()))

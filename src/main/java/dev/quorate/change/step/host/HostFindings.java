@@ -102,14 +102,14 @@ final class HostFindings {
             return;
         }
         List<String> differences = new ArrayList<>();
-        List<String> mending = new ArrayList<>(List.of("usermod"));
+        List<String> repairs = new ArrayList<>(List.of("usermod"));
         account.home().filter(home -> !home.equals(Path.of(present[0]))).ifPresent(home -> {
             differences.add("the home directory " + present[0] + " instead of " + home);
-            mending.add("--home " + home);
+            repairs.add("--home " + home);
         });
         if (logsIn(present[1]) != logsIn(account.shell().toString())) {
             differences.add("the shell " + present[1] + " instead of " + account.shell());
-            mending.add("--shell " + account.shell());
+            repairs.add("--shell " + account.shell());
         }
         if (!differences.isEmpty()) {
             differs = true;
@@ -117,7 +117,7 @@ final class HostFindings {
                     .formatted(
                             account.user(),
                             String.join(" and ", differences),
-                            String.join(" ", mending),
+                            String.join(" ", repairs),
                             account.user()));
         }
     }

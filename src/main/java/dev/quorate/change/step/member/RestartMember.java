@@ -220,12 +220,12 @@ public final class RestartMember extends InformedStep<StepState> implements Retu
     private void await(EtcdClient client, ClusterState before) throws InterruptedException {
         RollingGate gate = new RollingGate(before, node.nameIn(before));
         DatabaseWait wait = DatabaseWait.toLoad(List.of(node), cluster.polling());
-        boolean well = wait.until(() -> {
+        boolean healthy = wait.until(() -> {
             requireAlive();
             return ClusterProbe.probe(client, RunningCluster.PROBE_TIMEOUT) instanceof ClusterState now
                     && gate.isOpen(now);
         });
-        if (!well) {
+        if (!healthy) {
             throw OperatorException.of(
                     ExitCode.BAD_CONNECTION,
                     ("the member was restarted, but did not rejoin the cluster within %d s. The other members"

@@ -45,7 +45,7 @@ import java.util.function.UnaryOperator;
  * @param rehearsal returns warnings about members that could not be repaired
  */
 public record AdoptCommands(
-        StateDirectory home,
+        StateDirectory stateDirectory,
         Connections connections,
         ClusterHosts hosts,
         BiConsumer<String, UnaryOperator<EtcdSettings>> saving,
@@ -94,7 +94,7 @@ public record AdoptCommands(
     private void adopt(Invocation invocation) throws IOException, InterruptedException {
         String name = invocation.get(ClusterExchangeCommands.NEW_NAME);
         requireHostsToCopyFrom(invocation);
-        NewCluster newCluster = new NewCluster(new ClusterFiles(home.clusters()), RandomToken::next);
+        NewCluster newCluster = new NewCluster(new ClusterFiles(stateDirectory.clusters()), RandomToken::next);
         newCluster.requireFree(invocation, name);
         Adoption adoption = new ClusterAdopter(connections, hosts).adopt(invocation);
         adoption.remarks().forEach(invocation::note);
@@ -109,9 +109,9 @@ public record AdoptCommands(
 
     /** A host that has not answered would only be waited for again. */
     private List<String> rehearse(Adoption adoption) {
-        Path file = new ClusterDirectory(home.cluster(adoption.spec().name())).file();
+        Path file = new ClusterDirectory(stateDirectory.cluster(adoption.spec().name())).file();
         return adoption.complete() && Files.exists(file)
-                ? rehearsal.apply(KnownCluster.of(ClusterFile.read(file), home))
+                ? rehearsal.apply(KnownCluster.of(ClusterFile.read(file), stateDirectory))
                 : List.of();
     }
 
@@ -133,7 +133,7 @@ public record AdoptCommands(
     /** Records that the cluster exists, so that it is not created again. */
     private void remember(Adoption adoption) throws IOException {
         ClusterSpec spec = adoption.spec();
-        ClusterDirectory kept = new ClusterDirectory(home.cluster(spec.name()));
+        ClusterDirectory kept = new ClusterDirectory(stateDirectory.cluster(spec.name()));
         JoinedMembers.keep(kept, spec);
         RevisionRecord.write(kept, 0);
         ClusterFile.write(kept.adopted(), spec.name() + "\n", true);
@@ -143,7 +143,7 @@ public record AdoptCommands(
             Files.deleteIfExists(kept.adoptionVerified());
         }
         if (Files.exists(kept.file())) {
-            KnownCluster.of(ClusterFile.read(kept.file()), home).recordApplied();
+            KnownCluster.of(ClusterFile.read(kept.file()), stateDirectory).recordApplied();
         }
     }
 
@@ -168,7 +168,7 @@ public record AdoptCommands(
         if (spec.tls().clients() != TlsMode.MUTUAL || !(invocation.get(COPY) || needsCopy(spec))) {
             return ClientSettings.withoutFiles(spec);
         }
-        Path directory = home.cluster(spec.name());
+        Path directory = stateDirectory.cluster(spec.name());
         EtcdSettings.Tls copied = new MemberLogin(spec, directory).copy(hosts, invocation.get(ADDRESSES));
         String whose =
                 MemberOwner.of(spec).issuer() == MemberOwner.Issuer.KUBEADM ? "kubeadm's health checks" : "a member";
@@ -182,7 +182,7 @@ public record AdoptCommands(
                 && offered.apply(spec.name())
                         .tls()
                         .certificate()
-                        .map(file -> file.startsWith(home.cluster(spec.name())))
+                        .map(file -> file.startsWith(stateDirectory.cluster(spec.name())))
                         .orElse(true);
     }
 

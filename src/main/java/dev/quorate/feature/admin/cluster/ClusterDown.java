@@ -78,10 +78,10 @@ record ClusterDown(
     /** They would be taken for those of the next cluster with this name. */
     private static Stage deleteRecords(OperationContext cluster) {
         List<Path> records = Stream.of(
-                        cluster.home().schedule(),
-                        cluster.home().backupServices(),
-                        cluster.home().recovery(),
-                        cluster.home().identity())
+                        cluster.clusterDirectory().schedule(),
+                        cluster.clusterDirectory().backupServices(),
+                        cluster.clusterDirectory().recovery(),
+                        cluster.clusterDirectory().identity())
                 .filter(Files::exists)
                 .toList();
         return Stage.oneByOne(

@@ -50,15 +50,19 @@ public final class ClusterExchangeCommands implements CommandGroup {
     private final ClusterChoice choice;
     private final NewCluster newCluster;
     private final ClusterImport importing;
-    private final StateDirectory home;
+    private final StateDirectory stateDirectory;
     private final SavedConnection wayIn;
 
     ClusterExchangeCommands(
-            StateDirectory home, Sessions sessions, Host local, SavedConnection wayIn, Supplier<String> tokens) {
-        this.choice = new ClusterChoice(home, sessions);
+            StateDirectory stateDirectory,
+            Sessions sessions,
+            Host local,
+            SavedConnection wayIn,
+            Supplier<String> tokens) {
+        this.choice = new ClusterChoice(stateDirectory, sessions);
         this.newCluster = new NewCluster(choice.files(), tokens);
         this.importing = new ClusterImport(local);
-        this.home = home;
+        this.stateDirectory = stateDirectory;
         this.wayIn = wayIn;
     }
 
@@ -107,7 +111,7 @@ public final class ClusterExchangeCommands implements CommandGroup {
 
     private void export(Invocation invocation) throws IOException {
         ClusterSpec spec = choice.read(invocation).spec();
-        ClusterDirectory kept = new ClusterDirectory(home.cluster(spec.name()));
+        ClusterDirectory kept = new ClusterDirectory(stateDirectory.cluster(spec.name()));
         PkiStore store = PkiStore.at(kept.pki(), Clock.systemUTC());
         String text = invocation
                 .get(WHAT)

@@ -37,14 +37,17 @@ public record ClusterFeature(
 
     @Override
     public List<CommandGroup> commands() {
-        ClusterChoice choice = new ClusterChoice(shared.home(), shared.sessions());
+        ClusterChoice choice = new ClusterChoice(shared.stateDirectory(), shared.sessions());
         MemberChanges changes = shared.memberChanges(snapshots);
         ClusterCommands clusters = new ClusterCommands(changes, status);
         return List.of(
                 new ClusterFileCommands(
-                        shared.home(), shared.sessions(), new SystemResolver(NAME_SERVER_TIMEOUT), RandomToken::next),
+                        shared.stateDirectory(),
+                        shared.sessions(),
+                        new SystemResolver(NAME_SERVER_TIMEOUT),
+                        RandomToken::next),
                 new ClusterExchangeCommands(
-                        shared.home(),
+                        shared.stateDirectory(),
                         shared.sessions(),
                         shared.thisMachine(),
                         shared.clusterContexts()::connection,
@@ -63,11 +66,11 @@ public record ClusterFeature(
 
     private CommandGroup adoptCommands() {
         return new AdoptCommands(
-                shared.home(),
+                shared.stateDirectory(),
                 shared.connections(),
                 cluster -> shared.clusterHosts().open(cluster),
                 this::saveConnection,
-                new ClusterChoice(shared.home(), shared.sessions())::connectionTo,
+                new ClusterChoice(shared.stateDirectory(), shared.sessions())::connectionTo,
                 cluster -> RepairRehearsal.warnings(shared.operations(), cluster));
     }
 
@@ -78,7 +81,7 @@ public record ClusterFeature(
 
     @Override
     public Map<CompletionKind, Supplier<List<String>>> names() {
-        NamesInFiles names = new NamesInFiles(shared.home(), shared.sessions());
+        NamesInFiles names = new NamesInFiles(shared.stateDirectory(), shared.sessions());
         return Map.of(CompletionKind.CLUSTER, names::clusters, CompletionKind.HOST, names::members);
     }
 }

@@ -32,8 +32,9 @@ public final class ClusterFileCommands implements CommandGroup {
     private final NewCluster newCluster;
     private final NameResolver resolver;
 
-    ClusterFileCommands(StateDirectory home, Sessions sessions, NameResolver resolver, Supplier<String> tokens) {
-        this.choice = new ClusterChoice(home, sessions);
+    ClusterFileCommands(
+            StateDirectory stateDirectory, Sessions sessions, NameResolver resolver, Supplier<String> tokens) {
+        this.choice = new ClusterChoice(stateDirectory, sessions);
         this.newCluster = new NewCluster(choice.files(), tokens);
         this.resolver = resolver;
     }

@@ -44,7 +44,7 @@ record MemberMigration(Map<String, String> addresses) {
     List<String> open(KnownCluster cluster) {
         KnownCluster migrated = cluster;
         List<String> open = new ArrayList<>();
-        JoinedMembers joined = JoinedMembers.of(cluster.home());
+        JoinedMembers joined = JoinedMembers.of(cluster.clusterDirectory());
         for (Map.Entry<String, String> member : addresses.entrySet()) {
             String name = member.getKey();
             boolean named = cluster.member(name).address().equals(member.getValue());

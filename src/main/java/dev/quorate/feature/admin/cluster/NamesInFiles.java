@@ -14,8 +14,8 @@ public final class NamesInFiles {
     private final ClusterFiles files;
     private final Sessions sessions;
 
-    public NamesInFiles(StateDirectory home, Sessions sessions) {
-        this.files = new ClusterFiles(home.clusters());
+    public NamesInFiles(StateDirectory stateDirectory, Sessions sessions) {
+        this.files = new ClusterFiles(stateDirectory.clusters());
         this.sessions = sessions;
     }
 

@@ -27,12 +27,12 @@ import java.util.Optional;
  */
 final class HostChoice {
 
-    private final StateDirectory home;
+    private final StateDirectory stateDirectory;
     private final ClusterChoice clusters;
 
-    HostChoice(StateDirectory home, Sessions sessions) {
-        this.home = home;
-        this.clusters = new ClusterChoice(home, sessions);
+    HostChoice(StateDirectory stateDirectory, Sessions sessions) {
+        this.stateDirectory = stateDirectory;
+        this.clusters = new ClusterChoice(stateDirectory, sessions);
     }
 
     /** The hosts in the order named, each once. */
@@ -79,8 +79,9 @@ final class HostChoice {
 
     private SshSettings settings(ClusterSpec spec, NodeSpec member) {
         if (!MemberRuntime.of(spec).hasSshHosts()) {
-            Path directory =
-                    new ClusterDirectory(home.cluster(spec.name())).members().resolve(member.name());
+            Path directory = new ClusterDirectory(stateDirectory.cluster(spec.name()))
+                    .members()
+                    .resolve(member.name());
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
                     "%s of %s is a process on this machine, not a host".formatted(member.name(), spec.name()),

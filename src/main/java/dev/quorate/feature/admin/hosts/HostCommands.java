@@ -58,12 +58,12 @@ public final class HostCommands implements CommandGroup {
 
     /** @param connections created on first use */
     public HostCommands(
-            StateDirectory home,
+            StateDirectory stateDirectory,
             Sessions sessions,
             Supplier<SshHosts> connections,
             Auditor auditor,
             Map<String, String> environment) {
-        this.choice = new HostChoice(home, sessions);
+        this.choice = new HostChoice(stateDirectory, sessions);
         this.connections = connections;
         this.auditor = auditor;
         this.environment = environment;

@@ -11,6 +11,6 @@ public record HostsFeature(SharedServices shared) implements Feature {
     @Override
     public List<CommandGroup> commands() {
         return List.of(new HostCommands(
-                shared.home(), shared.sessions(), shared::sshHosts, shared.auditor(), shared.environment()));
+                shared.stateDirectory(), shared.sessions(), shared::sshHosts, shared.auditor(), shared.environment()));
     }
 }

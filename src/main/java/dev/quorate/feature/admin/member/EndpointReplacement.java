@@ -33,7 +33,7 @@ record EndpointReplacement(SharedServices shared, SnapshotTaker snapshots) {
 
     /** Whether the command is about such a cluster. The file in use counts if the session has an endpoint of one of its members. */
     boolean isMeant(Values values) {
-        var choice = new ClusterChoice(shared.home(), shared.sessions());
+        var choice = new ClusterChoice(shared.stateDirectory(), shared.sessions());
         return choice.meansEndpoints(values)
                 && (choice.fileInUse().isEmpty()
                         || !isConnectedTo(choice.current().spec()));
@@ -61,12 +61,12 @@ record EndpointReplacement(SharedServices shared, SnapshotTaker snapshots) {
         ApiOperationRunner runner = shared.apiOperations();
         var operation = new ReplaceUnmanagedMember(
                 replacement,
-                replacement.file(shared.home(), state.clusterId()),
+                replacement.file(shared.stateDirectory(), state.clusterId()),
                 shared.sessions()
                         .current()
                         .cluster()
-                        .map(shared.home()::cluster)
-                        .orElse(shared.home().seen(state.clusterId())),
+                        .map(shared.stateDirectory()::cluster)
+                        .orElse(shared.stateDirectory().seen(state.clusterId())),
                 ConnectionFlags.of(shared.sessions()),
                 runner.tools(),
                 snapshots);
@@ -87,10 +87,10 @@ record EndpointReplacement(SharedServices shared, SnapshotTaker snapshots) {
     private ClusterState clusterOf(String word) throws InterruptedException {
         EtcdSettings settings = shared.connections().settings();
         ClusterState first = probe(settings);
-        if (first.strangers().isEmpty()) {
+        if (first.foreign().isEmpty()) {
             return first;
         }
-        ClusterState second = probe(settings.withEndpoints(first.strangers()));
+        ClusterState second = probe(settings.withEndpoints(first.foreign()));
         List<ClusterState> candidates = Stream.of(first, second)
                 .filter(state -> isAbsentFrom(state, word))
                 .toList();
@@ -130,7 +130,7 @@ record EndpointReplacement(SharedServices shared, SnapshotTaker snapshots) {
     }
 
     private Optional<Replacement> recorded(String name, ClusterState state) {
-        return Replacement.of(shared.home(), state.clusterId()).stream()
+        return Replacement.of(shared.stateDirectory(), state.clusterId()).stream()
                 .filter(record -> record.name().equals(name))
                 .findFirst();
     }

@@ -28,13 +28,13 @@ record ManualStart(SharedServices shared) {
     /** The member has been added by then, so a host that cannot be changed is only a warning. */
     void allow(Invocation invocation, PeerUrls urls) {
         Optional<String> context = shared.sessions().current().cluster();
-        if (context.filter(
-                        name -> Files.exists(new ClusterDirectory(shared.home().cluster(name)).identity()))
+        if (context.filter(name -> Files.exists(
+                        new ClusterDirectory(shared.stateDirectory().cluster(name)).identity()))
                 .isEmpty()) {
             return;
         }
         try {
-            KnownCluster cluster = new ClusterChoice(shared.home(), shared.sessions()).current();
+            KnownCluster cluster = new ClusterChoice(shared.stateDirectory(), shared.sessions()).current();
             List<NodeSpec> hosts = cluster.spec().members().stream()
                     .filter(member -> urls.list().stream().anyMatch(url -> member.isAt(new Endpoint(url).host())))
                     .toList();

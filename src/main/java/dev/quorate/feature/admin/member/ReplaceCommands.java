@@ -58,7 +58,7 @@ record ReplaceCommands(MemberChanges changes, EndpointReplacement withoutHosts) 
         ReplaceMember replacement = new ReplaceMember(
                 "member replace", old, changed.member(old.name()), changes.options(invocation), changes.snapshots());
         changes.operations().get().run(invocation, changed, replacement);
-        if (invocation.given(HOST) || changed.home().isAdopted()) {
+        if (invocation.given(HOST) || changed.clusterDirectory().isAdopted()) {
             changes.updateConnection(invocation, changed);
         }
         changes.backups().get().run(invocation, changed, old.name());

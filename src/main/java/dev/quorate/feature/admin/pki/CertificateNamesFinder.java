@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /** The names of the certificates in the current cluster's PKI, for completion. */
-public record CertificateNamesFinder(Sessions sessions, StateDirectory home, Clock clock)
+public record CertificateNamesFinder(Sessions sessions, StateDirectory stateDirectory, Clock clock)
         implements Supplier<List<String>> {
 
     /** Empty if there is no PKI or it cannot be read: names can be typed without completion. */
@@ -19,7 +19,7 @@ public record CertificateNamesFinder(Sessions sessions, StateDirectory home, Clo
         try {
             return sessions.standing()
                     .cluster()
-                    .map(cluster -> PkiStore.at(home.cluster(cluster).resolve("pki"), clock))
+                    .map(cluster -> PkiStore.at(stateDirectory.cluster(cluster).resolve("pki"), clock))
                     .map(store -> store.certificates().stream()
                             .map(IssuedCertificate::name)
                             .toList())

@@ -28,7 +28,8 @@ record IssueForAdopted(String name, SharedServices shared, PassphraseSource pass
     /** Does nothing unless {@code cluster} was adopted and lacks certificates. */
     void runIfNeeded(Invocation invocation, KnownCluster cluster) throws Exception {
         PkiStore pki = cluster.pki(shared.clock());
-        if (!cluster.home().isAdopted() || MemberOwner.of(cluster.spec()).issuer() == MemberOwner.Issuer.KUBEADM) {
+        if (!cluster.clusterDirectory().isAdopted()
+                || MemberOwner.of(cluster.spec()).issuer() == MemberOwner.Issuer.KUBEADM) {
             return;
         }
         for (ClusterAuthority authority : ClusterAuthority.of(cluster.spec())) {

@@ -132,6 +132,6 @@ record KubeadmPki(SharedServices shared) {
     }
 
     private KnownCluster cluster() {
-        return new ClusterChoice(shared.home(), shared.sessions()).current();
+        return new ClusterChoice(shared.stateDirectory(), shared.sessions()).current();
     }
 }

@@ -92,7 +92,7 @@ record LintView(List<Row> rows, FindingsView findings) implements View {
 
     private String caption() {
         if (findings.findings().isEmpty()) {
-            return findings.allWell();
+            return findings.textIfEmpty();
         }
         return findings.findings().stream().map(LintView::text).collect(Collectors.joining("\n"));
     }

@@ -23,7 +23,7 @@ public record PkiFeature(SharedServices shared) implements Feature {
     public List<CommandGroup> commands() {
         return List.of(
                 new CertificateCommands(
-                        new Stores(shared.sessions(), shared.home(), shared.clock()),
+                        new Stores(shared.sessions(), shared.stateDirectory(), shared.clock()),
                         new KnownMembers(shared.sessions(), shared.connections()),
                         shared.passphrases(),
                         this::install,
@@ -32,7 +32,7 @@ public record PkiFeature(SharedServices shared) implements Feature {
     }
 
     private void install(Invocation invocation, Optional<PendingRenewal> renewal) throws Exception {
-        ClusterChoice choice = new ClusterChoice(shared.home(), shared.sessions());
+        ClusterChoice choice = new ClusterChoice(shared.stateDirectory(), shared.sessions());
         new ClusterCertificates(choice.current().spec()).requireUsed();
         RollingChange.requireNone(shared.operations(), choice.current());
         InstallCertificates install = new InstallCertificates(RestartRules.DEFAULT, renewal);
@@ -45,7 +45,7 @@ public record PkiFeature(SharedServices shared) implements Feature {
     public Map<CompletionKind, Supplier<List<String>>> names() {
         return Map.of(
                 CompletionKind.CERTIFICATE,
-                new CertificateNamesFinder(shared.sessions(), shared.home(), shared.clock()));
+                new CertificateNamesFinder(shared.sessions(), shared.stateDirectory(), shared.clock()));
     }
 
     /** Continues the rotation of a CA. */

@@ -51,7 +51,7 @@ final class RotationCommands implements CommandGroup {
 
     RotationCommands(SharedServices shared) {
         this.shared = shared;
-        this.choice = new ClusterChoice(shared.home(), shared.sessions());
+        this.choice = new ClusterChoice(shared.stateDirectory(), shared.sessions());
     }
 
     @Override

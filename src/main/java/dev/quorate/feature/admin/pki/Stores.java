@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds the PKI that a command uses: the one in {@code --directory}, else that of the current cluster. */
-record Stores(Sessions sessions, StateDirectory home, Clock clock) {
+record Stores(Sessions sessions, StateDirectory stateDirectory, Clock clock) {
 
     /** @throws OperatorException if it is that of a cluster that has none and needs none */
     PkiStore of(Values values) {
@@ -122,7 +122,7 @@ record Stores(Sessions sessions, StateDirectory home, Clock clock) {
     private Path ofCluster() {
         return sessions.current()
                 .cluster()
-                .map(cluster -> home.cluster(cluster).resolve("pki"))
+                .map(cluster -> stateDirectory.cluster(cluster).resolve("pki"))
                 .orElseThrow(() -> OperatorException.of(
                         ExitCode.BAD_ARGUMENTS,
                         "no cluster is selected, so there is no PKI to use",
@@ -161,6 +161,6 @@ record Stores(Sessions sessions, StateDirectory home, Clock clock) {
     private Optional<Path> kept(Values values) {
         return values.given(PkiFlags.DIRECTORY)
                 ? Optional.empty()
-                : sessions.current().cluster().map(home::cluster);
+                : sessions.current().cluster().map(stateDirectory::cluster);
     }
 }

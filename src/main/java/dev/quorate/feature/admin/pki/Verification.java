@@ -38,10 +38,10 @@ record Verification(Instant now, PassphraseSource passphrases) {
         if (authority.revoked().contains(certificate.serialText())) {
             findings.blocker(name + " is revoked", "use the certificate that replaced it");
         }
-        String well = name + " is valid for " + certificate.validity().daysLeft(now) + " days, signed by "
+        String valid = name + " is valid for " + certificate.validity().daysLeft(now) + " days, signed by "
                 + certificate.issuer()
                 + key.map(each -> ", and matches the key " + each.getFileName()).orElse("");
-        return new FindingsView(findings.worstFirst(), well);
+        return new FindingsView(findings.worstFirst(), valid);
     }
 
     private void match(Certificate certificate, Path key, String name, Findings findings) {

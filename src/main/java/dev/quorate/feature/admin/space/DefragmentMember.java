@@ -190,10 +190,10 @@ final class DefragmentMember implements Step {
 
     private void await(EtcdClient client, ClusterState before) throws InterruptedException {
         RollingGate gate = new RollingGate(before, member);
-        boolean well = cluster.polling()
+        boolean healthy = cluster.polling()
                 .until(() -> ClusterProbe.probe(client, RunningCluster.PROBE_TIMEOUT) instanceof ClusterState now
                         && gate.isOpen(now));
-        if (!well) {
+        if (!healthy) {
             throw OperatorException.of(
                     ExitCode.BAD_CONNECTION,
                     ("the member was defragmented, but did not catch up within %d s; the other members were not"

@@ -11,7 +11,7 @@ import dev.quorate.session.health.ClusterState;
 import java.util.function.Supplier;
 
 /** Creates a {@link DefragPolicy} from the flags of a command and what is known about the session's cluster. */
-record PolicyFlags(Sessions sessions, StateDirectory home, Supplier<ClusterHosts> hosts, SpaceSurvey survey) {
+record PolicyFlags(Sessions sessions, StateDirectory stateDirectory, Supplier<ClusterHosts> hosts, SpaceSurvey survey) {
 
     static final Flag<Boolean> ALLOW_OUTAGE =
             Flag.bool("allow-outage", "continues even if the cluster has no quorum during defragmentation");
@@ -24,7 +24,7 @@ record PolicyFlags(Sessions sessions, StateDirectory home, Supplier<ClusterHosts
     }
 
     private FreeDisk disk() {
-        ClusterFiles files = new ClusterFiles(home.clusters());
+        ClusterFiles files = new ClusterFiles(stateDirectory.clusters());
         return sessions.current()
                 .cluster()
                 .filter(files::has)

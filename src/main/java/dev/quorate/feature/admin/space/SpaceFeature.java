@@ -18,11 +18,12 @@ public record SpaceFeature(SharedServices shared, SnapshotTaker snapshots) imple
     @Override
     public List<CommandGroup> commands() {
         SpaceSurvey survey = new SpaceSurvey(shared.sessions(), shared.connections(), shared.sizes());
-        PolicyFlags policies = new PolicyFlags(shared.sessions(), shared.home(), shared::clusterHosts, survey);
+        PolicyFlags policies =
+                new PolicyFlags(shared.sessions(), shared.stateDirectory(), shared::clusterHosts, survey);
         RollingDefrag defrag =
                 new RollingDefrag(new EndpointSurvey(shared.sessions(), shared.connections()), shared.connections());
         SnapshotDestination destination =
-                new SnapshotDestination(shared.sessions(), shared.home(), shared.clock(), snapshots);
+                new SnapshotDestination(shared.sessions(), shared.stateDirectory(), shared.clock(), snapshots);
         return List.of(
                 new TreeCommands(shared.connections()),
                 new DefragCommands(defrag, survey, policies, shared::apiOperations),

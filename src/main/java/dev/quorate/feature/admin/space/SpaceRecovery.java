@@ -38,10 +38,13 @@ record SpaceRecovery(
      *
      * @param clock for the time in their names
      */
-    record SnapshotDestination(Sessions sessions, StateDirectory home, Clock clock, SnapshotTaker taker) {
+    record SnapshotDestination(Sessions sessions, StateDirectory stateDirectory, Clock clock, SnapshotTaker taker) {
 
         Path file(long clusterId) {
-            Path directory = sessions.current().cluster().map(home::cluster).orElseGet(() -> home.seen(clusterId));
+            Path directory = sessions.current()
+                    .cluster()
+                    .map(stateDirectory::cluster)
+                    .orElseGet(() -> stateDirectory.seen(clusterId));
             return directory.resolve("snapshots").resolve("full-" + TIMESTAMP.format(clock.instant()) + ".db");
         }
     }

@@ -60,7 +60,7 @@ final class KubeRepairCommands implements CommandGroup {
 
     KubeRepairCommands(SharedServices shared) {
         this.shared = shared;
-        this.choice = new ClusterChoice(shared.home(), shared.sessions());
+        this.choice = new ClusterChoice(shared.stateDirectory(), shared.sessions());
     }
 
     @Override
@@ -98,7 +98,7 @@ final class KubeRepairCommands implements CommandGroup {
         WantedObject wanted = wanted(invocation);
         EtcdClient client = shared.connections().client();
         var now = new KubeRegistry(client.keys(), invocation.get(KubeCommands.PREFIX), 0);
-        var journal = new UndoJournal(shared.home(), shared.sessions(), shared.clock());
+        var journal = new UndoJournal(shared.stateDirectory(), shared.sessions(), shared.clock());
         read(invocation, new ObjectSources(client, now, shared.past(), wanted, invocation::note))
                 .run(invocation, new KeyRestore(shared.connections(), journal));
     }

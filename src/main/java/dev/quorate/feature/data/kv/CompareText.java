@@ -90,7 +90,7 @@ final class CompareText {
     }
 
     private Operator operator() {
-        skipBlanks();
+        skipSpaces();
         int start = position;
         while (position < line.length() && !isBlank(line.charAt(position))) {
             position++;
@@ -105,7 +105,7 @@ final class CompareText {
 
     /** Reads a string in double quotes with Go's escapes, or one in backquotes without escapes. */
     private Bytes quoted() {
-        skipBlanks();
+        skipSpaces();
         int start = position;
         char quote = start < line.length() ? line.charAt(start) : ' ';
         if (quote != '"' && quote != '`') {
@@ -138,7 +138,7 @@ final class CompareText {
         }
     }
 
-    private void skipBlanks() {
+    private void skipSpaces() {
         while (position < line.length() && isBlank(line.charAt(position))) {
             position++;
         }

@@ -14,7 +14,7 @@ public record KvFeature(SharedServices shared) implements Feature {
 
     @Override
     public List<CommandGroup> commands() {
-        UndoJournal journal = new UndoJournal(shared.home(), shared.sessions(), shared.clock());
+        UndoJournal journal = new UndoJournal(shared.stateDirectory(), shared.sessions(), shared.clock());
         return List.of(
                 new KvCommands(
                         shared.connections(),
@@ -24,6 +24,6 @@ public record KvFeature(SharedServices shared) implements Feature {
                         EtcdctlMode.isOn(shared.environment())),
                 new EditCommands(new KeyEdit(shared.connections(), journal, EditorProgram.in(shared.environment()))),
                 new KeyHistoryCommands(shared.connections(), shared.sessions(), journal, shared::past),
-                new KeyFileCommands(shared.connections(), journal, shared.home()));
+                new KeyFileCommands(shared.connections(), journal, shared.stateDirectory()));
     }
 }

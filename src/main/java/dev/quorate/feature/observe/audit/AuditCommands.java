@@ -24,7 +24,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** {@code audit show} and {@code audit verify}. */
-record AuditCommands(StateDirectory home, Clock clock) implements CommandGroup {
+record AuditCommands(StateDirectory stateDirectory, Clock clock) implements CommandGroup {
 
     private static final Argument<Optional<String>> ANY_CLUSTER =
             Argument.optional("name", AuditFlags.CLUSTER, "the cluster (default: all)");
@@ -78,7 +78,7 @@ record AuditCommands(StateDirectory home, Clock clock) implements CommandGroup {
     }
 
     private AuditFile file(Invocation invocation) {
-        return new AuditFile(invocation.get(AuditFlags.FILE).orElseGet(home::audit));
+        return new AuditFile(invocation.get(AuditFlags.FILE).orElseGet(stateDirectory::audit));
     }
 
     private static String hash(String word) throws BadValueException {

@@ -10,6 +10,6 @@ public record AuditFeature(SharedServices shared) implements Feature {
 
     @Override
     public List<CommandGroup> commands() {
-        return List.of(new AuditCommands(shared.home(), shared.clock()));
+        return List.of(new AuditCommands(shared.stateDirectory(), shared.clock()));
     }
 }

@@ -27,7 +27,7 @@ public record DoctorFeature(
         Sessions sessions = shared.sessions();
         var hosts = new HostExamination(
                 sessions,
-                new ClusterChoice(shared.home(), sessions),
+                new ClusterChoice(shared.stateDirectory(), sessions),
                 shared::clusterHosts,
                 shared::operations,
                 shared.clock());

@@ -63,7 +63,7 @@ record HostExamination(
         List<HostReply<HostReading>> replies =
                 HostReply.fromAll(hosts.get(), cluster, layout -> read(layout, evidence));
         SeenSchedule.keep(
-                cluster.home(),
+                cluster.clusterDirectory(),
                 replies.stream().map(reply -> reply.map(HostReading::schedule)).toList(),
                 clock.instant());
         Set<String> reached = replies.stream()

@@ -24,7 +24,8 @@ public record StatusFeature(SharedServices shared, BiFunction<String, Long, Opti
     @Override
     public List<CommandGroup> commands() {
         return List.of(new StatusCommands(
-                status(), new RecordWarnings(shared.home(), shared.sessions(), shared.sizes(), shared.clock())));
+                status(),
+                new RecordWarnings(shared.stateDirectory(), shared.sessions(), shared.sizes(), shared.clock())));
     }
 
     /** Prints the status of the cluster that later lines will use. */
@@ -41,7 +42,7 @@ public record StatusFeature(SharedServices shared, BiFunction<String, Long, Opti
     private KnownBackups backups(String cluster, long id) {
         return new KnownBackups(
                 lastSaved.apply(cluster, id),
-                SeenSchedule.of(new ClusterDirectory(shared.home().cluster(cluster))),
+                SeenSchedule.of(new ClusterDirectory(shared.stateDirectory().cluster(cluster))),
                 shared.clock().instant());
     }
 

@@ -16,6 +16,9 @@ public record TopFeature(SharedServices shared, Supplier<List<String>> jobs) imp
     @Override
     public List<CommandGroup> commands() {
         return List.of(new TopCommands(new ClusterMonitors(
-                shared.sessions(), shared.connections(), shared.clock(), new RunningWork(jobs, shared.home()))));
+                shared.sessions(),
+                shared.connections(),
+                shared.clock(),
+                new RunningWork(jobs, shared.stateDirectory()))));
     }
 }

@@ -36,7 +36,7 @@ record DiskLoss() implements Disaster {
         return new CheckRequirement(
                 node.name(),
                 () -> !new HiddenData(node).exists()
-                        || (!Files.exists(drill.cluster().home().recovery()) && !isRemoved(drill, node)),
+                        || (!Files.exists(drill.cluster().clusterDirectory().recovery()) && !isRemoved(drill, node)),
                 "its old data cannot be restored, because the member has been removed from the cluster or"
                         + " a recovery is unfinished",
                 "complete the recovery, or run: member replace " + node.name());

@@ -43,11 +43,11 @@ record DrillContext(OperationContext cluster, DrillRecord record, DrillTools too
 
     /** The snapshot that is saved before the disaster. */
     Path snapshot() {
-        return snapshot(cluster.home(), record.mark());
+        return snapshot(cluster.clusterDirectory(), record.mark());
     }
 
-    static Path snapshot(ClusterDirectory home, String mark) {
-        return home.directory().resolve("snapshots").resolve("before-drill-" + mark + ".db");
+    static Path snapshot(ClusterDirectory clusterDirectory, String mark) {
+        return clusterDirectory.directory().resolve("snapshots").resolve("before-drill-" + mark + ".db");
     }
 
     /** The members that the disaster hits, except those that have left the cluster or their host since. */

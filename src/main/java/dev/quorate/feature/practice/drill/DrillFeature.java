@@ -22,7 +22,7 @@ public record DrillFeature(
     @Override
     public List<CommandGroup> commands() {
         return List.of(new DrillCommands(
-                new ClusterChoice(shared.home(), shared.sessions()),
+                new ClusterChoice(shared.stateDirectory(), shared.sessions()),
                 () -> new DrillRunner(shared.operationsOnLostHosts(), shared.clients(), shared.clock()),
                 invocation -> new DrillTools(
                         snapshots, withVersion, shared.passphrases().once(invocation))));

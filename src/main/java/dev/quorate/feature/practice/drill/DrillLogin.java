@@ -23,10 +23,10 @@ import java.util.UUID;
  * How a drill that locks the operator out gets in itself: by a client certificate for root, which works whatever the password is
  * by then. The lost password is kept until the drill ends.
  */
-record DrillLogin(ClusterDirectory home, PkiStore store, PassphraseSource passphrases) {
+record DrillLogin(ClusterDirectory clusterDirectory, PkiStore store, PassphraseSource passphrases) {
 
     private Path password() {
-        return home.drill().resolve("root.password");
+        return clusterDirectory.drill().resolve("root.password");
     }
 
     boolean exists() {
@@ -39,7 +39,7 @@ record DrillLogin(ClusterDirectory home, PkiStore store, PassphraseSource passph
         try {
             PrivateFiles.write(password(), password.getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
-            throw new OperatorException(Failure.of(ExitCode.IO, "cannot write to " + home.drill()), e);
+            throw new OperatorException(Failure.of(ExitCode.IO, "cannot write to " + clusterDirectory.drill()), e);
         }
         return password;
     }
@@ -48,7 +48,8 @@ record DrillLogin(ClusterDirectory home, PkiStore store, PassphraseSource passph
     void use(EtcdClientFactory clients, EtcdSettings settings, RootCertificate.Requests requests)
             throws InterruptedException {
         if (exists()) {
-            new RootCertificate(store, passphrases, home.drill().resolve("root.pem")).use(clients, settings, requests);
+            new RootCertificate(store, passphrases, clusterDirectory.drill().resolve("root.pem"))
+                    .use(clients, settings, requests);
             return;
         }
         try (EtcdClient client = clients.connect(settings)) {

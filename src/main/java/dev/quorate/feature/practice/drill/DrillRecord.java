@@ -64,13 +64,13 @@ record DrillRecord(
         return disaster.flatMap(from -> repaired.map(to -> Duration.between(from, to)));
     }
 
-    private static Path file(ClusterDirectory home) {
-        return home.drill().resolve("drill.properties");
+    private static Path file(ClusterDirectory clusterDirectory) {
+        return clusterDirectory.drill().resolve("drill.properties");
     }
 
     /** @throws OperatorException if no drill is running */
     static DrillRecord require(KnownCluster cluster) {
-        return find(cluster.home())
+        return find(cluster.clusterDirectory())
                 .orElseThrow(() -> OperatorException.of(
                         ExitCode.INVALID_INPUT,
                         "no drill is running on " + cluster.spec().name(),
@@ -78,24 +78,25 @@ record DrillRecord(
     }
 
     /** @throws OperatorException if the record cannot be read */
-    static Optional<DrillRecord> find(ClusterDirectory home) {
-        if (!Files.exists(file(home))) {
+    static Optional<DrillRecord> find(ClusterDirectory clusterDirectory) {
+        if (!Files.exists(file(clusterDirectory))) {
             return Optional.empty();
         }
         try {
             Properties values = new Properties();
-            values.load(new StringReader(Files.readString(file(home))));
+            values.load(new StringReader(Files.readString(file(clusterDirectory))));
             return Optional.of(new DrillRecord(
                     Drill.valueOf(required(values, "drill")),
                     Boolean.parseBoolean(values.getProperty("secret")),
                     required(values, "mark"),
                     required(values, "victims").lines().toList(),
-                    ClusterDocument.parse(home.file(), required(values, "before")),
+                    ClusterDocument.parse(clusterDirectory.file(), required(values, "before")),
                     Optional.ofNullable(values.getProperty("disaster")).map(Instant::parse),
                     Optional.ofNullable(values.getProperty("repaired")).map(Instant::parse)));
         } catch (IOException | IllegalArgumentException | DateTimeException e) {
-            Failure failure = Failure.of(ExitCode.IO, "cannot read the drill record " + file(home));
-            throw new OperatorException(failure.withHint("move " + home.drill() + " aside, then run recover"), e);
+            Failure failure = Failure.of(ExitCode.IO, "cannot read the drill record " + file(clusterDirectory));
+            throw new OperatorException(
+                    failure.withHint("move " + clusterDirectory.drill() + " aside, then run recover"), e);
         }
     }
 
@@ -103,7 +104,7 @@ record DrillRecord(
         return Optional.ofNullable(values.getProperty(name)).orElseThrow(() -> new IOException(name + " is missing"));
     }
 
-    void write(ClusterDirectory home) {
+    void write(ClusterDirectory clusterDirectory) {
         Properties values = new Properties();
         values.setProperty("drill", drill.name());
         values.setProperty("secret", Boolean.toString(secret));
@@ -115,10 +116,10 @@ record DrillRecord(
         try {
             StringWriter text = new StringWriter();
             values.store(text, "The drill that is running. 'drill end' deletes this file.");
-            PrivateFiles.createDirectory(home.drill());
-            AtomicFile.write(file(home), text.toString());
+            PrivateFiles.createDirectory(clusterDirectory.drill());
+            AtomicFile.write(file(clusterDirectory), text.toString());
         } catch (IOException e) {
-            throw new OperatorException(Failure.of(ExitCode.IO, "cannot write " + file(home)), e);
+            throw new OperatorException(Failure.of(ExitCode.IO, "cannot write " + file(clusterDirectory)), e);
         }
     }
 }

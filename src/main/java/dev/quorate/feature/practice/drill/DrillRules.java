@@ -41,7 +41,7 @@ final class DrillRules {
     }
 
     static void requireNoDrill(KnownCluster cluster) {
-        DrillRecord.find(cluster.home()).ifPresent(running -> {
+        DrillRecord.find(cluster.clusterDirectory()).ifPresent(running -> {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
                     "the drill %s is still running on %s"

@@ -94,7 +94,7 @@ record DrillRunner(OperationRunner operations, EtcdClientFactory clients, Clock 
     private String mark(KnownCluster cluster) {
         return Stream.iterate(clock.instant(), time -> time.plusSeconds(1))
                 .map(MARK::format)
-                .filter(mark -> !Files.exists(DrillContext.snapshot(cluster.home(), mark)))
+                .filter(mark -> !Files.exists(DrillContext.snapshot(cluster.clusterDirectory(), mark)))
                 .findFirst()
                 .orElseThrow();
     }
@@ -121,12 +121,12 @@ record DrillRunner(OperationRunner operations, EtcdClientFactory clients, Clock 
                     "the drill " + record.shownName() + " did not start completely",
                     "undo its changes: drill end " + cluster.spec().name());
         }
-        var login = new DrillLogin(cluster.home(), cluster.pki(clock), passphrases);
+        var login = new DrillLogin(cluster.clusterDirectory(), cluster.pki(clock), passphrases);
         List<DrillResult> results = checks(cluster).of(record, login, !dryRun);
         if (DrillResult.allPassed(results) && !dryRun) {
             // Read again: another console may have ended the drill meanwhile.
             record = DrillRecord.require(cluster).withRepair(clock.instant());
-            record.write(cluster.home());
+            record.write(cluster.clusterDirectory());
         }
         return new DrillOutcomeView(record, results);
     }

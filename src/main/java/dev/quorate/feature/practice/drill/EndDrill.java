@@ -44,7 +44,7 @@ record EndDrill(KnownCluster cluster, DrillRecord record, DrillTools tools) impl
                 "delete record of drill",
                 drill.here().name(),
                 "the drill's snapshot is kept",
-                () -> drill.here().files().delete(cluster.home().drill()));
+                () -> drill.here().files().delete(cluster.clusterDirectory().drill()));
         boolean removed = cluster.isNew();
         return Stage.sequence(
                 List.of(record.drill().disaster().restoreHosts(drill)),

@@ -43,7 +43,8 @@ record HostLoss() implements Disaster {
     }
 
     private static Step record(DrillContext drill, String title, Optional<String> addresses) {
-        return new KeepRecord(drill.here(), title, drill.cluster().home().lostHosts(), addresses);
+        return new KeepRecord(
+                drill.here(), title, drill.cluster().clusterDirectory().lostHosts(), addresses);
     }
 
     @Override

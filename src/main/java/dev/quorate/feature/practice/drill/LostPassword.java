@@ -68,6 +68,8 @@ record LostPassword() implements Disaster {
 
     private static DrillLogin login(DrillContext drill) {
         return new DrillLogin(
-                drill.cluster().home(), drill.cluster().pki(), drill.tools().passphrases());
+                drill.cluster().clusterDirectory(),
+                drill.cluster().pki(),
+                drill.tools().passphrases());
     }
 }

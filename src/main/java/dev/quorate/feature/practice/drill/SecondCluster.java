@@ -57,7 +57,7 @@ record SecondCluster() implements Disaster {
                         drill.onVictims(member -> ReplacedFile.restoreConfiguration(member, drill))),
                 DISKS.undo(drill),
                 List.of(drill.onVictims(member -> new PreventEmptyStart(member))
-                        .onlyIf(!drill.cluster().home().isAdopted())));
+                        .onlyIf(!drill.cluster().clusterDirectory().isAdopted())));
     }
 
     /** Its data is kept, because clients may have written to it. */

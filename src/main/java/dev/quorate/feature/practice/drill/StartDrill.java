@@ -51,7 +51,7 @@ record StartDrill(KnownCluster cluster, DrillRecord record, DrillTools tools) im
 
     private Stage keep(DrillContext drill, String title, String purpose, Supplier<DrillRecord> content) {
         return Stage.of(DrillStep.once(
-                title, drill.here().name(), purpose, () -> content.get().write(cluster.home())));
+                title, drill.here().name(), purpose, () -> content.get().write(cluster.clusterDirectory())));
     }
 
     private static Stage write(DrillContext drill, String title, DrillKeys.Group group) {
@@ -90,7 +90,7 @@ record StartDrill(KnownCluster cluster, DrillRecord record, DrillTools tools) im
 
     @Override
     public FailureException explained(FailureException failure) {
-        return DrillRecord.find(cluster.home()).isEmpty()
+        return DrillRecord.find(cluster.clusterDirectory()).isEmpty()
                 ? failure
                 : failure.describedAs(failure.failure()
                         .withHint("undo the drill's changes: drill end "

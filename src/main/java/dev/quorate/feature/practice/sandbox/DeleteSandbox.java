@@ -14,7 +14,7 @@ import java.util.List;
  * interrupted, the next sandbox finds members of another cluster and moves them aside; otherwise it would find a cluster
  * without its data.
  */
-record DeleteSandbox(Host host, ClusterDirectory home) implements Step {
+record DeleteSandbox(Host host, ClusterDirectory clusterDirectory) implements Step {
 
     @Override
     public StepLabel label() {
@@ -42,6 +42,12 @@ record DeleteSandbox(Host host, ClusterDirectory home) implements Step {
     }
 
     private List<Path> inOrder() {
-        return List.of(home.recovery(), home.identity(), home.joined(), home.file(), home.members(), home.pki());
+        return List.of(
+                clusterDirectory.recovery(),
+                clusterDirectory.identity(),
+                clusterDirectory.joined(),
+                clusterDirectory.file(),
+                clusterDirectory.members(),
+                clusterDirectory.pki());
     }
 }

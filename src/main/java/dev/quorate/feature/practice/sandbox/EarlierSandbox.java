@@ -72,9 +72,9 @@ record EarlierSandbox(Path file, Map<String, String> values) {
     }
 
     /** Moves its information to the records that all clusters have, and deletes its own file. */
-    void takeOver(ClusterDirectory home, ClusterSpec spec) {
+    void takeOver(ClusterDirectory clusterDirectory, ClusterSpec spec) {
         if (Boolean.parseBoolean(values.get("joined"))) {
-            JoinedMembers.keep(home, spec);
+            JoinedMembers.keep(clusterDirectory, spec);
         }
         try {
             Files.delete(file);

@@ -26,7 +26,7 @@ record PurgeSandbox(Runnable forget) implements ClusterOperation {
     public List<Stage> plan(OperationContext cluster) {
         return List.of(
                 Stage.parallel(OperationContext.nodes(cluster.reached()), StopMember::regardlessOfQuorum),
-                Stage.of(new DeleteSandbox(cluster.tools().here(), cluster.home())));
+                Stage.of(new DeleteSandbox(cluster.tools().here(), cluster.clusterDirectory())));
     }
 
     @Override

@@ -42,19 +42,19 @@ public final class Sandbox {
         To change it, edit this file, then run 'cluster plan sandbox' and 'cluster up sandbox'.
         """;
 
-    private final StateDirectory home;
+    private final StateDirectory stateDirectory;
     private final ClusterHosts hosts;
     private final NewSandbox design;
 
     /** @param design designs a new sandbox */
-    public Sandbox(StateDirectory home, ClusterHosts hosts, NewSandbox design) {
-        this.home = home;
+    public Sandbox(StateDirectory stateDirectory, ClusterHosts hosts, NewSandbox design) {
+        this.stateDirectory = stateDirectory;
         this.hosts = hosts;
         this.design = design;
     }
 
-    ClusterDirectory home() {
-        return new ClusterDirectory(home.cluster(NAME));
+    ClusterDirectory clusterDirectory() {
+        return new ClusterDirectory(stateDirectory.cluster(NAME));
     }
 
     /**
@@ -62,11 +62,11 @@ public final class Sandbox {
      * will be after the conversion.
      */
     Optional<KnownCluster> find() {
-        Path file = home().file();
+        Path file = clusterDirectory().file();
         if (!Files.exists(file)) {
-            return EarlierSandbox.in(home().directory()).map(earlier -> known(earlier.spec(design)));
+            return EarlierSandbox.in(clusterDirectory().directory()).map(earlier -> known(earlier.spec(design)));
         }
-        KnownCluster known = KnownCluster.of(ClusterFile.read(file), home);
+        KnownCluster known = KnownCluster.of(ClusterFile.read(file), stateDirectory);
         if (MemberRuntime.of(known.spec()).hasSshHosts()) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
@@ -85,7 +85,7 @@ public final class Sandbox {
     /** The cluster that {@code spec} describes. Its cluster file need not exist yet. */
     private KnownCluster known(ClusterSpec spec) {
         String text = SpecWriter.write(spec, HEADING);
-        return KnownCluster.of(ClusterDocument.parse(home().file(), text), home);
+        return KnownCluster.of(ClusterDocument.parse(clusterDirectory().file(), text), stateDirectory);
     }
 
     /**
@@ -99,7 +99,7 @@ public final class Sandbox {
             return known(design.spec(request, mayFetch));
         }
         ClusterSpec spec = present.get().spec();
-        request.requireMatch(spec, home().file());
+        request.requireMatch(spec, clusterDirectory().file());
         return present.get().isNew() && !hasBegun(spec) ? known(design.withFreePorts(spec)) : present.get();
     }
 
@@ -118,21 +118,22 @@ public final class Sandbox {
      * an earlier version.
      */
     Optional<String> keep(KnownCluster cluster) {
-        Path file = home().file();
-        Optional<EarlierSandbox> earlier =
-                Files.exists(file) ? Optional.empty() : EarlierSandbox.in(home().directory());
+        Path file = clusterDirectory().file();
+        Optional<EarlierSandbox> earlier = Files.exists(file)
+                ? Optional.empty()
+                : EarlierSandbox.in(clusterDirectory().directory());
         if (!Files.exists(file)
                 || !ClusterFile.read(file).text().equals(cluster.document().text())) {
             ClusterFile.write(file, cluster.document().text(), true);
         }
-        earlier.ifPresent(each -> each.takeOver(home(), cluster.spec()));
+        earlier.ifPresent(each -> each.takeOver(clusterDirectory(), cluster.spec()));
         return earlier.map(_ -> "the sandbox now has a cluster file like any other cluster: " + file);
     }
 
     /** Whether a member has data but no start script, as in a sandbox of an earlier version. */
     boolean isIncomplete(ClusterSpec spec) {
         return spec.members().stream()
-                .map(member -> spec.below(home().members().resolve(member.name())))
+                .map(member -> spec.below(clusterDirectory().members().resolve(member.name())))
                 .anyMatch(member -> Files.exists(member.configuration().dataDirectory())
                         && !Files.exists(member.service().file()));
     }

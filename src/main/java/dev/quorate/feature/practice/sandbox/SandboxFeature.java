@@ -14,6 +14,6 @@ public record SandboxFeature(SharedServices shared) implements Feature {
     }
 
     private Sandbox sandbox() {
-        return new Sandbox(shared.home(), shared.clusterHosts(), new NewSandbox(shared.binaries()));
+        return new Sandbox(shared.stateDirectory(), shared.clusterHosts(), new NewSandbox(shared.binaries()));
     }
 }

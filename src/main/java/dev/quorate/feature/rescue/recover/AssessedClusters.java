@@ -37,7 +37,7 @@ final class AssessedClusters {
     AssessedClusters(SharedServices shared) {
         this.shared = shared;
         this.sessions = shared.sessions();
-        this.choice = new ClusterChoice(shared.home(), sessions);
+        this.choice = new ClusterChoice(shared.stateDirectory(), sessions);
     }
 
     <T> T with(Invocation invocation, Work<T> work) throws Exception {
@@ -89,7 +89,7 @@ final class AssessedClusters {
                     "specify either the cluster or --hosts");
         }
         UnknownCluster unknown = unknown(true).with(invocation);
-        KnownCluster found = unknown.find(invocation, shared.clusterHosts(), shared.home());
+        KnownCluster found = unknown.find(invocation, shared.clusterHosts(), shared.stateDirectory());
         return new AssessedCluster(
                 unknown.name(),
                 "",
@@ -115,7 +115,7 @@ final class AssessedClusters {
     private String freeName() {
         return Stream.iterate(1, number -> number + 1)
                 .map(number -> number == 1 ? "etcd" : "etcd-" + number)
-                .filter(name -> !Files.exists(shared.home().cluster(name))
+                .filter(name -> !Files.exists(shared.stateDirectory().cluster(name))
                         && shared.contexts().find(name).isEmpty())
                 .findFirst()
                 .orElseThrow();
@@ -141,7 +141,7 @@ final class AssessedClusters {
                             .connection(cluster)
                             .withTimeouts(sessions.current().etcd().timeouts()))
                     .orElseGet(shared.connections()::settings);
-            client = shared.clients().connect(settings, new RecordedRetirements(shared.home()));
+            client = shared.clients().connect(settings, new RecordedRetirements(shared.stateDirectory()));
         } catch (OperatorException e) {
             if (e.failure().exitCode() == ExitCode.BAD_ARGUMENTS) {
                 throw e;
@@ -180,7 +180,7 @@ final class AssessedClusters {
     /** See {@link EvidenceSubject#scope}. */
     private String scope(KnownCluster cluster) {
         Path file = cluster.document().file();
-        if (!file.toAbsolutePath().equals(cluster.home().file().toAbsolutePath())) {
+        if (!file.toAbsolutePath().equals(cluster.clusterDirectory().file().toAbsolutePath())) {
             return " --file " + Quoting.of(file.toString());
         }
         // With --context, the cluster is in use for this line only.

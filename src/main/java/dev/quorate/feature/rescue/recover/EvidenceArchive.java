@@ -56,14 +56,14 @@ record EvidenceArchive(ClusterHosts hosts, Clock clock, Clock working) {
 
     /** Writes the archive. A host that does not answer is left out; its file says why. */
     void save(AssessedCluster cluster, Assessment assessment, Path file) throws InterruptedException {
-        Map<String, Answer<MemberDiagnostics>> papers =
-                cluster.known().isPresent() ? papers(cluster.known().get()) : Map.of();
+        Map<String, Answer<MemberDiagnostics>> diagnostics =
+                cluster.known().isPresent() ? diagnostics(cluster.known().get()) : Map.of();
         Instant now = clock.instant();
         try {
             PrivateFiles.createDirectory(file.toAbsolutePath().resolveSibling(""));
             AtomicFile.replace(file, draft -> {
                 try (TarFile archive = new TarFile(Channels.newOutputStream(PrivateFiles.open(draft)), now)) {
-                    write(archive, assessment, papers);
+                    write(archive, assessment, diagnostics);
                 }
             });
         } catch (IOException e) {
@@ -76,7 +76,7 @@ record EvidenceArchive(ClusterHosts hosts, Clock clock, Clock working) {
         }
     }
 
-    private Map<String, Answer<MemberDiagnostics>> papers(KnownCluster cluster) throws InterruptedException {
+    private Map<String, Answer<MemberDiagnostics>> diagnostics(KnownCluster cluster) throws InterruptedException {
         try (Hosts open = hosts.open(cluster.spec())) {
             List<NodeLayout> layouts = cluster.layouts(member -> new ReadOnlyHost(open.of(member)));
             try (var asked = HostAnswers.ask(layouts, working, MemberDiagnostics::of)) {
@@ -85,14 +85,15 @@ record EvidenceArchive(ClusterHosts hosts, Clock clock, Clock working) {
         }
     }
 
-    private static void write(TarFile archive, Assessment assessment, Map<String, Answer<MemberDiagnostics>> papers)
+    private static void write(
+            TarFile archive, Assessment assessment, Map<String, Answer<MemberDiagnostics>> diagnostics)
             throws IOException {
         View view = new AssessmentView(assessment);
         archive.add("assessment.txt", written(view, OutputFormat.TABLE));
         archive.add("assessment.json", written(view, OutputFormat.JSON));
-        for (Map.Entry<String, Answer<MemberDiagnostics>> member : papers.entrySet()) {
+        for (Map.Entry<String, Answer<MemberDiagnostics>> member : diagnostics.entrySet()) {
             Answer<MemberDiagnostics> answer = member.getValue();
-            MemberDiagnostics found = answer.value().orElseGet(() -> MemberDiagnostics.missing(answer.trouble()));
+            MemberDiagnostics found = answer.value().orElseGet(() -> MemberDiagnostics.missing(answer.problem()));
             for (Map.Entry<String, byte[]> each : found.files().entrySet()) {
                 archive.add(member.getKey() + "/" + each.getKey(), each.getValue());
             }
@@ -139,8 +140,8 @@ record EvidenceArchive(ClusterHosts hosts, Clock clock, Clock working) {
         }
 
         /** For a host that does not answer. */
-        static MemberDiagnostics missing(String trouble) {
-            return new MemberDiagnostics(Map.of("no-answer.txt", text(trouble)));
+        static MemberDiagnostics missing(String problem) {
+            return new MemberDiagnostics(Map.of("no-answer.txt", text(problem)));
         }
 
         private static byte[] text(String lines) {

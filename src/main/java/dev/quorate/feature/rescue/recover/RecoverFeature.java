@@ -39,7 +39,7 @@ public record RecoverFeature(
         return List.of(
                 new RecoverCommands(clusters, assessments(), archive(), shared.clock()),
                 new RunbookCommands(),
-                new TimelineCommands(shared.home(), shared.sessions(), shared.clock()));
+                new TimelineCommands(shared.stateDirectory(), shared.sessions(), shared.clock()));
     }
 
     @Override
@@ -55,11 +55,11 @@ public record RecoverFeature(
     }
 
     private Assessments assessments() {
-        var directory = new SnapshotDirectory(shared.home(), shared.sessions(), shared.clock());
+        var directory = new SnapshotDirectory(shared.stateDirectory(), shared.sessions(), shared.clock());
         return new Assessments(
                 collector(),
-                new EndpointRecords(shared.home(), directory, contextSnapshots),
-                new AuditFile(shared.home().audit()),
+                new EndpointRecords(shared.stateDirectory(), directory, contextSnapshots),
+                new AuditFile(shared.stateDirectory().audit()),
                 shared.auditor(),
                 parser);
     }

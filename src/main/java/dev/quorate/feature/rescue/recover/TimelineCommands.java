@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** {@code recover timeline}. */
-public record TimelineCommands(StateDirectory home, Sessions sessions, Clock clock) implements CommandGroup {
+public record TimelineCommands(StateDirectory stateDirectory, Sessions sessions, Clock clock) implements CommandGroup {
 
     private static final Argument<Optional<String>> ONE_CLUSTER =
             Argument.optional("name", AuditFlags.CLUSTER, "the cluster (default: the current cluster)");
@@ -64,13 +64,13 @@ public record TimelineCommands(StateDirectory home, Sessions sessions, Clock clo
     }
 
     private String clusterInUse() {
-        return new ClusterChoice(home, sessions)
+        return new ClusterChoice(stateDirectory, sessions)
                 .fileInUse()
                 .map(ClusterFiles::nameOf)
                 .orElseGet(() -> sessions.current().shownName());
     }
 
     private AuditFile file(Invocation invocation) {
-        return new AuditFile(invocation.get(AuditFlags.FILE).orElseGet(home::audit));
+        return new AuditFile(invocation.get(AuditFlags.FILE).orElseGet(stateDirectory::audit));
     }
 }

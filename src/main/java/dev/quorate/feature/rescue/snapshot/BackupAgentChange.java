@@ -26,7 +26,8 @@ import java.util.stream.Collectors;
  * Installs the continuous backup on the host of {@code member}. It is removed from the other hosts that can be reached, because a
  * destination takes only one backup agent.
  */
-record BackupAgentChange(String member, BackupAgentService service, QuoratePackage source, StateDirectory home)
+record BackupAgentChange(
+        String member, BackupAgentService service, QuoratePackage source, StateDirectory stateDirectory)
         implements ClusterOperation {
 
     @Override
@@ -42,7 +43,7 @@ record BackupAgentChange(String member, BackupAgentService service, QuoratePacka
                         host -> host.member().member().name().equals(member)));
         BackupAgentLayout own = Objects.requireNonNull(hosts.get(true)).getFirst();
         InstallBackupAgent program =
-                new InstallBackupAgent(own, source, cluster.tools().here(), () -> WorkDirectory.in(home));
+                new InstallBackupAgent(own, source, cluster.tools().here(), () -> WorkDirectory.in(stateDirectory));
         WriteBackupAgent files = new WriteBackupAgent(own, service);
         return List.of(
                 Stage.of(program),
@@ -63,7 +64,7 @@ record BackupAgentChange(String member, BackupAgentService service, QuoratePacka
                                 + " the newest %d snapshots")
                         .formatted(
                                 member,
-                                service.place(member),
+                                service.destination(member),
                                 DurationText.text(service.settings().every()),
                                 service.settings().keep()));
     }

@@ -17,20 +17,20 @@ import java.util.stream.Stream;
 record BackupCheck(ContinuousBackups backups, Supplier<RestoreDrill> drill, Clock clock) {
 
     void verify(Invocation invocation, String word) throws InterruptedException {
-        if (!backups.isPlace(word)) {
+        if (!backups.isDestination(word)) {
             try (OpenedSnapshot snapshot = backups.locations().open(word)) {
                 invocation.print(new VerifiedView(
                         word, snapshot.file().checkedDigest(), snapshot.file().inspect()));
             }
             return;
         }
-        try (BackupDestination place = backups.open(word)) {
-            verify(invocation, place);
+        try (BackupDestination destination = backups.open(word)) {
+            verify(invocation, destination);
         }
     }
 
-    private static void verify(Invocation invocation, BackupDestination place) throws InterruptedException {
-        DestinationSurvey survey = place.verify();
+    private static void verify(Invocation invocation, BackupDestination destination) throws InterruptedException {
+        DestinationSurvey survey = destination.verify();
         invocation.print(new SpansView(survey));
         survey.checkReport().forEach(invocation::note);
         survey.requireWhole();
@@ -38,24 +38,24 @@ record BackupCheck(ContinuousBackups backups, Supplier<RestoreDrill> drill, Cloc
 
     /** Without a chosen point, every file of a destination must be whole. */
     void drill(Invocation invocation, String word) throws InterruptedException {
-        if (!backups.isPlace(word)) {
+        if (!backups.isDestination(word)) {
             PointFlags.requireNone(invocation, word);
             try (OpenedSnapshot snapshot = backups.locations().open(word)) {
                 drill(invocation, snapshot.file());
             }
             return;
         }
-        try (BackupDestination place = backups.open(word)) {
+        try (BackupDestination destination = backups.open(word)) {
             if (!invocation.given(PointFlags.AT) && !invocation.given(PointFlags.REVISION)) {
-                DestinationSurvey survey = place.verify();
+                DestinationSurvey survey = destination.verify();
                 new SpansView(new DestinationSurvey(survey.spans(), List.of()))
-                        .lines(place.location())
+                        .lines(destination.location())
                         .forEach(invocation::note);
                 survey.checkReport().forEach(invocation::note);
                 survey.requireWhole();
             }
-            RestorePoint point = PointFlags.point(invocation, place, clock);
-            BackupDestination.Rebuilt rebuilt = place.snapshot(point);
+            RestorePoint point = PointFlags.point(invocation, destination, clock);
+            BackupDestination.Rebuilt rebuilt = destination.snapshot(point);
             Stream.concat(point.warnings().stream(), rebuilt.warnings().stream())
                     .forEach(text -> invocation.note("warning: " + text));
             invocation.note("rebuilt a snapshot of " + point.text());

@@ -72,7 +72,7 @@ record DirectoryExport(SharedServices shared) {
     /** @param sources data directories and archives of them, and snapshots that their logs may continue */
     void run(Invocation invocation, List<String> sources, SnapshotLocations.Target target) throws InterruptedException {
         PointFlags.requireNone(invocation, sources.getFirst());
-        try (WorkDirectory work = WorkDirectory.in(shared.home())) {
+        try (WorkDirectory work = WorkDirectory.in(shared.stateDirectory())) {
             List<DataCopy> copies = new ArrayList<>();
             List<SnapshotLocations.Found> snapshots = new ArrayList<>();
             for (String word : sources.stream().distinct().toList()) {
@@ -91,7 +91,7 @@ record DirectoryExport(SharedServices shared) {
             Map<Path, Instant> before = DataCopy.modified(all);
             var ranked = RankedCopies.of(
                     new CopyReader(shared.thisMachine(), invocation::note).read(copies, logs),
-                    BaseSnapshots.of(shared.home(), snapshots));
+                    BaseSnapshots.of(shared.stateDirectory(), snapshots));
             ranked.ranking().forEach(invocation::note);
             if (invocation.dryRun()) {
                 invocation.note(ranked.loss());
@@ -201,7 +201,7 @@ record DirectoryExport(SharedServices shared) {
                 DataCopy.modified(List.of(new DataCopy(best.name(), best.directory(), best.logDirectory())))
                         .values());
         StoredSnapshot snapshot = made.withManifest(written, "", best.data().clusterId(), revision);
-        var copy = new SnapshotCopier(shared.home())
+        var copy = new SnapshotCopier(shared.stateDirectory())
                 .copy(
                         new SnapshotLocations.Found(new LocalStorage(made.file().resolveSibling("")), snapshot),
                         new SnapshotLocations.Target(

@@ -30,11 +30,11 @@ record InstalledBackupAgents(ClusterHosts hosts, KnownCluster cluster, Continuou
             change.run();
             return;
         }
-        Set<String> before = places();
+        Set<String> before = destinations();
         change.run();
-        Set<String> after = places();
+        Set<String> after = destinations();
         if (!after.containsAll(before)) {
-            known().remove(place -> before.contains(place) && !after.contains(place));
+            known().remove(destination -> before.contains(destination) && !after.contains(destination));
         }
         for (BackupProgress backup : progress(after)) {
             invocation.note(
@@ -47,22 +47,22 @@ record InstalledBackupAgents(ClusterHosts hosts, KnownCluster cluster, Continuou
 
     /** How far each backup agent on the hosts is. Another console may have installed it. */
     List<BackupProgress> progress() throws InterruptedException {
-        return progress(places());
+        return progress(destinations());
     }
 
-    private List<BackupProgress> progress(Set<String> places) throws InterruptedException {
-        places.forEach(known()::add);
-        return backups.progress(List.copyOf(places), clock);
+    private List<BackupProgress> progress(Set<String> destinations) throws InterruptedException {
+        destinations.forEach(known()::add);
+        return backups.progress(List.copyOf(destinations), clock);
     }
 
-    private Set<String> places() throws InterruptedException {
-        return HostReply.fromAll(hosts, cluster, BackupAgentLayout::placeOf).stream()
+    private Set<String> destinations() throws InterruptedException {
+        return HostReply.fromAll(hosts, cluster, BackupAgentLayout::destinationOf).stream()
                 .flatMap(reply -> reply.value().stream())
                 .flatMap(Optional::stream)
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
     private KnownDestinations known() {
-        return new KnownDestinations(cluster.home().backups());
+        return new KnownDestinations(cluster.clusterDirectory().backups());
     }
 }

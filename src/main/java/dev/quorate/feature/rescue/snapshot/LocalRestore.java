@@ -12,7 +12,7 @@ record LocalRestore(Supplier<SnapshotRestorer> restorer, Supplier<ClusterPast> p
 
     void run(Invocation invocation, String word) throws InterruptedException {
         RestoreRequest request = RestoreArguments.request(invocation, word);
-        if (!past.get().backups().isPlace(word)) {
+        if (!past.get().backups().isDestination(word)) {
             PointFlags.requireNone(invocation, word);
         }
         restorer.get().requireFree(request);

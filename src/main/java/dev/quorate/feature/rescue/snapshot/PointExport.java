@@ -28,7 +28,7 @@ record PointExport(ContinuousBackups backups, SnapshotCopier copier, Clock clock
 
     /** Whether {@code snapshot copy} is asked for a point, and not for a stored file.  */
     boolean isRequested(Invocation invocation, String source) throws InterruptedException {
-        if (!backups.isPlace(source)) {
+        if (!backups.isDestination(source)) {
             PointFlags.requireNone(invocation, source);
             return false;
         }
@@ -36,19 +36,20 @@ record PointExport(ContinuousBackups backups, SnapshotCopier copier, Clock clock
             return true;
         }
 
-        try (BackupDestination place = backups.open(source)) {
-            return !place.isEmpty() && !hasLaterSnapshot(source, place);
+        try (BackupDestination destination = backups.open(source)) {
+            return !destination.isEmpty() && !hasLaterSnapshot(source, destination);
         } catch (OperatorException _) {
             return false; // It may be a file. If it is not, copying it reports the cause.
         }
     }
 
     /** A schedule may upload to the destination of a backup agent that has stopped. */
-    private boolean hasLaterSnapshot(String source, BackupDestination place) throws InterruptedException {
+    private boolean hasLaterSnapshot(String source, BackupDestination destination) throws InterruptedException {
         if (!source.endsWith("/") && !source.endsWith(":")) {
             return false;
         }
-        Instant end = place.end().map(found -> found.position().complete()).orElse(Instant.MIN);
+        Instant end =
+                destination.end().map(found -> found.position().complete()).orElse(Instant.MIN);
         return backups.locations().directory(source).snapshots().stream()
                 .anyMatch(snapshot -> snapshot.manifest().isPresent()
                         && SnapshotName.parse(snapshot.name()).isEmpty()
@@ -56,19 +57,22 @@ record PointExport(ContinuousBackups backups, SnapshotCopier copier, Clock clock
     }
 
     void run(Invocation invocation, String source, SnapshotLocations.Target target) throws InterruptedException {
-        try (BackupDestination place = backups.open(source);
-                WorkDirectory work = WorkDirectory.in(backups.home())) {
-            RestorePoint point = PointFlags.point(invocation, place, clock);
+        try (BackupDestination destination = backups.open(source);
+                WorkDirectory work = WorkDirectory.in(backups.stateDirectory())) {
+            RestorePoint point = PointFlags.point(invocation, destination, clock);
             point.warnings().forEach(warning -> invocation.note("warning: " + warning));
             String name = target.name().orElse(point.fileName());
             String route = "%s, from %s to %s"
-                    .formatted(point.text(), place.location(), target.storage().location(name));
+                    .formatted(
+                            point.text(),
+                            destination.location(),
+                            target.storage().location(name));
             if (invocation.dryRun()) {
                 invocation.note("would copy " + route);
                 return;
             }
             invocation.note("copying " + route);
-            BackupDestination.Rebuilt rebuilt = place.snapshot(point);
+            BackupDestination.Rebuilt rebuilt = destination.snapshot(point);
             rebuilt.warnings()
                     .forEach(warning -> invocation.note("warning: " + warning + "; an older snapshot is used"));
             StoredSnapshot snapshot =

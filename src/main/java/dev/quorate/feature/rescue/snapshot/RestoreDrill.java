@@ -25,13 +25,13 @@ import java.time.Instant;
 import java.util.function.Consumer;
 
 /** Proves that a snapshot can be restored: starts a temporary member with it, and compares what that serves with the file. */
-record RestoreDrill(SnapshotRestorer restoring, EtcdClientFactory clients, StateDirectory home, Clock clock) {
+record RestoreDrill(SnapshotRestorer restoring, EtcdClientFactory clients, StateDirectory stateDirectory, Clock clock) {
 
     private static final Polling START = new Polling(Sleeper.real(), Duration.ofMinutes(30), Duration.ofMillis(100));
 
     /** @throws OperatorException if the file is damaged, cannot be restored, or etcd does not serve it */
     RestoreDrillView run(SnapshotFile file, Consumer<String> note) throws InterruptedException {
-        try (WorkDirectory work = WorkDirectory.in(home);
+        try (WorkDirectory work = WorkDirectory.in(stateDirectory);
                 TemporaryMember member = new TemporaryMember(work.path())) {
             SnapshotRestorer.Prepared restore =
                     restoring.prepare(member.restoreOf(file.path().toAbsolutePath()), file.shown());

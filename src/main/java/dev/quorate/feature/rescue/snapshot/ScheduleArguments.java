@@ -76,7 +76,8 @@ final class ScheduleArguments {
     }
 
     /** @param members those that the line names */
-    static BackupAgentChange follower(Values values, KnownCluster cluster, List<String> members, StateDirectory home) {
+    static BackupAgentChange agent(
+            Values values, KnownCluster cluster, List<String> members, StateDirectory stateDirectory) {
         refuseIf(members.size() > 1, "a continuous backup runs on only one host", "specify --member only once");
         refuseIf(values.given(KEEP_UPLOADED), "--keep-uploaded does not apply to --continuous", "use --keep instead");
         refuseIf(
@@ -90,7 +91,7 @@ final class ScheduleArguments {
                 member,
                 new BackupAgentService(schedule(values, cluster.spec().name(), false)),
                 values.get(PACKAGE).map(QuoratePackage::archive).orElseGet(QuoratePackage::running),
-                home);
+                stateDirectory);
     }
 
     private static void refuseIf(boolean wrong, String what, String hint) {

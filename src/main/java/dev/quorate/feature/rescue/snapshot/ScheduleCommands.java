@@ -110,10 +110,10 @@ record ScheduleCommands(
 
     private void installAgent(Invocation invocation, KnownCluster cluster) throws Exception {
         BackupAgentChange agent =
-                ScheduleArguments.follower(invocation, cluster, invocation.get(MEMBERS), backups.home());
-        followers(cluster).around(invocation, () -> operations.get().run(invocation, cluster, agent));
+                ScheduleArguments.agent(invocation, cluster, invocation.get(MEMBERS), backups.stateDirectory());
+        agents(cluster).around(invocation, () -> operations.get().run(invocation, cluster, agent));
         if (!invocation.dryRun()) {
-            new InstalledServices(cluster.home())
+            new InstalledServices(cluster.clusterDirectory())
                     .record(
                             InstalledServices.Kind.AGENT,
                             Set.of(agent.member()),
@@ -124,10 +124,10 @@ record ScheduleCommands(
 
     private void remove(Invocation invocation) throws Exception {
         KnownCluster cluster = cluster(invocation);
-        followers(cluster).around(invocation, () -> change(invocation, cluster, Optional.empty()));
+        agents(cluster).around(invocation, () -> change(invocation, cluster, Optional.empty()));
     }
 
-    private InstalledBackupAgents followers(KnownCluster cluster) {
+    private InstalledBackupAgents agents(KnownCluster cluster) {
         return new InstalledBackupAgents(hosts.get(), cluster, backups, clock);
     }
 
@@ -139,7 +139,7 @@ record ScheduleCommands(
         if (invocation.dryRun()) {
             return;
         }
-        var installed = new InstalledServices(cluster.home());
+        var installed = new InstalledServices(cluster.clusterDirectory());
         schedule.ifPresentOrElse(
                 wanted -> installed.record(
                         InstalledServices.Kind.TIMER, members, wanted.values(), ScheduleArguments.sources(invocation)),
@@ -150,14 +150,14 @@ record ScheduleCommands(
     private void status(Invocation invocation) throws InterruptedException {
         KnownCluster cluster = cluster(invocation);
         SchedulesView view =
-                new SchedulesView(askAndRecord(cluster), followers(cluster).progress());
+                new SchedulesView(askAndRecord(cluster), agents(cluster).progress());
         invocation.print(view);
         view.requireWorking();
     }
 
     private List<HostReply<Optional<ScheduleStatus>>> askAndRecord(KnownCluster cluster) throws InterruptedException {
         List<HostReply<Optional<ScheduleStatus>>> replies = HostReply.fromAll(hosts.get(), cluster, ScheduleStatus::of);
-        SeenSchedule.keep(cluster.home(), replies, clock.instant());
+        SeenSchedule.keep(cluster.clusterDirectory(), replies, clock.instant());
         return replies;
     }
 

@@ -66,7 +66,7 @@ public record SnapshotChangeCommands(
                                   snapshot put-back backup.db /app/ --prefix
                                   snapshot put-back /backups/prod /app/ --prefix --at 10:42
                                 """)
-                        .arguments(SnapshotCommands.FILE_OR_PLACE, SnapshotContentCommands.KEY)
+                        .arguments(SnapshotCommands.FILE_OR_DESTINATION, SnapshotContentCommands.KEY)
                         .flags(SnapshotContentCommands.PREFIX, ClusterPast.AT, SnapshotContentCommands.REVISION)
                         .runs(this::putBack));
     }

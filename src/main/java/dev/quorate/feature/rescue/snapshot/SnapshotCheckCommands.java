@@ -37,10 +37,10 @@ record SnapshotCheckCommands(SnapshotDirectory directory, BackupCheck check) imp
 
                                   snapshot drill backup.db
                                 """)
-                        .arguments(SnapshotCommands.FILE_OR_PLACE)
+                        .arguments(SnapshotCommands.FILE_OR_DESTINATION)
                         .flags(PointFlags.AT, PointFlags.REVISION)
-                        .runsUnlessDryRun(
-                                invocation -> check.drill(invocation, invocation.get(SnapshotCommands.FILE_OR_PLACE))));
+                        .runsUnlessDryRun(invocation ->
+                                check.drill(invocation, invocation.get(SnapshotCommands.FILE_OR_DESTINATION))));
     }
 
     private void hash(Invocation invocation) {

@@ -24,7 +24,7 @@ public final class SnapshotCommands implements CommandGroup {
     static final Argument<String> FILE =
             Argument.required("file", ValueTypes.FILE.completing(CompletionKind.SNAPSHOT), "a snapshot file");
 
-    static final Argument<String> FILE_OR_PLACE = Argument.required(
+    static final Argument<String> FILE_OR_DESTINATION = Argument.required(
             "file",
             ValueTypes.FILE.completing(CompletionKind.SNAPSHOT),
             "a snapshot file, or the destination of a continuous backup");
@@ -78,8 +78,8 @@ public final class SnapshotCommands implements CommandGroup {
 
                                   snapshot verify backup.db
                                 """)
-                        .arguments(FILE_OR_PLACE)
-                        .runs(invocation -> check.verify(invocation, invocation.get(FILE_OR_PLACE))),
+                        .arguments(FILE_OR_DESTINATION)
+                        .runs(invocation -> check.verify(invocation, invocation.get(FILE_OR_DESTINATION))),
                 restoreCommand());
     }
 
@@ -89,8 +89,8 @@ public final class SnapshotCommands implements CommandGroup {
                 .longRunning()
                 .effect(Effect.WRITES)
                 .onProtected(OnProtected.RUNS)
-                .arguments(FILE_OR_PLACE)
-                .runs(invocation -> restore.run(invocation, invocation.get(FILE_OR_PLACE)));
+                .arguments(FILE_OR_DESTINATION)
+                .runs(invocation -> restore.run(invocation, invocation.get(FILE_OR_DESTINATION)));
     }
 
     static CommandSpec.Builder command(String words, String summary) {

@@ -51,7 +51,7 @@ public record SnapshotContentCommands(SnapshotDirectory directory, Supplier<Clus
                                   snapshot ls backup.db /registry/pods/
                                   snapshot ls /backups/prod /app/ --at 10:42
                                 """)
-                        .arguments(SnapshotCommands.FILE_OR_PLACE, BEGINNING)
+                        .arguments(SnapshotCommands.FILE_OR_DESTINATION, BEGINNING)
                         .flags(ClusterPast.AT, REVISION)
                         .runs(this::list),
                 SnapshotCommands.command("snapshot get", "Gets a key, or all keys with a prefix, from a snapshot")
@@ -65,7 +65,7 @@ public record SnapshotContentCommands(SnapshotDirectory directory, Supplier<Clus
                                 For a continuous backup, --at is exact. For a directory of snapshots, it selects the last snapshot
                                 before that time. For a single snapshot, it uses the revisions that this machine has recorded.
                                 """)
-                        .arguments(SnapshotCommands.FILE_OR_PLACE, KEY)
+                        .arguments(SnapshotCommands.FILE_OR_DESTINATION, KEY)
                         .flags(PREFIX, VALUE_ONLY, ClusterPast.AT, REVISION)
                         .runs(this::get));
     }
@@ -73,7 +73,7 @@ public record SnapshotContentCommands(SnapshotDirectory directory, Supplier<Clus
     static SnapshotPast chosen(Invocation invocation, ClusterPast past) throws InterruptedException {
         return past.inSnapshots()
                 .of(
-                        invocation.get(SnapshotCommands.FILE_OR_PLACE),
+                        invocation.get(SnapshotCommands.FILE_OR_DESTINATION),
                         invocation.get(ClusterPast.AT),
                         invocation.get(REVISION),
                         invocation::note);

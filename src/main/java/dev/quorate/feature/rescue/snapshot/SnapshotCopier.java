@@ -25,7 +25,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Copies a snapshot with its manifest. It passes through this machine, where it is verified. */
-record SnapshotCopier(StateDirectory home) {
+record SnapshotCopier(StateDirectory stateDirectory) {
 
     /**
      * Does not copy the snapshot again if {@code target} has it already. Under a new name, it is compressed or unpacked as that name says.
@@ -37,8 +37,8 @@ record SnapshotCopier(StateDirectory home) {
             throws InterruptedException {
         StoredSnapshot snapshot = source.snapshot();
         String name = target.name().orElse(snapshot.name());
-        try (WorkDirectory work = WorkDirectory.in(home);
-                WorkDirectory converted = WorkDirectory.in(home)) {
+        try (WorkDirectory work = WorkDirectory.in(stateDirectory);
+                WorkDirectory converted = WorkDirectory.in(stateDirectory)) {
             Path fetched = source.storage().fetch(snapshot.name(), work.path());
             String digest = verified(fetched, source.location(), "choose another snapshot; nothing was copied");
             Path file = ending(name).equals(ending(snapshot.name()))
@@ -83,7 +83,7 @@ record SnapshotCopier(StateDirectory home) {
                     "cannot write a snapshot as a " + ending + " file",
                     "use a name that ends with .db or .db.gz");
         }
-        try (OpenedSnapshot opened = OpenedSnapshot.of(new SnapshotFile(file), home)) {
+        try (OpenedSnapshot opened = OpenedSnapshot.of(new SnapshotFile(file), stateDirectory)) {
             if (ending.isEmpty()) {
                 return opened.copy().isPresent() ? Files.move(opened.file().path(), result) : file;
             }
@@ -116,7 +116,7 @@ record SnapshotCopier(StateDirectory home) {
                 expired.stream().map(StoredSnapshot::origin).collect(Collectors.toCollection(HashSet::new));
         for (StoredSnapshot snapshot : storage.newestFirst()) {
             if (clusters.remove(snapshot.origin())) {
-                try (WorkDirectory work = WorkDirectory.in(home)) {
+                try (WorkDirectory work = WorkDirectory.in(stateDirectory)) {
                     verified(
                             storage.fetch(snapshot.name(), work.path()),
                             storage.location(snapshot.name()),
@@ -128,7 +128,7 @@ record SnapshotCopier(StateDirectory home) {
 
     /** Returns the digest of the snapshot. An error names the original at {@code location}, not its temporary copy. */
     private String verified(Path file, String location, String hint) {
-        try (OpenedSnapshot opened = OpenedSnapshot.of(new SnapshotFile(file), home)) {
+        try (OpenedSnapshot opened = OpenedSnapshot.of(new SnapshotFile(file), stateDirectory)) {
             SnapshotFile snapshot = opened.file();
             String digest = snapshot.checkedDigest();
             snapshot.inspect();

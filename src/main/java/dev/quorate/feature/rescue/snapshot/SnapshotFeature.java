@@ -40,15 +40,15 @@ public record SnapshotFeature(SharedServices shared) implements Feature {
 
     @Override
     public List<CommandGroup> commands() {
-        ClusterChoice choice = new ClusterChoice(shared.home(), shared.sessions());
-        UndoJournal journal = new UndoJournal(shared.home(), shared.sessions(), shared.clock());
+        ClusterChoice choice = new ClusterChoice(shared.stateDirectory(), shared.sessions());
+        UndoJournal journal = new UndoJournal(shared.stateDirectory(), shared.sessions(), shared.clock());
         BackupCheck check = new BackupCheck(
                 shared.backups(),
-                () -> new RestoreDrill(restoring(), shared.clients(), shared.home(), shared.clock()),
+                () -> new RestoreDrill(restoring(), shared.clients(), shared.stateDirectory(), shared.clock()),
                 shared.clock());
         return List.of(
                 new SnapshotCommands(
-                        new SnapshotWriter(saving(), manifests(), shared.home()),
+                        new SnapshotWriter(saving(), manifests(), shared.stateDirectory()),
                         directory(),
                         new LocalRestore(this::restoring, shared::past),
                         check),
@@ -61,7 +61,7 @@ public record SnapshotFeature(SharedServices shared) implements Feature {
                         shared.connections(), new KeyRestore(shared.connections(), journal), directory(), shared::past),
                 new SnapshotDirectoryCommands(
                         shared.backups(),
-                        new SnapshotCopier(shared.home()),
+                        new SnapshotCopier(shared.stateDirectory()),
                         new DirectoryExport(shared),
                         shared.clock()),
                 new ScheduleCommands(
@@ -84,7 +84,7 @@ public record SnapshotFeature(SharedServices shared) implements Feature {
     }
 
     private Stream<StoredSnapshot> backups(String cluster, long id) {
-        Path record = new ClusterDirectory(shared.home().cluster(cluster)).identity();
+        Path record = new ClusterDirectory(shared.stateDirectory().cluster(cluster)).identity();
         return newestFirst(cluster).filter(new SnapshotOwner(id, RecordCopies.in(record))::owns);
     }
 
@@ -121,7 +121,7 @@ public record SnapshotFeature(SharedServices shared) implements Feature {
      * @param scheduled those that a schedule has saved on this machine; commands find them by their whole path
      */
     private Optional<LastSnapshot> best(String name, List<StoredSnapshot> scheduled) {
-        var cluster = new ClusterDirectory(shared.home().cluster(name));
+        var cluster = new ClusterDirectory(shared.stateDirectory().cluster(name));
         List<StoredSnapshot> all = Stream.concat(newestFirst(name), scheduled.stream())
                 .sorted(StoredSnapshot.NEWEST_FIRST)
                 .toList();
@@ -149,7 +149,7 @@ public record SnapshotFeature(SharedServices shared) implements Feature {
     }
 
     private Stream<StoredSnapshot> newestFirst(String cluster) {
-        Path directory = shared.home().cluster(cluster).resolve("snapshots");
+        Path directory = shared.stateDirectory().cluster(cluster).resolve("snapshots");
         return Files.isDirectory(directory)
                 ? new LocalStorage(directory).snapshots().stream().sorted(StoredSnapshot.NEWEST_FIRST)
                 : Stream.empty();
@@ -160,12 +160,12 @@ public record SnapshotFeature(SharedServices shared) implements Feature {
                 shared.sessions(),
                 shared.connections(),
                 shared.clock(),
-                new RecordWarnings(shared.home(), shared.sessions(), shared.sizes(), shared.clock()));
+                new RecordWarnings(shared.stateDirectory(), shared.sessions(), shared.sizes(), shared.clock()));
     }
 
     /** Without a manifest, the time is that of the file, which may be a copy: only the revision tells what a restore loses. */
     private Optional<LastSnapshot> ifUndamaged(StoredSnapshot snapshot) {
-        try (OpenedSnapshot opened = OpenedSnapshot.of(new SnapshotFile(snapshot.file()), shared.home())) {
+        try (OpenedSnapshot opened = OpenedSnapshot.of(new SnapshotFile(snapshot.file()), shared.stateDirectory())) {
             VerifiedSnapshot verified = VerifiedSnapshot.of(opened.file());
             return Optional.of(new LastSnapshot(snapshot.file(), verified.saved(), verified.revision()));
         } catch (OperatorException e) {
@@ -178,7 +178,7 @@ public record SnapshotFeature(SharedServices shared) implements Feature {
     }
 
     private SnapshotDirectory directory() {
-        return new SnapshotDirectory(shared.home(), shared.sessions(), shared.clock());
+        return new SnapshotDirectory(shared.stateDirectory(), shared.sessions(), shared.clock());
     }
 
     private SnapshotRestorer restoring() {

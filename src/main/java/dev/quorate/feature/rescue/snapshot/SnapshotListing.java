@@ -32,12 +32,12 @@ record SnapshotListing(ContinuousBackups backups) {
                 new ArrayList<>(SnapshotLocations.Found.all(storage, storage.newestFirst()));
         List<String> caption = new ArrayList<>();
         List<Span> spans = List.of();
-        try (BackupDestination place = new BackupDestination(storage, backups.home())) {
-            if (!place.isEmpty()) {
-                DestinationSurvey survey = place.survey();
+        try (BackupDestination destination = new BackupDestination(storage, backups.stateDirectory())) {
+            if (!destination.isEmpty()) {
+                DestinationSurvey survey = destination.survey();
                 spans = survey.spans();
-                caption.addAll(new SpansView(survey).lines(place.location()));
-                caption.addAll(doubts(place, snapshots));
+                caption.addAll(new SpansView(survey).lines(destination.location()));
+                caption.addAll(doubts(destination, snapshots));
             }
         }
         if (directory.isEmpty()) {
@@ -54,18 +54,18 @@ record SnapshotListing(ContinuousBackups backups) {
     }
 
     /** The periods are found by the names of the files. A truncated snapshot has its name, but no longer matches its manifest. */
-    private static List<String> doubts(BackupDestination place, List<SnapshotLocations.Found> listed) {
+    private static List<String> doubts(BackupDestination destination, List<SnapshotLocations.Found> listed) {
         Set<String> whole = listed.stream()
                 .map(SnapshotLocations.Found::snapshot)
                 .filter(snapshot -> snapshot.manifest().isPresent())
                 .map(StoredSnapshot::name)
                 .collect(Collectors.toSet());
-        return place.series().stream()
+        return destination.series().stream()
                 .flatMap(series -> series.snapshots().stream())
                 .map(SnapshotName::text)
                 .filter(name -> !whole.contains(name))
                 .map(name -> "warning: %s has no matching manifest, and may be damaged; check with: snapshot verify %s"
-                        .formatted(name, Quoting.of(place.location())))
+                        .formatted(name, Quoting.of(destination.location())))
                 .toList();
     }
 
@@ -99,8 +99,8 @@ record SnapshotListing(ContinuousBackups backups) {
     }
 
     private List<String> spansOf(String known) throws InterruptedException {
-        try (BackupDestination place = backups.open(known)) {
-            return new SpansView(place.survey()).lines(known);
+        try (BackupDestination destination = backups.open(known)) {
+            return new SpansView(destination.survey()).lines(known);
         } catch (OperatorException e) {
             return List.of("warning: cannot read the continuous backup in " + known + ": "
                     + e.failure().what());

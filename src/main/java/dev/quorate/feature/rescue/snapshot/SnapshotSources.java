@@ -96,11 +96,11 @@ record SnapshotSources(EtcdClient client, Timeouts timeouts) {
     /** Leaves out endpoints that do not belong to the cluster of the majority. */
     private List<SnapshotSource> sources(List<Reply<EndpointStatus>> answers, Consumer<String> note)
             throws InterruptedException {
-        List<Endpoint> strangers = strangers(answers);
-        strangers.forEach(endpoint ->
+        List<Endpoint> foreign = foreign(answers);
+        foreign.forEach(endpoint ->
                 note.accept("warning: skipping " + endpoint + ": it is not a member of this cluster; run recover"));
         List<Reply<EndpointStatus>> own = answers.stream()
-                .filter(reply -> !strangers.contains(reply.endpoint()))
+                .filter(reply -> !foreign.contains(reply.endpoint()))
                 .toList();
         if (own.isEmpty()) {
             throw undecided();
@@ -117,7 +117,7 @@ record SnapshotSources(EtcdClient client, Timeouts timeouts) {
     }
 
     /** Endpoints that agree on the cluster's ID and on its leader need no further check. */
-    private List<Endpoint> strangers(List<Reply<EndpointStatus>> answers) throws InterruptedException {
+    private List<Endpoint> foreign(List<Reply<EndpointStatus>> answers) throws InterruptedException {
         long views = answers.stream()
                 .flatMap(reply -> reply.value().stream())
                 .map(status -> List.of(status.header().clusterId(), status.leader()))
@@ -127,7 +127,7 @@ record SnapshotSources(EtcdClient client, Timeouts timeouts) {
             return List.of();
         }
         if (ClusterProbe.probe(client, ProbeTimeouts.within(timeouts)) instanceof ClusterState state) {
-            return state.strangers();
+            return state.foreign();
         }
         if (answers.stream()
                         .flatMap(reply -> reply.value().stream())

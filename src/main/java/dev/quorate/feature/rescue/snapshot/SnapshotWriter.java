@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Runs {@code snapshot save}: writes the snapshot and its manifest, compressed on request. */
-record SnapshotWriter(SnapshotSaver saver, ManifestWriter manifests, StateDirectory home) {
+record SnapshotWriter(SnapshotSaver saver, ManifestWriter manifests, StateDirectory stateDirectory) {
 
     /** @param named gets the suffix of a compressed file if it lacks it */
     void save(Invocation invocation, Path named, boolean compress) throws InterruptedException {
@@ -34,7 +34,7 @@ record SnapshotWriter(SnapshotSaver saver, ManifestWriter manifests, StateDirect
 
     private void saveCompressed(Invocation invocation, Path file) throws InterruptedException {
         PartFile.beside(file).close(); // Fails before the download if the file cannot be written.
-        try (WorkDirectory work = WorkDirectory.in(home)) {
+        try (WorkDirectory work = WorkDirectory.in(stateDirectory)) {
             Path plain = work.path().resolve("snapshot.db");
             Saved saved = saver.save(plain, invocation::note, invocation::note);
             manifests.write(plain, saved, invocation::note);

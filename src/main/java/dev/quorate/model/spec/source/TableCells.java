@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
  */
 record TableCells(char separator, List<Integer> starts) {
 
-    private static final char BLANKS = ' ';
+    private static final char SPACES = ' ';
     private static final List<String> MARKS = List.of("\"", "'", "`", "**");
     private static final Pattern WORD = Pattern.compile("\\S++");
 
@@ -31,7 +31,7 @@ record TableCells(char separator, List<Integer> starts) {
             }
         }
         return new TableCells(
-                BLANKS,
+                SPACES,
                 HEADING.matcher(header).results().map(MatchResult::start).toList());
     }
 
@@ -53,11 +53,11 @@ record TableCells(char separator, List<Integer> starts) {
 
     /** Whether a row with fewer cells than the header can only lack the last ones. */
     boolean marksEmptyCells(String line) {
-        return separator != BLANKS && line.indexOf(separator) >= 0;
+        return separator != SPACES && line.indexOf(separator) >= 0;
     }
 
     List<String> split(String line) {
-        if (separator != BLANKS) {
+        if (separator != SPACES) {
             return separated(separator == '|' ? line.strip().replaceAll("^\\||\\|$", "") : line);
         }
         List<String> words =
@@ -71,7 +71,7 @@ record TableCells(char separator, List<Integer> starts) {
     /** Whether a word begins at {@code start}, or everything is blank below that heading. */
     private boolean beginsCell(String line, int start) {
         String cell = below(line, starts.indexOf(start));
-        return cell.isBlank() || (start == 0 || line.charAt(start - 1) == BLANKS) && cell.charAt(0) != BLANKS;
+        return cell.isBlank() || (start == 0 || line.charAt(start - 1) == SPACES) && cell.charAt(0) != SPACES;
     }
 
     private List<String> aligned(String line) {

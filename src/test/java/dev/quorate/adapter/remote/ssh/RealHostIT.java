@@ -225,7 +225,7 @@ class RealHostIT {
         try {
             assertThatThrownBy(() -> user(host)).hasMessageMatching("no (route to|response from) .*");
         } finally {
-            hosts.mend("etcd2");
+            hosts.repair("etcd2");
         }
 
         assertThat(user(host)).isEqualTo("root");

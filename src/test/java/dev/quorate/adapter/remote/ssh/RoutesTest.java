@@ -47,8 +47,8 @@ class RoutesTest {
     void saysThatHostKeysAreCheckedWhateverTheConfigSays() throws Exception {
         config("Host etcd1", "StrictHostKeyChecking no", "UserKnownHostsFile /dev/null", "Host *", "User me");
 
-        SshHop unchecked = stop("etcd1");
-        SshHop standard = stop("etcd2");
+        SshHop unchecked = hop("etcd1");
+        SshHop standard = hop("etcd2");
 
         assertThat(unchecked.knownHosts().getFirst()).isEqualTo(home.resolve(".ssh/known_hosts"));
         assertThat(HostKeyMessages.question(unchecked, KEY))
@@ -99,10 +99,10 @@ class RoutesTest {
                 "User second",
                 "IdentityFile \"/keys/with blank\"");
 
-        SshHop stop = routes().to(SshSettings.of("etcd1")).getFirst();
+        SshHop hop = routes().to(SshSettings.of("etcd1")).getFirst();
 
-        assertThat(stop.user()).isEqualTo("first");
-        assertThat(stop.identities()).containsExactly(home.resolve(".ssh/etcd1-first"), Path.of("/keys/with blank"));
+        assertThat(hop.user()).isEqualTo("first");
+        assertThat(hop.identities()).containsExactly(home.resolve(".ssh/etcd1-first"), Path.of("/keys/with blank"));
         assertThat(way("secret")).containsExactly("matched@secret");
     }
 
@@ -154,7 +154,7 @@ class RoutesTest {
         Files.write(home.resolve(".ssh/config"), List.of(lines));
     }
 
-    private SshHop stop(String word) throws InterruptedException {
+    private SshHop hop(String word) throws InterruptedException {
         return routes().to(SshSettings.of(word)).getLast();
     }
 

@@ -220,13 +220,13 @@ class SshTrustIT {
     @Test
     void refusesACertificateThatWasAlteredOrIsAUsers() throws Exception {
         ssh.config(22);
-        SshHop stop = new Routes(ssh.environment()).to(SshSettings.of("target")).getLast();
+        SshHop hop = new Routes(ssh.environment()).to(SshSettings.of("target")).getLast();
         byte[] blob = KeyFile.publicKey(sign(home, "ed25519", VALID)).orElseThrow();
-        assertThat(fault(blob, stop)).isEmpty();
+        assertThat(fault(blob, hop)).isEmpty();
 
         blob[new String(blob, StandardCharsets.ISO_8859_1).indexOf("alias")] = 'e';
-        assertThat(fault(blob, stop)).contains("has a signature that cannot be verified");
-        assertThat(fault(KeyFile.publicKey(sign(home, "ecdsa", "-n 127.0.0.1")).orElseThrow(), stop))
+        assertThat(fault(blob, hop)).contains("has a signature that cannot be verified");
+        assertThat(fault(KeyFile.publicKey(sign(home, "ecdsa", "-n 127.0.0.1")).orElseThrow(), hop))
                 .contains("is not a host certificate");
     }
 
@@ -237,16 +237,16 @@ class SshTrustIT {
         ssh.config(22, "HostName 3221225985", "CheckHostIP " + value);
         ssh.write("known", "3221225985 " + hostKey("ed25519"), "192.0.2.1 " + publicKey(authority));
         ssh.environment().put("PATH", "");
-        SshHop stop = new Routes(ssh.environment()).to(SshSettings.of("target")).getLast();
+        SshHop hop = new Routes(ssh.environment()).to(SshSettings.of("target")).getLast();
         byte[] blob = KeyBlobs.parse(hostKey("ed25519")).orElseThrow();
 
-        SeenHostKey seen = new TrustedKeys(stop).check(new PresentedKey(new Buffer.PlainBuffer(blob).readPublicKey()));
+        SeenHostKey seen = new TrustedKeys(hop).check(new PresentedKey(new Buffer.PlainBuffer(blob).readPublicKey()));
 
         assertThat(seen.standing()).isEqualTo(standing);
     }
 
-    private static Optional<String> fault(byte[] certificate, SshHop stop) throws IOException {
-        return new PresentedKey(new Buffer.PlainBuffer(certificate).readPublicKey()).fault(stop, Instant.now());
+    private static Optional<String> fault(byte[] certificate, SshHop hop) throws IOException {
+        return new PresentedKey(new Buffer.PlainBuffer(certificate).readPublicKey()).fault(hop, Instant.now());
     }
 
     @Test

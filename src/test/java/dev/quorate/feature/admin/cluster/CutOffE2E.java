@@ -91,7 +91,7 @@ class CutOffE2E {
             cutting.step.ifPresent(cutAfter::add);
             return false;
         } finally {
-            cutting.host.ifPresent(hosts::mend);
+            cutting.host.ifPresent(hosts::repair);
         }
     }
 

@@ -157,9 +157,9 @@ class InterruptedReplacementIT {
 
     /** The cluster as its file on this machine has it now. */
     private static KnownCluster kept(LocalCluster cluster) {
-        ClusterDirectory home = cluster.known().home();
-        ClusterDocument document = ClusterFile.read(home.file());
-        return new KnownCluster(document, document.spec(), home);
+        ClusterDirectory clusterDirectory = cluster.known().clusterDirectory();
+        ClusterDocument document = ClusterFile.read(clusterDirectory.file());
+        return new KnownCluster(document, document.spec(), clusterDirectory);
     }
 
     private static ClusterOperation replacement(NodeSpec member) {

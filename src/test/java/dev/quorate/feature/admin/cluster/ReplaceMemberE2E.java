@@ -245,7 +245,7 @@ class ReplaceMemberE2E {
     }
 
     private static KnownCluster cluster() {
-        ClusterDirectory kept = TestClusters.home(home, spec());
+        ClusterDirectory kept = TestClusters.clusterDirectory(home, spec());
         var document = ClusterFile.read(kept.file());
         return new KnownCluster(document, document.spec(), kept);
     }

@@ -33,7 +33,7 @@ class RestartMembersTest {
     @Test
     void aMemberWhoseHostIsUnreachableIsStillAMember() {
         KnownCluster cluster = TestClusters.known(home, SPEC);
-        JoinedMembers.keep(cluster.home(), SPEC);
+        JoinedMembers.keep(cluster.clusterDirectory(), SPEC);
 
         assertThat(restart.plan(withoutSecondHost(cluster, State.NEW))).isEmpty();
         assertThat(restart.needs(SECOND, cluster)).isTrue();

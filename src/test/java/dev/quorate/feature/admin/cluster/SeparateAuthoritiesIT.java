@@ -49,7 +49,7 @@ class SeparateAuthoritiesIT {
                 .changed(spec -> spec.withCertificates(
                         spec.certificates().withPeerAuthority(Optional.of(CertificatesSpec.Authority.OF_PEERS))));
         cluster.up();
-        pki = cluster.known().home().pki();
+        pki = cluster.known().clusterDirectory().pki();
         program().scriptSucceeds("cluster up lab --yes; put kept value");
     }
 
@@ -71,7 +71,7 @@ class SeparateAuthoritiesIT {
     @Test
     @Order(1)
     void refusesToMergeThemInARunningCluster() throws Exception {
-        Path file = cluster.known().home().file();
+        Path file = cluster.known().clusterDirectory().file();
         String text = Files.readString(file);
         try {
             Files.writeString(file, text.replaceFirst("  peer-authority:\n(    .*\n)*", ""));

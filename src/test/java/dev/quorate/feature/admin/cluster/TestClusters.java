@@ -75,12 +75,12 @@ final class TestClusters {
         };
     }
 
-    static ClusterDirectory home(Path home, ClusterSpec spec) {
+    static ClusterDirectory clusterDirectory(Path home, ClusterSpec spec) {
         return new ClusterDirectory(home.resolve(spec.name()));
     }
 
     static KnownCluster known(Path home, ClusterSpec spec) {
-        ClusterDirectory own = home(home, spec);
+        ClusterDirectory own = clusterDirectory(home, spec);
         return new KnownCluster(ClusterDocument.parse(own.file(), SpecWriter.write(spec, "")), spec, own);
     }
 

@@ -89,10 +89,10 @@ class HostCommandsTest {
     }
 
     private HostCommands commands() {
-        StateDirectory home = new StateDirectory(directory);
-        SessionResolver resolver = new SessionResolver(Map.of(), new ContextStore(home));
+        StateDirectory stateDirectory = new StateDirectory(directory);
+        SessionResolver resolver = new SessionResolver(Map.of(), new ContextStore(stateDirectory));
         return new HostCommands(
-                home,
+                stateDirectory,
                 new Sessions(resolver.forOneLine()),
                 () -> {
                     throw new AssertionError("nobody is to be logged in");

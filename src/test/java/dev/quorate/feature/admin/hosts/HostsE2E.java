@@ -206,7 +206,7 @@ class HostsE2E {
             try {
                 awaitText(logs, notes, "until it responds");
             } finally {
-                hosts.mend("etcd3");
+                hosts.repair("etcd3");
             }
             awaitText(logs, notes, "reading the journal of " + hosts.address("etcd3") + " again");
             int reached = ticks(output, hosts.address("etcd1")).getLast();

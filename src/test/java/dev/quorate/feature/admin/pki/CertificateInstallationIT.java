@@ -105,7 +105,7 @@ class CertificateInstallationIT {
     void refusesCertificatesOfAnAuthorityThatMembersDoNotTrust(@TempDir Path elsewhere) throws Exception {
         KnownCluster known = cluster.known();
         KnownCluster other = new KnownCluster(known.document(), known.spec(), new ClusterDirectory(elsewhere));
-        JoinedMembers.keep(other.home(), other.spec());
+        JoinedMembers.keep(other.clusterDirectory(), other.spec());
         PkiStore store = other.pki(CLOCK);
         store.issue(
                 store.ensureAuthority(other.spec().certificates().authority().request()),

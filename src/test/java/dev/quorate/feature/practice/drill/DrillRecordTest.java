@@ -43,10 +43,10 @@ class DrillRecordTest {
 
     @Test
     void theTimeEndsAtTheFirstCheckThatPassedInAnyConsole() {
-        ClusterDirectory home = new ClusterDirectory(directory);
-        record().withRepair(NOON.plusSeconds(42)).write(home);
+        ClusterDirectory clusterDirectory = new ClusterDirectory(directory);
+        record().withRepair(NOON.plusSeconds(42)).write(clusterDirectory);
 
-        DrillRecord later = DrillRecord.find(home).orElseThrow().withRepair(NOON.plusSeconds(600));
+        DrillRecord later = DrillRecord.find(clusterDirectory).orElseThrow().withRepair(NOON.plusSeconds(600));
 
         assertThat(later.timeToRepair()).contains(Duration.ofSeconds(42));
         assertThat(later.victims()).containsExactly("etcd1", "etcd2");
@@ -58,21 +58,22 @@ class DrillRecordTest {
             strings = {"", "drill=FLOOD", "drill=DISK_LOST", "drill=DISK_LOST\nmark=m\nvictims=\nbefore=\ndisaster=noon"
             })
     void aDamagedRecordIsReportedWithItsFile(String text) throws IOException {
-        ClusterDirectory home = new ClusterDirectory(directory);
-        Path file = Files.writeString(Files.createDirectories(home.drill()).resolve("drill.properties"), text);
+        ClusterDirectory clusterDirectory = new ClusterDirectory(directory);
+        Path file = Files.writeString(
+                Files.createDirectories(clusterDirectory.drill()).resolve("drill.properties"), text);
 
-        assertThatThrownBy(() -> DrillRecord.find(home))
+        assertThatThrownBy(() -> DrillRecord.find(clusterDirectory))
                 .isInstanceOf(OperatorException.class)
                 .hasMessageContaining(file.toString());
     }
 
     @Test
     void aSecretDrillIsNamedOnlyAfterItIsPassed() {
-        ClusterDirectory home = new ClusterDirectory(directory);
+        ClusterDirectory clusterDirectory = new ClusterDirectory(directory);
         new DrillRecord(Drill.NO_SPACE, true, "mark", List.of(), record().before(), Optional.of(NOON), Optional.empty())
-                .write(home);
+                .write(clusterDirectory);
 
-        DrillRecord secret = DrillRecord.find(home).orElseThrow();
+        DrillRecord secret = DrillRecord.find(clusterDirectory).orElseThrow();
 
         assertThat(secret.shownName()).isEqualTo("random");
         assertThat(secret.withRepair(NOON).shownName()).isEqualTo("no-space");

@@ -29,15 +29,15 @@ final class SandboxConsole {
 
     /** @param environment tells where etcd is */
     SandboxConsole(Path directory, Map<String, String> environment) {
-        StateDirectory home = new StateDirectory(directory);
-        ClusterHosts hosts = LocalCluster.hosts(home);
+        StateDirectory stateDirectory = new StateDirectory(directory);
+        ClusterHosts hosts = LocalCluster.hosts(stateDirectory);
         EtcdBinaries binaries =
                 new EtcdBinaries(new LocalHost("here", new Supervisor(Map.of(), Sleeper.real())), environment);
-        ContextStore contexts = new ContextStore(home);
+        ContextStore contexts = new ContextStore(stateDirectory);
         SessionResolver resolver = new SessionResolver(Map.of(), contexts);
         Sessions sessions = new Sessions(resolver.forOneLine());
-        this.operations = LocalCluster.operations(home, hosts, environment);
-        this.sandbox = new Sandbox(home, hosts, new NewSandbox(binaries));
+        this.operations = LocalCluster.operations(stateDirectory, hosts, environment);
+        this.sandbox = new Sandbox(stateDirectory, hosts, new NewSandbox(binaries));
         this.commands = new SandboxCommands(
                 () -> sandbox, () -> operations, () -> new ClusterContexts(contexts, resolver, sessions));
     }

@@ -94,7 +94,7 @@ class SandboxIT {
     @Test
     void doesNotJudgeANewSandboxByTheRecordsOfTheLast() throws Exception {
         console.run("sandbox", "up", "--members", "1");
-        ClusterDirectory records = console.sandbox().required().home();
+        ClusterDirectory records = console.sandbox().required().clusterDirectory();
         RevisionRecord.write(records, 1_000_000_000);
         Files.writeString(records.recovery(), "unfinished");
 
@@ -111,7 +111,7 @@ class SandboxIT {
         console.run("sandbox", "up", "--members", "1");
         assertThat(preview().settled()).isTrue();
         KnownCluster before = console.sandbox().required();
-        Path file = before.home().file();
+        Path file = before.clusterDirectory().file();
 
         Files.writeString(file, before.document().text().replace("# options: {}", "options: {snapshot-count: 7000}"));
 

@@ -210,14 +210,15 @@ final class BackupRules {
         List<JsonNode> spans = offered().orElseThrow();
         require(1, !spans.isEmpty(), "nothing can be restored");
         int points = 0;
-        try (var place = new BackupDestination(new LocalStorage(destination.files()), new StateDirectory(work))) {
-            DestinationSurvey survey = place.verify();
+        try (var backupDestination =
+                new BackupDestination(new LocalStorage(destination.files()), new StateDirectory(work))) {
+            DestinationSurvey survey = backupDestination.verify();
             require(
                     1,
                     !survey.checks().containsValue(SelfCheckResult.FAILED),
                     "the self-check fails: " + survey.problems());
             for (JsonNode span : spans) {
-                NavigableMap<Long, Integer> digests = digests(place, span);
+                NavigableMap<Long, Integer> digests = digests(backupDestination, span);
                 require(
                         1,
                         cluster.timeline().periods().stream()
@@ -225,14 +226,14 @@ final class BackupRules {
                         "the cluster never had the history " + span);
                 points += digests.size();
             }
-            judgeTimes(place);
+            judgeTimes(backupDestination);
         }
         return points;
     }
 
-    private static NavigableMap<Long, Integer> digests(BackupDestination place, JsonNode span) throws Exception {
+    private static NavigableMap<Long, Integer> digests(BackupDestination destination, JsonNode span) throws Exception {
         Instant from = Instant.parse(span.path("from").asText());
-        Instant series = place.series().stream()
+        Instant series = destination.series().stream()
                 .filter(each ->
                         each.snapshots().stream().anyMatch(name -> name.saved().equals(from)))
                 .findFirst()
@@ -243,24 +244,24 @@ final class BackupRules {
                 revision <= span.path("lastRevision").asLong();
                 revision++) {
             var point = new RestorePoint(series, 0, "", revision, Instant.now(), List.of());
-            digests.put(revision, digest(place.snapshot(point).file()));
+            digests.put(revision, digest(destination.snapshot(point).file()));
         }
         return digests;
     }
 
     /** A time may be refused. If the clock was wrong, it may also be answered with a warning. */
-    private void judgeTimes(BackupDestination place) throws Exception {
+    private void judgeTimes(BackupDestination destination) throws Exception {
         List<Timeline.Period> periods = cluster.timeline().periods();
         for (int index = 1; index < periods.size(); index += 5) {
             Instant time = periods.get(index).from();
             try {
-                RestorePoint point = place.at(time);
+                RestorePoint point = destination.at(time);
                 boolean existed =
                         cluster
                                 .timeline()
                                 .having(
                                         point.revision(),
-                                        digest(place.snapshot(point).file()))
+                                        digest(destination.snapshot(point).file()))
                                 .stream()
                                 .anyMatch(period -> !period.from().isAfter(time));
                 require(

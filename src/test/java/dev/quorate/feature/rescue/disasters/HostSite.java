@@ -89,7 +89,7 @@ class HostSite implements Site {
     @Override
     public void setReachable(String member, boolean reachable) {
         if (reachable) {
-            hosts.mend(member);
+            hosts.repair(member);
             awaitAddress(member);
         } else {
             hosts.cut(member);

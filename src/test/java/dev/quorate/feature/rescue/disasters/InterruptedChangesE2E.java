@@ -154,7 +154,7 @@ class InterruptedChangesE2E {
         while (!console.thread().join(Duration.ofMillis(100)) || cut.get() != null) {
             if (cut.get() != null) {
                 console.thread().join(MAX_CUT_TIME);
-                cluster.hosts().mend(cut.get());
+                cluster.hosts().repair(cut.get());
                 cut.set(null);
             }
         }

@@ -17,14 +17,14 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Processes of this machine, run as those of {@code sandbox up} are, on a loopback network of their own. */
 final class SandboxSite implements Site {
 
-    private final ClusterDirectory home;
+    private final ClusterDirectory clusterDirectory;
     private final List<String> members;
     private final String network = TestPorts.network();
     private final Map<String, Integer> hosts = new ConcurrentHashMap<>();
     private final Set<String> unreachable = new TreeSet<>();
 
-    SandboxSite(ClusterDirectory home, List<String> members) {
-        this.home = home;
+    SandboxSite(ClusterDirectory clusterDirectory, List<String> members) {
+        this.clusterDirectory = clusterDirectory;
         this.members = members;
         members.forEach(member -> hosts.put(member, members.indexOf(member) + 1));
     }
@@ -41,7 +41,7 @@ final class SandboxSite implements Site {
 
     @Override
     public Path root(String member) {
-        return home.members().resolve(member);
+        return clusterDirectory.members().resolve(member);
     }
 
     private Supervisor services(String member) {
@@ -82,8 +82,8 @@ final class SandboxSite implements Site {
         } else {
             unreachable.add(address(member));
         }
-        Files.createDirectories(home.lostHosts().getParent());
-        Files.write(home.lostHosts(), unreachable);
+        Files.createDirectories(clusterDirectory.lostHosts().getParent());
+        Files.write(clusterDirectory.lostHosts(), unreachable);
     }
 
     @Override
@@ -93,7 +93,7 @@ final class SandboxSite implements Site {
 
     @Override
     public void provideHost(String member) throws IOException {
-        Files.move(root(member), home.directory().resolve("gone-" + member));
+        Files.move(root(member), clusterDirectory.directory().resolve("gone-" + member));
         readdress(member);
     }
 

@@ -207,7 +207,7 @@ class OldMajorityIT {
         Program.Result up = program().runScript("cluster up lab --dry-run");
         assertThat(up.output() + up.error()).contains("etcd2 was excluded by a recovery");
         assertThat(program().runScript("recover").output()).contains("do: recover fence");
-        assertThat(JoinedMembers.of(cluster.known().home()).names()).containsExactly("etcd1");
+        assertThat(JoinedMembers.of(cluster.known().clusterDirectory()).names()).containsExactly("etcd1");
     }
 
     private void follow(String advice, String line) {

@@ -334,13 +334,13 @@ class RecoverIT {
                         .output())
                 .contains(VALUE);
         program().scriptFails("get kept");
-        assertThat(cluster.known().home().directory()).isDirectoryNotContaining("glob:**.pem");
+        assertThat(cluster.known().clusterDirectory().directory()).isDirectoryNotContaining("glob:**.pem");
     }
 
     @Test
     @Order(6)
     void restoresTheNewestUndamagedSnapshotWithItsUsersOnANewHost() throws Exception {
-        Path damaged = cluster.known().home().directory().resolve("snapshots/damaged.db");
+        Path damaged = cluster.known().clusterDirectory().directory().resolve("snapshots/damaged.db");
         assertThat(program()
                         .scriptSucceeds("snapshot save --user root:remembered; status --user root:remembered")
                         .output())

@@ -42,15 +42,15 @@ class RcloneStorageIT {
     @Test
     void copiesListsAndDeletesSnapshotsWithTheirManifests() throws Exception {
         Tools.require("rclone");
-        StateDirectory home = new StateDirectory(directory.resolve("home"));
-        SnapshotStorage bucket = new RcloneStorage(here, ":local:" + directory.resolve("bucket"), home);
+        StateDirectory stateDirectory = new StateDirectory(directory.resolve("home"));
+        SnapshotStorage bucket = new RcloneStorage(here, ":local:" + directory.resolve("bucket"), stateDirectory);
         Path file = Files.write(directory.resolve("a [1].db"), TinyDatabase.snapshot());
         Files.writeString(
                 SnapshotDirectory.manifest(file),
                 "{\"saved\":\"2026-01-01T00:00:00Z\",\"cluster\":\"prod\",\"size\":%d,\"sha256\":\"%s\"}"
                         .formatted(Files.size(file), new SnapshotFile(file).checkedDigest()));
         var original = new SnapshotLocations.Found(new LocalStorage(directory), StoredSnapshot.of(file));
-        SnapshotCopier copier = new SnapshotCopier(home);
+        SnapshotCopier copier = new SnapshotCopier(stateDirectory);
 
         var target = new SnapshotLocations.Target(bucket, Optional.empty());
         copier.copy(original, target);

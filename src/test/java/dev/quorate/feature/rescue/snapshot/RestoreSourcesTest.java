@@ -44,21 +44,21 @@ class RestoreSourcesTest {
         written.snapshot(1);
         written.changes(1, 1, 10, true);
         lastFile = written.changes(2, 10, 20, false);
-        StateDirectory home = new StateDirectory(directory);
-        cluster = new ClusterDirectory(home.cluster("prod"));
+        StateDirectory stateDirectory = new StateDirectory(directory);
+        cluster = new ClusterDirectory(stateDirectory.cluster("prod"));
         new KnownDestinations(cluster.backups()).add(place.toString());
         new KnownDestinations(cluster.backups()).add(directory.resolve("absent").toString());
-        Sessions sessions = new Sessions(new SessionResolver(Map.of(), new ContextStore(home)).forOneLine());
+        Sessions sessions = new Sessions(new SessionResolver(Map.of(), new ContextStore(stateDirectory)).forOneLine());
         SnapshotLocations locations = new SnapshotLocations(
-                new SnapshotDirectory(home, sessions, Clock.systemUTC()),
-                new ClusterChoice(home, sessions),
+                new SnapshotDirectory(stateDirectory, sessions, Clock.systemUTC()),
+                new ClusterChoice(stateDirectory, sessions),
                 host -> {
                     throw new AssertionError(host);
                 },
                 remote -> {
                     throw new AssertionError(remote);
                 });
-        sources = new RestoreSources(new ContinuousBackups(home, sessions, locations));
+        sources = new RestoreSources(new ContinuousBackups(stateDirectory, sessions, locations));
     }
 
     @Test

@@ -89,18 +89,18 @@ class ScheduledSnapshotScriptIT {
         return "prod-etcd1-2020010%dT000000Z.db".formatted(day);
     }
 
-    private void saved(String place, int day, long revision) throws IOException {
-        Path file = Files.createDirectories(directory.resolve(place)).resolve(name(day));
+    private void saved(String destination, int day, long revision) throws IOException {
+        Path file = Files.createDirectories(directory.resolve(destination)).resolve(name(day));
         Files.writeString(file, "");
         Files.writeString(
                 SnapshotDirectory.manifest(file),
                 "{\"saved\":\"2020-01-01T00:00:00Z\",\"revision\":%d}".formatted(revision));
     }
 
-    private List<Integer> days(String place) {
+    private List<Integer> days(String destination) {
         return IntStream.range(1, 10)
                 .boxed()
-                .filter(day -> Files.exists(directory.resolve(place).resolve(name(day))))
+                .filter(day -> Files.exists(directory.resolve(destination).resolve(name(day))))
                 .toList();
     }
 }

@@ -227,8 +227,8 @@ class SnapshotSaverTest {
     }
 
     private Saved save(Path where) throws InterruptedException {
-        StateDirectory home = new StateDirectory(directory.resolve("home"));
-        Sessions sessions = new Sessions(new SessionResolver(Map.of(), new ContextStore(home)).forOneLine());
+        StateDirectory stateDirectory = new StateDirectory(directory.resolve("home"));
+        Sessions sessions = new Sessions(new SessionResolver(Map.of(), new ContextStore(stateDirectory)).forOneLine());
         return new SnapshotSaver(sessions, new Connections(sessions, settings -> cluster))
                 .save(where, notes::add, notes::add);
     }

@@ -31,6 +31,9 @@ public record UpgradeFeature(SharedServices shared, SnapshotTaker snapshots) imp
 
     private UpgradeCommands group() {
         return new UpgradeCommands(
-                new ClusterChoice(shared.home(), shared.sessions()), shared::operations, shared.clients(), snapshots);
+                new ClusterChoice(shared.stateDirectory(), shared.sessions()),
+                shared::operations,
+                shared.clients(),
+                snapshots);
     }
 }

@@ -22,7 +22,7 @@ record VersionedFile(KnownCluster cluster) {
         if (old.equals(version.toString())) {
             return cluster;
         }
-        if (cluster.home().isAdopted() && cluster.spec().etcd().source() instanceof Source.Present) {
+        if (cluster.clusterDirectory().isAdopted() && cluster.spec().etcd().source() instanceof Source.Present) {
             return cluster.with(text -> withVersion(text, version)
                     .with("etcd", "source", "release")
                     .with("etcd", "directory", cluster.spec().etcd().directory().toString()));

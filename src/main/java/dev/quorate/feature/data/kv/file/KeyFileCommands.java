@@ -15,7 +15,7 @@ import java.nio.file.NoSuchFileException;
 import java.util.List;
 
 /** The commands {@code kv export} and {@code kv import}. */
-public record KeyFileCommands(Connections connections, UndoJournal journal, StateDirectory home)
+public record KeyFileCommands(Connections connections, UndoJournal journal, StateDirectory stateDirectory)
         implements CommandGroup {
 
     private static final String GROUP = "Keys";
@@ -27,7 +27,7 @@ public record KeyFileCommands(Connections connections, UndoJournal journal, Stat
                 KeyImport.declaration()
                         .group(GROUP)
                         .answeredByMembers()
-                        .runs(new KeyImport(connections, journal, home)::run));
+                        .runs(new KeyImport(connections, journal, stateDirectory)::run));
     }
 
     /** The error for a file that cannot be used. Ctrl-C closes a file, which is not reported as an error of that file. */

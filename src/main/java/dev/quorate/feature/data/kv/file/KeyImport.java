@@ -29,7 +29,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** {@code kv import}: writes the keys of a key file that differ from those in the cluster. */
-record KeyImport(Connections connections, UndoJournal journal, StateDirectory home) {
+record KeyImport(Connections connections, UndoJournal journal, StateDirectory stateDirectory) {
 
     private static final int BYTES_IN_MEMORY = 16 << 20;
 
@@ -68,7 +68,7 @@ record KeyImport(Connections connections, UndoJournal journal, StateDirectory ho
     void run(Invocation invocation) {
         requirePrefixToDelete(invocation);
         String source = invocation.get(FILE).equals("-") ? "standard input" : invocation.get(FILE);
-        try (var entries = new SortedEntries(home.directory(), BYTES_IN_MEMORY)) {
+        try (var entries = new SortedEntries(stateDirectory.directory(), BYTES_IN_MEMORY)) {
             read(invocation, source, entries);
             Optional<KeyRange> used =
                     checkedRange(entries, source, invocation.get(PREFIX).map(Bytes::of));
@@ -87,7 +87,8 @@ record KeyImport(Connections connections, UndoJournal journal, StateDirectory ho
             throw KeyFileCommands.failed("cannot read " + source, e);
         } catch (UncheckedIOException e) {
             throw KeyFileCommands.failed(
-                    "cannot use a temporary file in " + home.directory(), Objects.requireNonNull(e.getCause()));
+                    "cannot use a temporary file in " + stateDirectory.directory(),
+                    Objects.requireNonNull(e.getCause()));
         }
     }
 

@@ -16,7 +16,7 @@ final class ContinuousBackupCheck implements DoctorCheck {
             } else {
                 findings.note(
                         backup.text(),
-                        "to verify that it can be restored, run snapshot drill " + Quoting.of(backup.place()));
+                        "to verify that it can be restored, run snapshot drill " + Quoting.of(backup.destination()));
             }
         }
     }

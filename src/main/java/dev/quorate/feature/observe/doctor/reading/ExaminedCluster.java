@@ -49,7 +49,7 @@ public record ExaminedCluster(
                         .ifPresent(age -> backups.add(new KnownBackup("schedule", member, age))));
         data.continuous().stream()
                 .filter(backup -> backup.position().isPresent())
-                .forEach(backup -> backups.add(new KnownBackup("continuous", backup.place(), backup.lag())));
+                .forEach(backup -> backups.add(new KnownBackup("continuous", backup.destination(), backup.lag())));
         return backups;
     }
 

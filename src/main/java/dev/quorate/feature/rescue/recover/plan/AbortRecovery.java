@@ -179,9 +179,9 @@ final class AbortRecovery implements ClusterOperation {
                                 .request()
                                 .inPlace()
                                 .flatMap(context.spec()::member)
-                                .map(survivor -> RejoinMembers.journal(context.home(), survivor))
+                                .map(survivor -> RejoinMembers.journal(context.clusterDirectory(), survivor))
                                 .stream(),
-                        Stream.of(RecoveryRecord.file(context.home())))
+                        Stream.of(RecoveryRecord.file(context.clusterDirectory())))
                 .toList();
     }
 
@@ -195,7 +195,7 @@ final class AbortRecovery implements ClusterOperation {
     public void done(Invocation invocation, KnownCluster cluster, PlanReport report) {
         if (outcome == Outcome.NEW_DATA) {
             cluster.recordApplied();
-            RevisionRecord.write(cluster.home(), 0);
+            RevisionRecord.write(cluster.clusterDirectory(), 0);
         }
         invocation.note("the recovery was aborted: " + outcome.text);
         invocation.note("to see what to do next, run 'recover %s'"

@@ -28,7 +28,7 @@ public final class CertificateRecoveryCommands implements CommandGroup {
 
     public CertificateRecoveryCommands(SharedServices shared) {
         this.shared = shared;
-        this.choice = new ClusterChoice(shared.home(), shared.sessions());
+        this.choice = new ClusterChoice(shared.stateDirectory(), shared.sessions());
     }
 
     @Override
@@ -108,7 +108,7 @@ public final class CertificateRecoveryCommands implements CommandGroup {
                 shared.clock());
         recovery.requireSigner(cluster);
         shared.operations().run(invocation, cluster, recovery);
-        if (!invocation.dryRun() && (cluster.home().isAdopted() || invocation.get(NEW_CA))) {
+        if (!invocation.dryRun() && (cluster.clusterDirectory().isAdopted() || invocation.get(NEW_CA))) {
             shared.clusterContexts()
                     .update(cluster.spec().name(), shared.operations().connection(cluster));
         }

@@ -66,7 +66,7 @@ final class FenceCluster implements ClusterOperation {
                         Stage.of(new SaveStrayData(
                                 context.spec().name(),
                                 fences,
-                                context.home().directory().resolve("stray"),
+                                context.clusterDirectory().directory().resolve("stray"),
                                 new HostRestoreTools(context.tools().binaries()))));
     }
 

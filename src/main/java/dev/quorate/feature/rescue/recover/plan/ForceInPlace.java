@@ -90,7 +90,7 @@ record ForceInPlace(KnownCluster cluster, NodeSpec survivor, Recovery recovery) 
 
     @Override
     public void done(Invocation invocation, KnownCluster known, PlanReport report) {
-        RevisionRecord.write(known.home(), 0);
+        RevisionRecord.write(known.clusterDirectory(), 0);
     }
 
     @Override

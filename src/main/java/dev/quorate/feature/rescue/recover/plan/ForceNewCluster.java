@@ -85,13 +85,16 @@ final class ForceNewCluster implements RecoveryOperation {
     public List<Stage> plan(OperationContext context) {
         RecoveryRecord record = recovery.record();
         RestoreStages stages = new RestoreStages(context, recovery);
-        Path file = context.home().directory().resolve("snapshots").resolve("survivor-" + record.mark() + ".db");
-        int voters = voters(context.home(), context.spec());
+        Path file = context.clusterDirectory()
+                .directory()
+                .resolve("snapshots")
+                .resolve("survivor-" + record.mark() + ".db");
+        int voters = voters(context.clusterDirectory(), context.spec());
         SurvivorChoice choice = new SurvivorChoice(
-                cluster, stages.nodes(), voters, from, BaseSnapshots.of(context.home(), context.reached()));
+                cluster, stages.nodes(), voters, from, BaseSnapshots.of(context.clusterDirectory(), context.reached()));
         SalvageData step = new SalvageData(choice, file, stages.tools(), this::found);
         salvage = Optional.of(step);
-        Path journal = RecoveryRecord.file(context.home());
+        Path journal = RecoveryRecord.file(context.clusterDirectory());
         Stage check = Stage.of(new CheckSurvivors(choice, file, journal));
         return Stage.sequence(
                 List.of(recovery.checkLeftOut(context), check.onlyIf(!record.verified()), checkRoom(context)),
@@ -104,8 +107,10 @@ final class ForceNewCluster implements RecoveryOperation {
                 .onlyIf(largest > COVERED_SIZE && !recovery.continues());
     }
 
-    private static int voters(ClusterDirectory home, ClusterSpec spec) {
-        return Math.max(JoinedMembers.of(home).names().size(), spec.members().size());
+    private static int voters(ClusterDirectory clusterDirectory, ClusterSpec spec) {
+        return Math.max(
+                JoinedMembers.of(clusterDirectory).names().size(),
+                spec.members().size());
     }
 
     /** @throws OperatorException if the data that the operator has agreed to use can no longer be used */

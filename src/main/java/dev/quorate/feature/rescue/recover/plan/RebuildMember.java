@@ -69,7 +69,7 @@ record RebuildMember(ReplaceMember replacement, ApiServers apiServers) implement
 
     @Override
     public List<Stage> plan(OperationContext cluster) {
-        boolean hasOldData = JoinedMembers.of(cluster.home()).has(member());
+        boolean hasOldData = JoinedMembers.of(cluster.clusterDirectory()).has(member());
         List<Stage> stages = replacement.stages(cluster, hasOldData ? isolate(cluster) : List.of());
         // An API server that uses only this member has cached its wrong data, or has crashed without it.
         Stage restart = apiServers.restartUsersOf(member());

@@ -52,14 +52,17 @@ record RecoverAuthentication(Supplier<String> password, PassphraseSource passphr
                     "run 'runbook locked-out' to see how to make one member accept a certificate temporarily");
         }
         // Without the login of the session, which would ask for the lost password.
-        EtcdSettings settings = ClientSettings.of(cluster.spec(), cluster.home(), cluster.pki(), cluster.saved());
+        EtcdSettings settings =
+                ClientSettings.of(cluster.spec(), cluster.clusterDirectory(), cluster.pki(), cluster.saved());
         var running = new RunningCluster(
                 cluster.spec().name(),
                 cluster.tools().clients(),
                 settings,
                 cluster.tools().polling());
         var root = new RootCertificate(
-                cluster.pki(), passphrases, cluster.home().directory().resolve("recover-auth.pem"));
+                cluster.pki(),
+                passphrases,
+                cluster.clusterDirectory().directory().resolve("recover-auth.pem"));
         return List.of(Stage.of(new SetRootPassword(running, root, password)));
     }
 

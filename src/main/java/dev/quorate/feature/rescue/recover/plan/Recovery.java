@@ -110,7 +110,7 @@ final class Recovery {
                         new RecoveryRequest(snapshot, from, Optional.empty(), bump, without),
                         RevisionBump.highestIn(context))
                 .of(OperationContext.nodes(context.reached()));
-        RecoveryRecord found = RecoveryRecord.of(context.home(), fresh);
+        RecoveryRecord found = RecoveryRecord.of(context.clusterDirectory(), fresh);
         continued = found.equals(fresh)
                 ? Optional.empty()
                 : Optional.of(RecoveryProgress.of(found, OperationContext.nodes(context.reached())))
@@ -172,12 +172,12 @@ final class Recovery {
     RecoveryRecord recordInPlace(OperationContext context, String survivor) {
         var request = new RecoveryRequest(Optional.empty(), Optional.empty(), Optional.of(survivor), bump, without);
         return RecoveryRecord.of(
-                context.home(), fresh(context.spec(), request.line(), context.timestamp(), request, 0));
+                context.clusterDirectory(), fresh(context.spec(), request.line(), context.timestamp(), request, 0));
     }
 
     /** Whether an interrupted recovery of the same {@code subject} is on record. Only the hosts tell whether it can be continued. */
     boolean isOnRecord(KnownCluster cluster, String subject) {
-        return RecoveryRecord.read(cluster.home())
+        return RecoveryRecord.read(cluster.clusterDirectory())
                 .filter(found -> found.isValidAt(clock.instant()))
                 .filter(found -> found.subject().equals(subject + " " + commonTo(cluster.spec())))
                 .isPresent();
@@ -300,14 +300,14 @@ final class Recovery {
     /** Records that the hosts match the cluster file, and tells the operator what is left to do. */
     void end(Invocation invocation, KnownCluster cluster, VerifiedSnapshot data) {
         cluster.recordApplied();
-        RevisionRecord.write(cluster.home(), revision.orElseThrow().raised(data.revision()));
+        RevisionRecord.write(cluster.clusterDirectory(), revision.orElseThrow().raised(data.revision()));
         invocation.note(servedBefore() ? outcomeBefore(cluster, data) : outcome(cluster, data));
         warnings.forEach(invocation::note);
         new ClientAdvice(data, apiServers.names(), otherApiServers.besides(apiServers, data))
                 .lines()
                 .forEach(invocation::note);
         noteLeftOut(invocation, cluster);
-        RecoveryRecord.delete(cluster.home());
+        RecoveryRecord.delete(cluster.clusterDirectory());
     }
 
     void noteLeftOut(Invocation invocation, KnownCluster cluster) {

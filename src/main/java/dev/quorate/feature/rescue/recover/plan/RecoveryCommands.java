@@ -80,7 +80,7 @@ final class RecoveryCommands implements CommandGroup {
 
     RecoveryCommands(SharedServices shared) {
         this.shared = shared;
-        this.choice = new ClusterChoice(shared.home(), shared.sessions());
+        this.choice = new ClusterChoice(shared.stateDirectory(), shared.sessions());
     }
 
     @Override

@@ -29,7 +29,7 @@ final class RecoveryEndCommands implements CommandGroup {
 
     RecoveryEndCommands(SharedServices shared) {
         this.shared = shared;
-        this.choice = new ClusterChoice(shared.home(), shared.sessions());
+        this.choice = new ClusterChoice(shared.stateDirectory(), shared.sessions());
     }
 
     @Override
@@ -57,11 +57,11 @@ final class RecoveryEndCommands implements CommandGroup {
 
     private void abort(Invocation invocation) throws Exception {
         KnownCluster cluster = choice.cluster(invocation);
-        Optional<RecoveryRecord> record = RecoveryRecord.read(cluster.home());
+        Optional<RecoveryRecord> record = RecoveryRecord.read(cluster.clusterDirectory());
         if (record.isPresent()) {
             shared.operations().run(invocation, cluster, new AbortRecovery(record.get()));
-        } else if (Files.exists(cluster.home().recovery()) && !invocation.dryRun()) {
-            RecoveryRecord.delete(cluster.home());
+        } else if (Files.exists(cluster.clusterDirectory().recovery()) && !invocation.dryRun()) {
+            RecoveryRecord.delete(cluster.clusterDirectory());
             invocation.note("the recovery record was damaged and has been deleted; no data was moved");
         } else {
             invocation.note("this machine has no record of an unfinished recovery of %s"

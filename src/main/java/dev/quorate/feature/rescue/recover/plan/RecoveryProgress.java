@@ -30,7 +30,7 @@ public final class RecoveryProgress {
      */
     public static Optional<UnfinishedRecovery> unfinished(KnownCluster cluster, List<NodeLayout> answering, Clock clock)
             throws InterruptedException {
-        Optional<RecoveryRecord> found = RecoveryRecord.read(cluster.home());
+        Optional<RecoveryRecord> found = RecoveryRecord.read(cluster.clusterDirectory());
         if (found.isEmpty()) {
             return Optional.empty();
         }
@@ -53,7 +53,7 @@ public final class RecoveryProgress {
                 Duration.between(record.begun(), clock.instant()),
                 matches(record, cluster, clock) ? phase : phase.obsolete(),
                 List.copyOf(silent),
-                ClusterLock.holder(cluster.home())
+                ClusterLock.holder(cluster.clusterDirectory())
                         .filter(command ->
                                 command.startsWith(RestoreCluster.NAME) || command.startsWith(ForceNewCluster.NAME))));
     }

@@ -50,9 +50,9 @@ record RecoveryRecord(
     /** After this time, a recovery begins again: the hosts may have changed too much. */
     private static final Duration VALID = Duration.ofHours(24);
 
-    /** The record in {@code home} if it continues {@code fresh}, else {@code fresh}. */
-    static RecoveryRecord of(ClusterDirectory home, RecoveryRecord fresh) {
-        return read(home)
+    /** The record in {@code clusterDirectory} if it continues {@code fresh}, else {@code fresh}. */
+    static RecoveryRecord of(ClusterDirectory clusterDirectory, RecoveryRecord fresh) {
+        return read(clusterDirectory)
                 .filter(found -> found.subject.equals(fresh.subject))
                 .filter(found -> found.isValidAt(fresh.begun))
                 .orElse(fresh);
@@ -62,13 +62,13 @@ record RecoveryRecord(
         return begun.plus(VALID).isAfter(time);
     }
 
-    static Path file(ClusterDirectory home) {
-        return home.recovery();
+    static Path file(ClusterDirectory clusterDirectory) {
+        return clusterDirectory.recovery();
     }
 
     /** Ends the recovery: the next one begins anew. Belongs after the operator was told that it is complete. */
-    static void delete(ClusterDirectory home) {
-        delete(file(home));
+    static void delete(ClusterDirectory clusterDirectory) {
+        delete(file(clusterDirectory));
     }
 
     static void delete(Path journal) {
@@ -80,8 +80,8 @@ record RecoveryRecord(
     }
 
     /** Empty if there is none, or if it is damaged. */
-    static Optional<RecoveryRecord> read(ClusterDirectory home) {
-        Path file = file(home);
+    static Optional<RecoveryRecord> read(ClusterDirectory clusterDirectory) {
+        Path file = file(clusterDirectory);
         try {
             return Files.exists(file) ? parse(Files.readAllLines(file)) : Optional.empty();
         } catch (IllegalArgumentException | DateTimeException | CharacterCodingException _) {
@@ -142,7 +142,7 @@ record RecoveryRecord(
 
     /** The step that writes it. */
     Step keep(String title, OperationContext context) {
-        return new KeepRecord(context.tools().here(), title, file(context.home()), Optional.of(text()));
+        return new KeepRecord(context.tools().here(), title, file(context.clusterDirectory()), Optional.of(text()));
     }
 
     String text() {

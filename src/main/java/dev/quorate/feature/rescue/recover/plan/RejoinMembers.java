@@ -32,8 +32,8 @@ import java.util.Optional;
  */
 record RejoinMembers(NodeSpec survivor, Recovery recovery, boolean asks) implements ClusterOperation {
 
-    static Path journal(ClusterDirectory home, NodeSpec survivor) {
-        return RecoveryRecord.file(home).resolveSibling("rejoining-" + survivor.name());
+    static Path journal(ClusterDirectory clusterDirectory, NodeSpec survivor) {
+        return RecoveryRecord.file(clusterDirectory).resolveSibling("rejoining-" + survivor.name());
     }
 
     /** Records that only this operation is left of the recovery. */
@@ -41,7 +41,7 @@ record RejoinMembers(NodeSpec survivor, Recovery recovery, boolean asks) impleme
         return new KeepRecord(
                 context.tools().here(),
                 "record new cluster",
-                journal(context.home(), survivor),
+                journal(context.clusterDirectory(), survivor),
                 Optional.of(context.timestamp() + "\n"));
     }
 
@@ -52,8 +52,8 @@ record RejoinMembers(NodeSpec survivor, Recovery recovery, boolean asks) impleme
      */
     static boolean isDue(KnownCluster cluster, NodeSpec survivor, Recovery recovery, Polling.Condition healthy)
             throws InterruptedException {
-        JoinedMembers joined = JoinedMembers.of(cluster.home());
-        return Files.exists(journal(cluster.home(), survivor))
+        JoinedMembers joined = JoinedMembers.of(cluster.clusterDirectory());
+        return Files.exists(journal(cluster.clusterDirectory(), survivor))
                 && (recovery.members(cluster.spec()).stream().anyMatch(member -> !joined.has(member.name()))
                         || healthy.holds());
     }
@@ -115,8 +115,8 @@ record RejoinMembers(NodeSpec survivor, Recovery recovery, boolean asks) impleme
         invocation.note("%s, with the data of %s; writes that only the others had are lost"
                 .formatted(recovery.servesAgain(cluster), survivor.name()));
         recovery.noteLeftOut(invocation, cluster);
-        RecoveryRecord.delete(cluster.home());
-        RecoveryRecord.delete(journal(cluster.home(), survivor));
+        RecoveryRecord.delete(cluster.clusterDirectory());
+        RecoveryRecord.delete(journal(cluster.clusterDirectory(), survivor));
     }
 
     @Override

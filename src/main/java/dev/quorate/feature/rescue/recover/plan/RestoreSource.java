@@ -33,18 +33,18 @@ record RestoreSource(KnownCluster cluster, VerifiedSnapshot snapshot, Optional<S
     static RestoreSource of(SharedServices shared, Invocation invocation, String word, KnownCluster cluster)
             throws InterruptedException {
         ContinuousBackups backups = shared.backups();
-        if (!backups.isPlace(word)) {
+        if (!backups.isDestination(word)) {
             PointFlags.requireNone(invocation, word);
             try (OpenedSnapshot opened = backups.locations().open(word)) {
                 return ofFile(cluster, opened);
             }
         }
-        try (BackupDestination place = backups.open(word)) {
-            RestorePoint point = PointFlags.point(invocation, place, shared.clock());
+        try (BackupDestination destination = backups.open(word)) {
+            RestorePoint point = PointFlags.point(invocation, destination, shared.clock());
             Path file = directory(cluster)
                     .resolve("revision-%d-%d.db"
                             .formatted(point.revision(), point.series().toEpochMilli()));
-            BackupDestination.Rebuilt rebuilt = place.snapshot(point);
+            BackupDestination.Rebuilt rebuilt = destination.snapshot(point);
             rebuilt.warnings()
                     .forEach(warning -> invocation.note("warning: " + warning + "; an older snapshot is used"));
             if (!isOnRecord(cluster, file) || !Files.exists(file)) {
@@ -52,8 +52,8 @@ record RestoreSource(KnownCluster cluster, VerifiedSnapshot snapshot, Optional<S
             }
             VerifiedSnapshot snapshot = VerifiedSnapshot.of(file);
             List<String> parts =
-                    new ArrayList<>(List.of("the data in " + place.location() + " (" + point.text() + ")"));
-            givenUp(place, point).ifPresent(invocation::note);
+                    new ArrayList<>(List.of("the data in " + destination.location() + " (" + point.text() + ")"));
+            givenUp(destination, point).ifPresent(invocation::note);
             parts.addAll(point.warnings());
             if (!point.cluster().isEmpty()
                     && !point.cluster().equals(cluster.spec().name())) {
@@ -82,11 +82,14 @@ record RestoreSource(KnownCluster cluster, VerifiedSnapshot snapshot, Optional<S
     }
 
     /** Not part of the plan, whose hash must not change while the follower goes on. */
-    private static Optional<String> givenUp(BackupDestination place, RestorePoint point) throws InterruptedException {
-        boolean newest = place.newest()
+    private static Optional<String> givenUp(BackupDestination destination, RestorePoint point)
+            throws InterruptedException {
+        boolean newest = destination
+                .newest()
                 .filter(series -> series.id().equals(point.series()))
                 .isPresent();
-        return place.end()
+        return destination
+                .end()
                 .map(SeriesEnd::position)
                 .filter(end -> !newest || end.revision() > point.revision())
                 .map(end -> "the restore returns to %s, and discards %s (up to %s)"
@@ -97,7 +100,7 @@ record RestoreSource(KnownCluster cluster, VerifiedSnapshot snapshot, Optional<S
     }
 
     private static Path directory(KnownCluster cluster) {
-        return cluster.home().directory().toAbsolutePath().resolve("restore");
+        return cluster.clusterDirectory().directory().toAbsolutePath().resolve("restore");
     }
 
     private static void keep(Path rebuilt, Path file) {
@@ -110,7 +113,7 @@ record RestoreSource(KnownCluster cluster, VerifiedSnapshot snapshot, Optional<S
     }
 
     private static boolean isOnRecord(KnownCluster cluster, Path file) {
-        return RecoveryRecord.read(cluster.home())
+        return RecoveryRecord.read(cluster.clusterDirectory())
                 .flatMap(record -> record.request().snapshot())
                 .equals(Optional.of(file));
     }

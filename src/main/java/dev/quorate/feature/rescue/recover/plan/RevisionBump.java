@@ -23,14 +23,15 @@ record RevisionBump(long amount, long highest, EtcdVersion version) {
 
     /** The highest revision in the databases of the members and on record. What cannot be read does not stop a recovery. */
     static long highestIn(OperationContext context) throws InterruptedException {
-        long highest =
-                RevisionRecord.of(context.home()).map(RevisionRecord::revision).orElse(0L);
+        long highest = RevisionRecord.of(context.clusterDirectory())
+                .map(RevisionRecord::revision)
+                .orElse(0L);
         for (Node node : OperationContext.nodes(context.reached())) {
             highest = Math.max(highest, revisionOf(node));
         }
         highest = Math.max(
                 highest,
-                RecordCopies.read(context.home().identity(), OperationContext.nodes(context.reached()))
+                RecordCopies.read(context.clusterDirectory().identity(), OperationContext.nodes(context.reached()))
                         .newest()
                         .map(ClusterRecord::revision)
                         .orElse(0L));

@@ -37,7 +37,7 @@ record FollowCommand(SharedServices shared, SnapshotSaving saving) {
         Supplier<DestinationWriter> targets = targets(word, invocation);
         if (invocation.dryRun()) {
             invocation.note("would save a snapshot and all later changes to "
-                    + targets.get().place());
+                    + targets.get().destination());
             return;
         }
         Session given = shared.sessions().current();
@@ -56,31 +56,31 @@ record FollowCommand(SharedServices shared, SnapshotSaving saving) {
                 }),
                 () -> session.cluster()
                         .flatMap(cluster -> RecordCopies.in(
-                                new ClusterDirectory(shared.home().cluster(cluster)).identity())),
-                shared.home(),
+                                new ClusterDirectory(shared.stateDirectory().cluster(cluster)).identity())),
+                shared.stateDirectory(),
                 new AgentClock(shared.clock()),
                 invocation::note);
-        new BackupAgent(targets, settings, tools, KnownDestinations.of(shared.home(), session)::add).run();
+        new BackupAgent(targets, settings, tools, KnownDestinations.of(shared.stateDirectory(), session)::add).run();
     }
 
     void forget(Invocation invocation, String word) throws InterruptedException {
         KnownDestinations known = shared.backups().known();
-        String place = known.all().contains(word)
+        String destination = known.all().contains(word)
                 ? word
-                : targets(word, invocation).get().place();
-        if (!known.all().contains(place)) {
+                : targets(word, invocation).get().destination();
+        if (!known.all().contains(destination)) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
-                    place + " is not a known backup destination of "
+                    destination + " is not a known backup destination of "
                             + shared.sessions().current().shownName(),
                     known.all().isEmpty()
                             ? "no backup destination is known, so there is nothing to forget"
                             : "specify one of: " + String.join(", ", known.all()));
         }
         if (!invocation.dryRun()) {
-            known.remove(place::equals);
+            known.remove(destination::equals);
         }
-        invocation.note(((invocation.dryRun() ? "would forget " : "forgot ") + place) + "; its files are kept");
+        invocation.note(((invocation.dryRun() ? "would forget " : "forgot ") + destination) + "; its files are kept");
     }
 
     private Supplier<DestinationWriter> targets(String word, Invocation invocation) throws InterruptedException {

@@ -20,7 +20,7 @@ import java.util.Optional;
 /** The command {@code snapshot follow}. */
 public record FollowCommands(SharedServices shared, SnapshotSaving saving) implements CommandGroup {
 
-    private static final Argument<String> PLACE = Argument.required(
+    private static final Argument<String> DESTINATION = Argument.required(
             "destination",
             ValueTypes.TEXT.named("destination").completing(CompletionKind.DIRECTORY),
             "DIRECTORY or rclone:REMOTE:PATH");
@@ -62,7 +62,7 @@ public record FollowCommands(SharedServices shared, SnapshotSaving saving) imple
                           snapshot follow rclone:s3:backups/prod --every 6h --within 7d
                           snapshot follow --forget backups/prod
                         """)
-                        .arguments(PLACE)
+                        .arguments(DESTINATION)
                         .flags(EVERY, KEEP, WITHIN, NAME, COMPRESS, FORGET)
                         .runs(this::follow));
     }
@@ -70,12 +70,12 @@ public record FollowCommands(SharedServices shared, SnapshotSaving saving) imple
     private void follow(Invocation invocation) throws InterruptedException {
         FollowCommand following = new FollowCommand(shared, saving);
         if (invocation.get(FORGET)) {
-            following.forget(invocation, invocation.get(PLACE));
+            following.forget(invocation, invocation.get(DESTINATION));
             return;
         }
         following.follow(
                 invocation,
-                invocation.get(PLACE),
+                invocation.get(DESTINATION),
                 invocation.get(NAME),
                 new BackupAgentSettings(
                         invocation.get(EVERY),

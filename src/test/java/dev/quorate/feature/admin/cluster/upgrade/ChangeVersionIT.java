@@ -91,7 +91,8 @@ class ChangeVersionIT {
             assertThat(running.versions()).containsExactly(wanted);
             assertThat(running.cluster()).isEqualTo(wanted.minorVersion());
         }
-        assertThat(cluster.known().home().directory().resolve("snapshots")).isNotEmptyDirectory();
+        assertThat(cluster.known().clusterDirectory().directory().resolve("snapshots"))
+                .isNotEmptyDirectory();
     }
 
     private static void change(LocalCluster cluster, String version, Direction direction, PlanListener listener) {

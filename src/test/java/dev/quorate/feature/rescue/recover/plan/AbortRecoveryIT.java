@@ -118,7 +118,7 @@ class AbortRecoveryIT {
         };
         assertThatThrownBy(() -> cluster.operations().change(cluster.known(), restore, interruption))
                 .isInstanceOf(Interruption.class);
-        return RecoveryRecord.read(cluster.known().home()).orElseThrow();
+        return RecoveryRecord.read(cluster.known().clusterDirectory()).orElseThrow();
     }
 
     private Program program() {

@@ -54,7 +54,7 @@ final class FailedCommands {
         FORCE_NEW_CLUSTER
     }
 
-    private final StateDirectory home;
+    private final StateDirectory stateDirectory;
     private final Supplier<KnownCluster> cluster;
     private final ClusterHosts hosts;
     private final EtcdSettings judge;
@@ -63,9 +63,10 @@ final class FailedCommands {
     private final List<String> keys = new ArrayList<>();
 
     /** @param judge how an independent client reaches the cluster */
-    FailedCommands(StateDirectory home, Supplier<KnownCluster> cluster, ClusterHosts hosts, EtcdSettings judge) {
-        this.saved = cluster.get().home().isAdopted() ? Optional.of(judge) : Optional.empty();
-        this.home = home;
+    FailedCommands(
+            StateDirectory stateDirectory, Supplier<KnownCluster> cluster, ClusterHosts hosts, EtcdSettings judge) {
+        this.saved = cluster.get().clusterDirectory().isAdopted() ? Optional.of(judge) : Optional.empty();
+        this.stateDirectory = stateDirectory;
         this.cluster = cluster;
         this.hosts = hosts;
         this.judge = judge;
@@ -126,7 +127,7 @@ final class FailedCommands {
 
     /** Returns false, and aborts nothing, where the manual does not promise the old data. */
     private boolean abort(Repair repair, String later) throws InterruptedException {
-        Optional<RecoveryRecord> record = RecoveryRecord.read(cluster.get().home());
+        Optional<RecoveryRecord> record = RecoveryRecord.read(cluster.get().clusterDirectory());
         if (record.isPresent()) {
             int replaced = 0;
             for (Node node : nodes()) {
@@ -181,7 +182,7 @@ final class FailedCommands {
     }
 
     private void run(ClusterOperation operation, ClusterHosts through) {
-        LocalCluster.operations(home, through, System.getenv(), saved)
+        LocalCluster.operations(stateDirectory, through, System.getenv(), saved)
                 .change(cluster.get(), operation, PlanListener.NONE)
                 .requireClear();
     }
@@ -230,7 +231,7 @@ final class FailedCommands {
 
     /** A member may be a moment behind the one that acknowledged the last write, unless it has answered a linearizable read. */
     private Path save() {
-        Path file = cluster.get().home().directory().resolve(RandomToken.next() + ".db");
+        Path file = cluster.get().clusterDirectory().directory().resolve(RandomToken.next() + ".db");
         try (EtcdClient client =
                 new GrpcClients().connect(judge.withEndpoints(judge.endpoints().subList(0, 1)))) {
             Waits.await("a read")
@@ -243,7 +244,7 @@ final class FailedCommands {
 
     /** Does what the command does when it has ended, and frees the disks. */
     private void tidy(Path snapshot) throws IOException, InterruptedException {
-        RecoveryRecord.delete(cluster.get().home());
+        RecoveryRecord.delete(cluster.get().clusterDirectory());
         Files.delete(snapshot);
         for (Node node : nodes()) {
             node.host()

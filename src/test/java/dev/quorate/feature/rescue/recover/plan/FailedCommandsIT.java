@@ -16,9 +16,10 @@ class FailedCommandsIT {
             throws Exception {
         try (LocalCluster cluster = LocalCluster.of(directory, 3)) {
             cluster.up();
-            StateDirectory home = new StateDirectory(directory);
+            StateDirectory stateDirectory = new StateDirectory(directory);
 
-            new FailedCommands(home, cluster::known, LocalCluster.hosts(home), cluster.settings()).check(repair, 2);
+            new FailedCommands(stateDirectory, cluster::known, LocalCluster.hosts(stateDirectory), cluster.settings())
+                    .check(repair, 2);
         }
     }
 }

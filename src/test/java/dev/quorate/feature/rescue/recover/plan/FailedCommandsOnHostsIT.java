@@ -37,7 +37,7 @@ class FailedCommandsOnHostsIT {
     @Test
     void staticPods() throws Exception {
         try (AdoptedNodes nodes = new AdoptedNodes(home)) {
-            ClusterDirectory kept = nodes.console().known().home();
+            ClusterDirectory kept = nodes.console().known().clusterDirectory();
             check(
                     nodes.console(),
                     nodes.console()

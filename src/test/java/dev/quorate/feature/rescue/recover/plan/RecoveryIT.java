@@ -329,7 +329,7 @@ class RecoveryIT {
     }
 
     private static List<Path> parked(LocalCluster cluster) throws IOException {
-        try (Stream<Path> files = Files.walk(cluster.known().home().members())) {
+        try (Stream<Path> files = Files.walk(cluster.known().clusterDirectory().members())) {
             return files.filter(path -> path.getFileName().toString().startsWith("etcd.parked-"))
                     .toList();
         }

@@ -71,7 +71,7 @@ class RestoreClusterTest {
 
         KnownCluster cluster = restore.cluster();
         String subject = restore.subject() + " " + restore.recovery().commonTo(cluster.spec());
-        Path record = RecoveryRecord.file(cluster.home());
+        Path record = RecoveryRecord.file(cluster.clusterDirectory());
         Files.createDirectories(record.resolveSibling(""));
         Files.writeString(
                 record,

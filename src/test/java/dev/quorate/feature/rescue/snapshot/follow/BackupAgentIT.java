@@ -28,11 +28,11 @@ class BackupAgentIT {
     Path directory;
 
     private EtcdCluster etcd;
-    private Path place;
+    private Path destination;
 
     @BeforeEach
-    void choosePlace() {
-        place = directory.resolve("place");
+    void chooseDestination() {
+        destination = directory.resolve("place");
     }
 
     @AfterEach
@@ -43,51 +43,51 @@ class BackupAgentIT {
     @Test
     void continuesItsSeriesUnlessRevisionsWereCompactedMeanwhile() throws Exception {
         etcd = EtcdCluster.of(EtcdBinaries.V3_5).start();
-        try (RunningBackupAgent follower = follower()) {
-            follower.awaitRevision(put("a", "1"));
+        try (RunningBackupAgent agent = agent()) {
+            agent.awaitRevision(put("a", "1"));
             assertThat(program()
-                            .run("snapshot", "follow", place.toString())
+                            .run("snapshot", "follow", destination.toString())
                             .error()
                             .getFirst())
-                    .contains("another backup agent is writing to " + place);
+                    .contains("another backup agent is writing to " + destination);
             assertThat(program().run("status").output())
                     .containsPattern("continuous backup in \\S+: last updated \\d+s ago, at revision 2");
-            assertThat(follower.stop()).contains("stopped after revision 2");
+            assertThat(agent.stop()).contains("stopped after revision 2");
         }
         assertThat(program().run("status").status()).isEqualTo(1);
         assertThat(program().run("doctor", "--period=1ms").output())
-                .contains("blocker: continuous backup in " + place + ": the backup agent was stopped");
-        Path away = Files.move(place, place.resolveSibling("away"));
+                .contains("blocker: continuous backup in " + destination + ": the backup agent was stopped");
+        Path away = Files.move(destination, destination.resolveSibling("away"));
         assertThat(program().run("doctor", "--period=1ms").output())
                 .contains("cannot be checked")
                 .doesNotContain("no-backup");
-        Files.move(away, place);
-        program().run("snapshot", "follow", "--forget", place.toString());
+        Files.move(away, destination);
+        program().run("snapshot", "follow", "--forget", destination.toString());
         program().succeeds("status");
         put("b", "2");
-        try (RunningBackupAgent follower = follower()) {
-            follower.awaitRevision(3);
-            assertThat(follower.stop()).doesNotContain("gap", "saved a snapshot");
+        try (RunningBackupAgent agent = agent()) {
+            agent.awaitRevision(3);
+            assertThat(agent.stop()).doesNotContain("gap", "saved a snapshot");
         }
         put("c", "3");
         Instant inGap = Instant.now();
         program().run("compaction", Long.toString(put("d", "4")));
 
-        try (RunningBackupAgent follower = follower()) {
-            follower.awaitRevision(put("e", "5"));
-            assertThat(follower.stop()).contains("the backup has a gap: revisions up to 5 were compacted");
+        try (RunningBackupAgent agent = agent()) {
+            agent.awaitRevision(put("e", "5"));
+            assertThat(agent.stop()).contains("the backup has a gap: revisions up to 5 were compacted");
         }
 
-        assertThat(program().run("snapshot", "list", place.toString()).output())
+        assertThat(program().run("snapshot", "list", destination.toString()).output())
                 .containsSubsequence("revisions 1 to 3", "gap: revisions up to 5 were compacted", "revisions 5 to 6");
         assertThat(program()
-                        .run("snapshot", "drill", place.toString(), "--at", inGap.toString())
+                        .run("snapshot", "drill", destination.toString(), "--at", inGap.toString())
                         .error()
                         .getFirst())
                 .containsSubsequence("has a gap at", "revision 3", "revision 5");
-        assertThat(program().run("snapshot", "drill", place.toString()).output())
+        assertThat(program().run("snapshot", "drill", destination.toString()).output())
                 .contains("restored, 5, ", "passed", "revision 6");
-        try (Stream<Path> files = Files.list(place)) {
+        try (Stream<Path> files = Files.list(destination)) {
             assertThat(files)
                     .allSatisfy(file ->
                             assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PrivateFiles.PERMISSIONS));
@@ -97,25 +97,25 @@ class BackupAgentIT {
     @Test
     void outlastsAnAbsentPlaceAndARestartOfTheCluster() throws Exception {
         etcd = EtcdCluster.of(EtcdBinaries.V3_5).start();
-        try (RunningBackupAgent follower = follower()) {
-            follower.awaitRevision(put("a", "1"));
+        try (RunningBackupAgent agent = agent()) {
+            agent.awaitRevision(put("a", "1"));
 
-            Path away = Files.move(place, directory.resolve("away"));
+            Path away = Files.move(destination, directory.resolve("away"));
             put("b", "2");
             etcd.server(0).kill();
             etcd.server(0).start();
             etcd.awaitHealthy();
             put("c", "3");
-            follower.awaitNote("changes are not being saved");
-            assertThat(place).doesNotExist();
-            Files.move(away, place);
+            agent.awaitNote("changes are not being saved");
+            assertThat(destination).doesNotExist();
+            Files.move(away, destination);
 
-            follower.awaitRevision(put("d", "4"));
-            assertThat(follower.stop())
+            agent.awaitRevision(put("d", "4"));
+            assertThat(agent.stop())
                     .contains("warning: changes are not being saved")
                     .doesNotContain("gap");
         }
-        assertThat(program().run("snapshot", "verify", place.toString()).output())
+        assertThat(program().run("snapshot", "verify", destination.toString()).output())
                 .hasLineCount(1)
                 .contains("1 to 5");
     }
@@ -123,21 +123,21 @@ class BackupAgentIT {
     @Test
     void reportsThatThePlaceHasBecomeEmpty() throws Exception {
         etcd = EtcdCluster.of(EtcdBinaries.V3_5).start();
-        try (RunningBackupAgent follower = follower()) {
-            Files.move(place, directory.resolve("unmounted"));
-            Files.createDirectory(place);
+        try (RunningBackupAgent agent = agent()) {
+            Files.move(destination, directory.resolve("unmounted"));
+            Files.createDirectory(destination);
 
-            follower.awaitRevision(put("a", "1"));
+            agent.awaitRevision(put("a", "1"));
 
-            assertThat(follower.stop()).contains("gap: the earlier files have disappeared");
+            assertThat(agent.stop()).contains("gap: the earlier files have disappeared");
         }
     }
 
     @Test
     void beginsANewSeriesForAnotherHistoryOfTheSameCluster() throws Exception {
         etcd = EtcdCluster.of(EtcdBinaries.V3_5).start();
-        try (RunningBackupAgent follower = follower()) {
-            follower.awaitRevision(put("a", "first history"));
+        try (RunningBackupAgent agent = agent()) {
+            agent.awaitRevision(put("a", "first history"));
         }
         etcd.server(0).kill();
         Files.move(etcd.server(0).dataDirectory(), directory.resolve("old data"));
@@ -146,9 +146,9 @@ class BackupAgentIT {
         put("a", "second history");
         put("b", "2");
 
-        try (RunningBackupAgent follower = follower()) {
-            follower.awaitRevision(3);
-            assertThat(follower.stop()).contains("the cluster's history differs from the backup at revision 2");
+        try (RunningBackupAgent agent = agent()) {
+            agent.awaitRevision(3);
+            assertThat(agent.stop()).contains("the cluster's history differs from the backup at revision 2");
         }
     }
 
@@ -163,7 +163,7 @@ class BackupAgentIT {
         program().run("user", "grant-role", "root", "root");
         program().succeeds("auth", "enable");
         String login = "--user=root:secret";
-        try (RunningBackupAgent follower = follower(login)) {
+        try (RunningBackupAgent agent = agent(login)) {
             for (int member = 0; member < 3; member++) {
                 etcd.server(member).kill();
                 Waits.await("a write")
@@ -173,7 +173,7 @@ class BackupAgentIT {
             }
             program().run("user", "add", "later:secret", login);
             Waits.await("a snapshot with the new user").until(() -> {
-                try (BackupDestination opened = follower.open()) {
+                try (BackupDestination opened = agent.open()) {
                     return SnapshotContents.of(opened.snapshot(opened.latest()).file())
                                     .cluster()
                                     .users()
@@ -181,18 +181,18 @@ class BackupAgentIT {
                             == 2;
                 }
             });
-            assertThat(follower.stop()).doesNotContain("gap");
+            assertThat(agent.stop()).doesNotContain("gap");
         }
-        assertThat(program().run("snapshot", "verify", place.toString()).output())
+        assertThat(program().run("snapshot", "verify", destination.toString()).output())
                 .hasLineCount(1);
-        assertThat(program().run("snapshot", "drill", place.toString()).output())
+        assertThat(program().run("snapshot", "drill", destination.toString()).output())
                 .contains("restored, 1, ", "passed");
     }
 
-    private RunningBackupAgent follower(String... more) {
+    private RunningBackupAgent agent(String... more) {
         return new RunningBackupAgent(
                 directory.resolve("home"),
-                new LocalStorage(place),
+                new LocalStorage(destination),
                 Stream.concat(etcd.etcdctlFlags().stream(), Stream.of(more)).toList());
     }
 

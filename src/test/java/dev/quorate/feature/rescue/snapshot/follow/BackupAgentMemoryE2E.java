@@ -26,26 +26,26 @@ class BackupAgentMemoryE2E {
     @Test
     void catchesUpWithNinetyMegabytesInLittleMemory() throws Exception {
         BuiltProgram program = new BuiltProgram(home);
-        String place = home.resolve("place").toString();
+        String destination = home.resolve("place").toString();
         try (EtcdCluster etcd = EtcdCluster.of(EtcdBinaries.V3_5).start();
                 IndependentClient client = new IndependentClient(etcd.longTimeoutSettings())) {
-            new BackupAgentProcess(program, etcd, place).close();
+            new BackupAgentProcess(program, etcd, destination).close();
             byte[] value = new byte[750_000];
             new Random(1).nextBytes(value);
             for (int number = 0; number < 90; number++) {
                 client.put("large/" + number, Base64.getEncoder().encodeToString(value));
             }
 
-            try (BackupAgentProcess follower = new BackupAgentProcess(program, etcd, place)) {
+            try (BackupAgentProcess agent = new BackupAgentProcess(program, etcd, destination)) {
                 Waits.await("all changes").until(() -> {
                     try (BackupDestination opened =
-                            new BackupDestination(new LocalStorage(Path.of(place)), new StateDirectory(home))) {
+                            new BackupDestination(new LocalStorage(Path.of(destination)), new StateDirectory(home))) {
                         return opened.end().orElseThrow().position().revision() == 91;
                     }
                 });
 
-                assertThat(follower.maxMemory()).isLessThan(200_000_000);
-                assertThat(follower.stop()).doesNotContain("warning");
+                assertThat(agent.maxMemory()).isLessThan(200_000_000);
+                assertThat(agent.stop()).doesNotContain("warning");
             }
         }
     }

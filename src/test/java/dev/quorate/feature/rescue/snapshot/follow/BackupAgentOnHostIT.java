@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 class BackupAgentOnHostIT {
 
     private static final String SERVICE = "quorate-follow-etcd";
-    private static final String PLACE = "etcd1:/var/backups/etcd/prod/continuous";
+    private static final String DESTINATION = "etcd1:/var/backups/etcd/prod/continuous";
 
     @TempDir
     static Path packages;
@@ -88,8 +88,8 @@ class BackupAgentOnHostIT {
         assertThat(cluster.refused("status")).contains("the backup agent was stopped");
         assertThat(cluster.refused("snapshot schedule status")).contains("the backup agent was stopped");
         cluster.hosts().run("etcd1", "sh", "-c", "systemctl stop etcd && rm -r /var/lib/etcd/member");
-        assertThat(cluster.console().run("recover").output()).contains("recover restore " + PLACE);
-        cluster.run("recover restore " + PLACE + " --yes --at " + right);
+        assertThat(cluster.console().run("recover").output()).contains("recover restore " + DESTINATION);
+        cluster.run("recover restore " + DESTINATION + " --yes --at " + right);
 
         assertThat(cluster.run("get --from-key a").output()).isEqualTo("key\nright\nother\nlater\n");
         assertThat(cluster.directory().resolve("restore")).isEmptyDirectory();

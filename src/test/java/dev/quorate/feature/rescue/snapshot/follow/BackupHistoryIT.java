@@ -46,11 +46,11 @@ class BackupHistoryIT {
     Path directory;
 
     private EtcdCluster etcd;
-    private Path place;
+    private Path destination;
 
     @BeforeEach
-    void choosePlace() {
-        place = directory.resolve("place");
+    void chooseDestination() {
+        destination = directory.resolve("place");
     }
 
     @AfterEach
@@ -61,71 +61,73 @@ class BackupHistoryIT {
     @Test
     void findsAnotherHistoryThatEndsWithTheSameDeletion() throws Exception {
         etcd = EtcdCluster.of(EtcdBinaries.V3_5).start();
-        try (RunningBackupAgent follower = follower()) {
+        try (RunningBackupAgent agent = agent()) {
             put("a", "first history");
             put("lock", "held");
             run("del", "lock");
-            follower.awaitRevision(4);
+            agent.awaitRevision(4);
         }
         restartWithoutData();
         put("a", "second history");
         put("lock", "held");
         run("del", "lock");
 
-        try (RunningBackupAgent follower = follower()) {
-            follower.awaitRevision(put("b", "2"));
-            assertThat(follower.stop()).contains("the cluster's history differs from the backup at revision 4");
+        try (RunningBackupAgent agent = agent()) {
+            agent.awaitRevision(put("b", "2"));
+            assertThat(agent.stop()).contains("the cluster's history differs from the backup at revision 4");
         }
 
-        assertThat(run("snapshot", "get", place.toString(), "a", "--rev=5").output())
+        assertThat(run("snapshot", "get", destination.toString(), "a", "--rev=5")
+                        .output())
                 .isEqualTo("a\nsecond history\n");
     }
 
     @Test
     void findsAnotherHistoryAfterAShortInterruptionOfARunningAgent() throws Exception {
         etcd = EtcdCluster.of(EtcdBinaries.V3_5).start();
-        try (RunningBackupAgent follower = follower()) {
+        try (RunningBackupAgent agent = agent()) {
             put("a", "first history");
             put("lock", "held");
             run("del", "lock");
-            follower.awaitRevision(4);
-            Path away = Files.move(place, directory.resolve("away"));
-            follower.awaitNote("changes are not being saved");
+            agent.awaitRevision(4);
+            Path away = Files.move(destination, directory.resolve("away"));
+            agent.awaitNote("changes are not being saved");
 
             restartWithoutData();
             put("a", "second history");
             put("lock", "held");
             run("del", "lock");
-            Files.move(away, place);
+            Files.move(away, destination);
 
-            follower.awaitRevision(put("b", "2"));
-            assertThat(follower.stop()).contains("the cluster's history differs from the backup at revision 4");
+            agent.awaitRevision(put("b", "2"));
+            assertThat(agent.stop()).contains("the cluster's history differs from the backup at revision 4");
         }
     }
 
     @Test
     void beginsANewSeriesIfItsClockIsBehindTheBackup() throws Exception {
         etcd = EtcdCluster.of(EtcdBinaries.V3_5).start();
-        try (RunningBackupAgent follower = follower()) {
-            follower.awaitRevision(put("key", "good"));
+        try (RunningBackupAgent agent = agent()) {
+            agent.awaitRevision(put("key", "good"));
         }
         Instant later = Instant.now().plus(Duration.ofMinutes(10));
         appendHeartbeat(later);
         put("key", "bad");
 
-        try (RunningBackupAgent follower = follower()) {
-            follower.awaitRevision(3);
-            assertThat(follower.stop()).contains("gap: the clock of the backup agent was set back");
+        try (RunningBackupAgent agent = agent()) {
+            agent.awaitRevision(3);
+            assertThat(agent.stop()).contains("gap: the clock of the backup agent was set back");
         }
 
-        assertThat(run("snapshot", "get", place.toString(), "key", "--rev=3").output())
+        assertThat(run("snapshot", "get", destination.toString(), "key", "--rev=3")
+                        .output())
                 .isEqualTo("key\nbad\n");
     }
 
     @Test
     void copiesALongBacklogFromASnapshotAndAsksForItsLeases() throws Exception {
         etcd = EtcdCluster.of(EtcdBinaries.V3_5).with("--unsafe-no-fsync").start();
-        follower().close();
+        agent().close();
         long last;
         try (IndependentClient client = new IndependentClient(etcd.longTimeoutSettings())) {
             long lease =
@@ -143,14 +145,14 @@ class BackupHistoryIT {
             last = client.put("last", "1").getRevision();
         }
 
-        try (RunningBackupAgent follower = follower("--every=1s", "--keep=1000")) {
+        try (RunningBackupAgent agent = agent("--every=1s", "--keep=1000")) {
             Waits.await("a check").until(() -> !files("-r" + last + "-.*passed").isEmpty());
-            assertThat(follower.stop())
+            assertThat(agent.stop())
                     .contains("from the history in a temporary snapshot")
                     .doesNotContain("warning");
         }
 
-        assertThat(run("snapshot", "verify", place.toString()).output())
+        assertThat(run("snapshot", "verify", destination.toString()).output())
                 .hasLineCount(1)
                 .contains("1 to " + last);
         Map<Long, Long> leases = new HashMap<>();
@@ -164,9 +166,9 @@ class BackupHistoryIT {
     @Test
     void compressedBackupsAreCheckedListedAndRestoredFromTheDestinationAlone() throws Exception {
         etcd = EtcdCluster.of(EtcdBinaries.V3_5).start();
-        try (RunningBackupAgent follower = follower("--every=1s", "--keep=1000", "--compress")) {
+        try (RunningBackupAgent agent = agent("--every=1s", "--keep=1000", "--compress")) {
             put("key", "good");
-            follower.awaitRevision(put("key", "bad"));
+            agent.awaitRevision(put("key", "bad"));
             Waits.await("a check").until(() -> !files("-r3-.*db.gz.passed").isEmpty());
         }
         Path saved = Files.createDirectory(directory.resolve("saved"));
@@ -177,7 +179,7 @@ class BackupHistoryIT {
         Path data = directory.resolve("restored");
 
         Program.Result restored =
-                elsewhere.run("snapshot", "restore", place.toString(), "--rev=2", "--data-dir=" + data);
+                elsewhere.run("snapshot", "restore", destination.toString(), "--rev=2", "--data-dir=" + data);
 
         assertThat(restored.status()).as("%s", restored).isZero();
         assertThat(elsewhere
@@ -196,22 +198,22 @@ class BackupHistoryIT {
     /** Adds the change file that an agent would have written while its clock was ahead. */
     private void appendHeartbeat(Instant time) throws Exception {
         try (BackupDestination opened =
-                new BackupDestination(new LocalStorage(place), new StateDirectory(directory.resolve("home")))) {
+                new BackupDestination(new LocalStorage(destination), new StateDirectory(directory.resolve("home")))) {
             SeriesEnd end = opened.end().orElseThrow();
             BackupPosition last = end.position();
             String name = new ChangeFileName(opened.newest().orElseThrow().id(), 2, last.revision(), time).text();
             var position = new BackupPosition(last.revision(), time, last.fingerprint(), last.access());
             Files.write(
-                    place.resolve(name),
+                    destination.resolve(name),
                     ChangeFrames.beginning(new ChangeHeader(
                             name,
                             end.header().cluster(),
                             end.header().clusterId(),
-                            end.header().follower(),
+                            end.header().agent(),
                             "",
                             "")));
             Files.write(
-                    place.resolve(name),
+                    destination.resolve(name),
                     ChangeFrames.batch(new ChangeBatch(position, List.of(), Map.of())),
                     StandardOpenOption.APPEND);
         }
@@ -220,25 +222,25 @@ class BackupHistoryIT {
     @Test
     void checksEachSnapshotAgainstTheChangesAndFailsStatusAfterAMismatch() throws Exception {
         etcd = EtcdCluster.of(EtcdBinaries.V3_5).start();
-        try (RunningBackupAgent follower = follower("--every=1s", "--keep=1000")) {
+        try (RunningBackupAgent agent = agent("--every=1s", "--keep=1000")) {
             run("lease", "grant", "600");
             put("a", "1");
             put("b", "2");
             run("del", "a");
             run("compaction", "4");
-            follower.awaitRevision(put("b", "the first value"));
+            agent.awaitRevision(put("b", "the first value"));
             Waits.await("a check").until(() -> files("-r5-.*passed").size() > 1);
-            assertThat(follower.stop()).doesNotContain("warning");
+            assertThat(agent.stop()).doesNotContain("warning");
         }
-        assertThat(run("snapshot", "verify", place.toString()).error())
+        assertThat(run("snapshot", "verify", destination.toString()).error())
                 .anyMatch(line -> line.matches("self-check: (\\d+) of \\1 later.*"));
 
         // Without its result, the next agent checks the newest snapshot again.
         Path snapshot = files("\\.db").getLast();
         Files.deleteIfExists(Path.of(snapshot + ".passed"));
         changeValue(files("\\.db").get(files("\\.db").size() - 2));
-        try (RunningBackupAgent follower = follower()) {
-            follower.awaitNote("warning: self-check failed: " + snapshot.getFileName());
+        try (RunningBackupAgent agent = agent()) {
+            agent.awaitNote("warning: self-check failed: " + snapshot.getFileName());
             Waits.await("the record of the check").until(() -> !files("failed").isEmpty());
             Program.Result status = run("status");
             assertThat(status.status()).isEqualTo(1);
@@ -247,7 +249,7 @@ class BackupHistoryIT {
     }
 
     private List<Path> files(String ending) throws IOException {
-        try (Stream<Path> files = Files.list(place)) {
+        try (Stream<Path> files = Files.list(destination)) {
             return files.filter(file -> file.toString().matches(".*" + ending))
                     .sorted()
                     .toList();
@@ -276,10 +278,10 @@ class BackupHistoryIT {
         etcd.awaitHealthy();
     }
 
-    private RunningBackupAgent follower(String... more) {
+    private RunningBackupAgent agent(String... more) {
         return new RunningBackupAgent(
                 directory.resolve("home"),
-                new LocalStorage(place),
+                new LocalStorage(destination),
                 Stream.concat(etcd.etcdctlFlags().stream(), Stream.of(more)).toList());
     }
 

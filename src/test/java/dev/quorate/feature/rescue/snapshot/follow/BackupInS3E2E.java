@@ -35,11 +35,11 @@ class BackupInS3E2E {
                 assertThat(s3.rclone("lsf", "secret:prod")).contains(".changes.0");
             }
             client.put("between", "a visible secret");
-            try (BackupAgentProcess follower =
+            try (BackupAgentProcess agent =
                     new BackupAgentProcess(program, etcd, "rclone:secret:prod", "--every=1s", "--keep=1")) {
                 client.put("after", "a visible secret");
-                follower.await("deleted ");
-                follower.stop();
+                agent.await("deleted ");
+                agent.stop();
             }
 
             assertThat(s3.rclone("lsf", "secret:prod")).doesNotContain("-000001-");
@@ -55,11 +55,11 @@ class BackupInS3E2E {
     @Test
     void joinsThePiecesOfAFullFileAndKeepsASecondFollowerOut() throws Exception {
         BuiltProgram program = new BuiltProgram(home);
-        String place = "rclone:s3:backups/prod";
+        String destination = "rclone:s3:backups/prod";
         try (S3Server s3 = new S3Server(home);
                 EtcdCluster etcd = EtcdCluster.of(EtcdBinaries.V3_5).start();
                 IndependentClient client = new IndependentClient(etcd.longTimeoutSettings());
-                BackupAgentProcess follower = new BackupAgentProcess(program, etcd, place)) {
+                BackupAgentProcess agent = new BackupAgentProcess(program, etcd, destination)) {
             Random random = new Random(1);
             for (int number = 0; number < 15; number++) {
                 client.put(
@@ -76,22 +76,22 @@ class BackupInS3E2E {
             BuiltProgram.Result second = program.script(
                     "QUORATE_HOME=$HOME/other exec \"$QUORATE\" snapshot follow \"$@\"",
                     Map.of(),
-                    Stream.concat(Stream.of(place), etcd.etcdctlFlags().stream())
+                    Stream.concat(Stream.of(destination), etcd.etcdctlFlags().stream())
                             .toList());
 
-            assertThat(second.error()).contains("is writing to " + place);
-            follower.stop();
-            assertThat(program.run("snapshot", "verify", place).output())
+            assertThat(second.error()).contains("is writing to " + destination);
+            agent.stop();
+            assertThat(program.run("snapshot", "verify", destination).output())
                     .hasLineCount(1)
                     .contains("1 to 16");
-            assertThat(drill(program, place)).contains("restored, 15, ", "passed");
+            assertThat(drill(program, destination)).contains("restored, 15, ", "passed");
         }
     }
 
-    private static String drill(BuiltProgram program, String place) throws Exception {
+    private static String drill(BuiltProgram program, String destination) throws Exception {
         String path = EtcdBinaries.etcd(EtcdBinaries.V3_5).getParent() + ":" + System.getenv("PATH");
         BuiltProgram.Result drill =
-                program.script("exec \"$QUORATE\" snapshot drill \"$1\"", Map.of("PATH", path), List.of(place));
+                program.script("exec \"$QUORATE\" snapshot drill \"$1\"", Map.of("PATH", path), List.of(destination));
         return drill.output() + drill.error();
     }
 

@@ -33,14 +33,14 @@ class FullDestinationIT {
     private final Random random = new Random(1);
     private EtcdCluster etcd;
     private Path disk;
-    private Path place;
+    private Path destination;
 
     @BeforeEach
     void mount() throws Exception {
         etcd = EtcdCluster.of(EtcdBinaries.V3_5).start();
         disk = Files.createDirectory(directory.resolve("disk"));
         Shell.run(directory, List.of("mount", "-t", "tmpfs", "-o", "size=" + DISK_SIZE, "small", disk.toString()));
-        place = disk.resolve("place");
+        destination = disk.resolve("place");
     }
 
     @AfterEach
@@ -51,42 +51,44 @@ class FullDestinationIT {
 
     @Test
     void goesOnWithoutAGapAfterAWriteWasCutShort() throws Exception {
-        try (RunningBackupAgent follower = follower()) {
-            follower.awaitRevision(put("before"));
+        try (RunningBackupAgent agent = agent()) {
+            agent.awaitRevision(put("before"));
             Path filler = fill();
             put("cut short");
-            follower.awaitNote(FULL);
+            agent.awaitNote(FULL);
             put("meanwhile");
-            assertThat(program().run("snapshot", "drill", place.toString()).output())
+            assertThat(program()
+                            .run("snapshot", "drill", destination.toString())
+                            .output())
                     .contains("passed", "revision 2");
             Files.delete(filler);
 
-            follower.awaitRevision(put("after"));
+            agent.awaitRevision(put("after"));
 
-            assertThat(follower.stop()).doesNotContain("gap");
+            assertThat(agent.stop()).doesNotContain("gap");
         }
-        assertThat(program().run("snapshot", "verify", place.toString()).output())
+        assertThat(program().run("snapshot", "verify", destination.toString()).output())
                 .hasLineCount(1)
                 .contains("1 to 5");
-        assertThat(program().run("snapshot", "drill", place.toString()).output())
+        assertThat(program().run("snapshot", "drill", destination.toString()).output())
                 .contains("passed", "revision 5");
     }
 
     @Test
     void showsTheGapOfACompactionThatCameWhileItWasFull() throws Exception {
-        try (RunningBackupAgent follower = follower()) {
-            follower.awaitRevision(put("before"));
+        try (RunningBackupAgent agent = agent()) {
+            agent.awaitRevision(put("before"));
             Path filler = fill();
             put("cut short");
-            follower.awaitNote(FULL);
+            agent.awaitNote(FULL);
             put("lost");
             program().run("compaction", Long.toString(put("compacted")));
-            follower.awaitNote("gap");
+            agent.awaitNote("gap");
             Files.delete(filler);
 
-            follower.awaitRevision(put("after"));
+            agent.awaitRevision(put("after"));
         }
-        assertThat(program().run("snapshot", "list", place.toString()).output())
+        assertThat(program().run("snapshot", "list", destination.toString()).output())
                 .containsSubsequence("revisions 1 to 2", "gap: revisions up to 5 were compacted", " to 6");
     }
 
@@ -94,11 +96,11 @@ class FullDestinationIT {
     void refusesToBeginAndLeavesNoBackup() throws Exception {
         fill();
 
-        Program.Result result = program().run("snapshot", "follow", place.toString());
+        Program.Result result = program().run("snapshot", "follow", destination.toString());
 
         assertThat(result.status()).isNotZero();
-        assertThat(String.join("\n", result.error())).contains(place.toString(), FULL);
-        assertThat(place).isDirectoryNotContaining(file -> !file.endsWith(".follower"));
+        assertThat(String.join("\n", result.error())).contains(destination.toString(), FULL);
+        assertThat(destination).isDirectoryNotContaining(file -> !file.endsWith(".follower"));
     }
 
     private Path fill() {
@@ -116,8 +118,8 @@ class FullDestinationIT {
         }
     }
 
-    private RunningBackupAgent follower() {
-        return new RunningBackupAgent(directory.resolve("home"), new LocalStorage(place), etcd.etcdctlFlags());
+    private RunningBackupAgent agent() {
+        return new RunningBackupAgent(directory.resolve("home"), new LocalStorage(destination), etcd.etcdctlFlags());
     }
 
     private Program program() {

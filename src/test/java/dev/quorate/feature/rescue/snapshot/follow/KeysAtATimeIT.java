@@ -43,15 +43,15 @@ class KeysAtATimeIT {
     void aContinuousBackupIsExactAndReachesPastACompaction() throws Exception {
         String at;
         long revision;
-        try (var follower = new RunningBackupAgent(home, new LocalStorage(place), etcd.etcdctlFlags())) {
+        try (var agent = new RunningBackupAgent(home, new LocalStorage(place), etcd.etcdctlFlags())) {
             other("put", "/followed/a", "right");
             revision = other("put", "/followed/b", "deleted later");
-            follower.awaitRevision(revision);
+            agent.awaitRevision(revision);
             Instant time = Instant.now();
             at = "--at=" + time;
-            follower.await("a later time", end -> end.position().complete().isAfter(time));
+            agent.await("a later time", end -> end.position().complete().isAfter(time));
             other("put", "/followed/a", "wrong");
-            follower.awaitRevision(other("del", "/followed/b"));
+            agent.awaitRevision(other("del", "/followed/b"));
         }
         String[] changes = {"- /followed/a = right", "+ /followed/a = wrong", "- /followed/b = 'deleted later'"};
 

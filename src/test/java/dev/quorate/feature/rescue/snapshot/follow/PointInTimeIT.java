@@ -49,10 +49,10 @@ class PointInTimeIT {
     }
 
     private void compare(String version, long seed, int points) throws Exception {
-        LocalStorage place = new LocalStorage(directory.resolve("place"));
-        Map<GeneratedHistory.State, Instant> states = generate(version, seed, points, place);
+        LocalStorage destination = new LocalStorage(directory.resolve("place"));
+        Map<GeneratedHistory.State, Instant> states = generate(version, seed, points, destination);
 
-        try (BackupDestination opened = new BackupDestination(place, new StateDirectory(directory))) {
+        try (BackupDestination opened = new BackupDestination(destination, new StateDirectory(directory))) {
             assertThat(opened.verify().problems()).isEmpty();
             assertThat(opened.verify().spans()).hasSize(1);
             List<Callable<GeneratedHistory.State>> comparisons = new ArrayList<>();
@@ -74,8 +74,8 @@ class PointInTimeIT {
     }
 
     /** Returns each state with a time at which the backup agent had it. */
-    private Map<GeneratedHistory.State, Instant> generate(String version, long seed, int points, LocalStorage place)
-            throws Exception {
+    private Map<GeneratedHistory.State, Instant> generate(
+            String version, long seed, int points, LocalStorage destination) throws Exception {
         Map<GeneratedHistory.State, Instant> states = new LinkedHashMap<>();
         Random random = new Random(seed);
         try (EtcdCluster etcd = EtcdCluster.of(version).start();
@@ -84,11 +84,11 @@ class PointInTimeIT {
             history.change(100);
             List<String> flags = Stream.concat(etcd.etcdctlFlags().stream(), Stream.of("--every=6s"))
                     .toList();
-            try (RunningBackupAgent follower = new RunningBackupAgent(directory.resolve("home"), place, flags)) {
+            try (RunningBackupAgent agent = new RunningBackupAgent(directory.resolve("home"), destination, flags)) {
                 while (states.size() < points) {
                     history.change(20 + random.nextInt(80));
                     GeneratedHistory.State state = history.state();
-                    follower.awaitRevision(state.revision());
+                    agent.awaitRevision(state.revision());
                     states.put(state, Instant.now());
                     if (random.nextBoolean()) {
                         history.compact(state.revision() - random.nextInt(3));

@@ -88,9 +88,9 @@ class RcloneDestinationIT {
     void aWrongPasswordIsNotMistakenForAMissingBackup() throws Exception {
         storage("right:prod", _ -> {}).store(new byte[1], "file");
 
-        assertThatThrownBy(() -> new BackupDestination(storage("wrong:prod", _ -> {}), home()))
+        assertThatThrownBy(() -> new BackupDestination(storage("wrong:prod", _ -> {}), stateDirectory()))
                 .hasMessageContaining("the password of this crypt remote is probably wrong");
-        try (BackupDestination other = new BackupDestination(storage("right:staging", _ -> {}), home())) {
+        try (BackupDestination other = new BackupDestination(storage("right:staging", _ -> {}), stateDirectory())) {
             assertThat(other.isEmpty()).isTrue();
         }
     }
@@ -128,7 +128,7 @@ class RcloneDestinationIT {
                     "prod",
                     (file, _) -> run(etcd, "snapshot", "save", file.toString()),
                     Optional::empty,
-                    home(),
+                    stateDirectory(),
                     new AgentClock(Clock.systemUTC()),
                     notes::add);
             var settings = new BackupAgentSettings(Duration.ofHours(1), new Retention(1, Duration.ZERO), false);
@@ -148,8 +148,10 @@ class RcloneDestinationIT {
         }
 
         assertThat(notes).noneMatch(note -> note.startsWith("warning"));
-        try (BackupDestination place = new BackupDestination(new LocalStorage(directory.resolve("bucket")), home())) {
-            assertThat(place.snapshot(place.atRevision(9))
+        try (BackupDestination destination =
+                new BackupDestination(new LocalStorage(directory.resolve("bucket")), stateDirectory())) {
+            assertThat(destination
+                            .snapshot(destination.atRevision(9))
                             .file()
                             .inspect()
                             .status()
@@ -188,12 +190,13 @@ class RcloneDestinationIT {
         assertThat(result.status()).as("%s", result).isZero();
     }
 
-    private StateDirectory home() {
+    private StateDirectory stateDirectory() {
         return new StateDirectory(directory.resolve("home"));
     }
 
     private RcloneStorage storage(String remote, BeforeCommand before) {
-        return new RcloneStorage(new ConfiguredHost(machine, directory.resolve("rclone.conf"), before), remote, home());
+        return new RcloneStorage(
+                new ConfiguredHost(machine, directory.resolve("rclone.conf"), before), remote, stateDirectory());
     }
 
     /** Runs rclone with the configuration of the test. */

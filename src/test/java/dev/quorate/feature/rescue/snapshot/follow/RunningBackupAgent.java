@@ -21,20 +21,20 @@ import java.util.function.Predicate;
 /** {@code snapshot follow} on a thread of the test. */
 final class RunningBackupAgent implements AutoCloseable {
 
-    private final SnapshotStorage place;
-    private final StateDirectory home;
+    private final SnapshotStorage destination;
+    private final StateDirectory stateDirectory;
 
     private final List<String> notes = new CopyOnWriteArrayList<>();
-    private final Program.Running follower;
+    private final Program.Running agent;
 
     /** Returns when the backup agent has begun a change file. */
-    RunningBackupAgent(Path home, SnapshotStorage place, List<String> flags) {
-        this.place = place;
-        this.home = new StateDirectory(home);
-        List<String> line = new ArrayList<>(List.of("snapshot", "follow", place.location("")));
+    RunningBackupAgent(Path home, SnapshotStorage destination, List<String> flags) {
+        this.destination = destination;
+        this.stateDirectory = new StateDirectory(home);
+        List<String> line = new ArrayList<>(List.of("snapshot", "follow", destination.location("")));
         line.addAll(flags);
         Instant start = Instant.now();
-        follower = program(home).noting(notes).start(line.toArray(String[]::new));
+        agent = program(home).noting(notes).start(line.toArray(String[]::new));
         await("the first write", end -> end.position().complete().isAfter(start));
     }
 
@@ -44,7 +44,7 @@ final class RunningBackupAgent implements AutoCloseable {
     }
 
     BackupDestination open() throws InterruptedException {
-        return new BackupDestination(place, home);
+        return new BackupDestination(destination, stateDirectory);
     }
 
     void awaitRevision(long revision) {
@@ -52,12 +52,12 @@ final class RunningBackupAgent implements AutoCloseable {
     }
 
     void awaitNote(String text) {
-        follower.await("a note").untilAsserted(() -> assertThat(notes).anyMatch(note -> note.contains(text)));
+        agent.await("a note").untilAsserted(() -> assertThat(notes).anyMatch(note -> note.contains(text)));
     }
 
     void await(String what, Predicate<SeriesEnd> condition) {
-        follower.await(what)
-                .pollInterval(Duration.ofMillis(place instanceof LocalStorage ? 50 : 1000))
+        agent.await(what)
+                .pollInterval(Duration.ofMillis(destination instanceof LocalStorage ? 50 : 1000))
                 .ignoreException(OperatorException.class)
                 .until(() -> {
                     try (BackupDestination opened = open()) {
@@ -69,16 +69,16 @@ final class RunningBackupAgent implements AutoCloseable {
     /** Presses Ctrl-C, and returns its messages. */
     String stop() {
         close();
-        Program.Result result = follower.task().resultNow();
+        Program.Result result = agent.task().resultNow();
         assertThat(result.status()).as("%s", result).isZero();
         return result.errorText();
     }
 
     @Override
     public void close() {
-        if (!follower.done()) {
-            follower.interrupt();
+        if (!agent.done()) {
+            agent.interrupt();
         }
-        Waits.await("the end of the follower").until(follower::done);
+        Waits.await("the end of the follower").until(agent::done);
     }
 }

@@ -60,9 +60,9 @@ class StoredBackupIT {
                 IndependentClient client = new IndependentClient(etcd.longTimeoutSettings())) {
             client.put("/c", "1");
             client.call(jetcd -> jetcd.getKVClient().delete(ByteSequence.from("/a", StandardCharsets.UTF_8)));
-            try (RunningBackupAgent follower = follower(etcd, "--name=prod")) {
-                follower.awaitRevision(client.put("/d", "1").getRevision());
-                assertThat(follower.stop()).doesNotContain("warning");
+            try (RunningBackupAgent agent = agent(etcd, "--name=prod")) {
+                agent.awaitRevision(client.put("/d", "1").getRevision());
+                assertThat(agent.stop()).doesNotContain("warning");
             }
         }
 
@@ -80,8 +80,8 @@ class StoredBackupIT {
         }
         try (EtcdCluster successor = restored(secondSnapshot(), "recovered")) {
             assertRefused(successor, "--name=staging");
-            try (RunningBackupAgent follower = follower(successor, "--name=prod")) {
-                assertThat(follower.stop()).contains("gap: the cluster ID changed");
+            try (RunningBackupAgent agent = agent(successor, "--name=prod")) {
+                assertThat(agent.stop()).contains("gap: the cluster ID changed");
             }
         }
     }
@@ -134,7 +134,7 @@ class StoredBackupIT {
                 .start();
     }
 
-    private RunningBackupAgent follower(EtcdCluster etcd, String name) {
+    private RunningBackupAgent agent(EtcdCluster etcd, String name) {
         return new RunningBackupAgent(
                 directory.resolve("home"),
                 new LocalStorage(backup),

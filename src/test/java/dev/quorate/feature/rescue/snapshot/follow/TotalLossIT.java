@@ -56,12 +56,12 @@ class TotalLossIT {
         return home.resolve("place");
     }
 
-    /** @param fetch brings the files of {@code place} to {@link #copy} */
-    private void lose(String kind, String place, Runnable fetch, Duration bound) throws Exception {
+    /** @param fetch brings the files of {@code destination} to {@link #copy} */
+    private void lose(String kind, String destination, Runnable fetch, Duration bound) throws Exception {
         BuiltProgram program = new BuiltProgram(home);
         List<SteadyWriter> writers = new ArrayList<>();
         try (EtcdCluster etcd = EtcdCluster.of(EtcdBinaries.V3_5).members(3).start();
-                BackupAgentProcess follower = new BackupAgentProcess(program, etcd, place)) {
+                BackupAgentProcess agent = new BackupAgentProcess(program, etcd, destination)) {
             for (int number = 0; number < WRITERS; number++) {
                 writers.add(new SteadyWriter(etcd.settings(), "load/" + number + "/", INTERVAL));
             }
@@ -72,9 +72,9 @@ class TotalLossIT {
                     .pollInterval(Duration.ofMillis(500))
                     .until(() -> revision(etcd) > first + 10_000);
             long perSecond = (revision(etcd) - first) * 1_000_000_000 / (System.nanoTime() - start);
-            long memory = follower.maxMemory();
+            long memory = agent.maxMemory();
 
-            follower.kill();
+            agent.kill();
             etcd.servers().parallelStream().forEach(EtcdServer::kill);
 
             fetch.run();
@@ -95,9 +95,9 @@ class TotalLossIT {
         List<List<String>> acknowledged =
                 writers.parallelStream().map(SteadyWriter::end).toList();
         Set<String> saved = new HashSet<>();
-        try (BackupDestination place = new BackupDestination(new LocalStorage(copy()), new StateDirectory(home));
-                SnapshotKeys keys =
-                        SnapshotKeys.open(place.snapshot(place.latest()).file(), KeyRange.all())) {
+        try (BackupDestination destination = new BackupDestination(new LocalStorage(copy()), new StateDirectory(home));
+                SnapshotKeys keys = SnapshotKeys.open(
+                        destination.snapshot(destination.latest()).file(), KeyRange.all())) {
             keys.names().forEach(stored -> saved.add(stored.key().text()));
         }
         assertThat(saved).isNotEmpty();
