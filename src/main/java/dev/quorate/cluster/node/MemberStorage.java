@@ -1,5 +1,6 @@
 package dev.quorate.cluster.node;
 
+import java.util.stream.Collectors;
 import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.FileFacts;
@@ -27,6 +28,7 @@ public record MemberStorage(Node node, Path path, Kind kind, String mark) {
     /** How the member's path leads to the directory. */
     public enum Kind {
         PLAIN,
+        /** The target of a link, or a directory that also has files that the member needs. The other directories are next to it. */
         LINKED,
         /** A mount point, a link to one, or a directory of a container, which may be all of its volume. The other directories are inside it. */
         MOUNTED
@@ -49,7 +51,7 @@ public record MemberStorage(Node node, Path path, Kind kind, String mark) {
                     || node.host()
                             .run(ShellCommand.reads("mountpoint", "-q", real))
                             .succeeded();
-            Kind unmounted = real.equals(path) ? Kind.PLAIN : Kind.LINKED;
+            Kind unmounted = real.equals(path) && needed(node).isEmpty() ? Kind.PLAIN : Kind.LINKED;
             directories.add(new MemberStorage(node, real, mounted ? Kind.MOUNTED : unmounted, mark));
         }
         return directories;
@@ -126,8 +128,23 @@ public record MemberStorage(Node node, Path path, Kind kind, String mark) {
     /** The entries that are state of the member. */
     public List<String> state() throws InterruptedException {
         return node.host().files().list(path).stream()
-                .filter(MemberStorage::isState)
+                .filter(name -> isState(name) && !needed(node).contains(name))
                 .toList();
+    }
+
+    /** The entries of the data directory with certificates, the configuration or other files without which the member could not start. */
+    private static Set<String> needed(Node node) {
+        Path data = node.dataDirectory();
+        Stream<Path> named = node.settings().values().entrySet().stream()
+                .filter(setting -> !setting.getKey().equals(Setting.WAL_DIR)
+                        && setting.getValue().startsWith(data + "/"))
+                .map(setting -> Path.of(setting.getValue()));
+        return Stream.concat(
+                        named,
+                        Stream.of(node.configuration().file(), node.program().etcd()))
+                .filter(file -> file.startsWith(data) && !file.equals(data) && !file.startsWith(node.data()))
+                .map(file -> data.relativize(file).getName(0).toString())
+                .collect(Collectors.toSet());
     }
 
     /** The changes of {@link #park}, as a plan shows them. */

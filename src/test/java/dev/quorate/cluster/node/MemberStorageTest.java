@@ -98,6 +98,23 @@ class MemberStorageTest {
     }
 
     @Test
+    void filesThatTheMemberNeedsStayInItsDataDirectory() throws Exception {
+        Path data = Files.createDirectories(directory.resolve("etcd"));
+        Files.createDirectories(data.resolve("member"));
+        Path key =
+                Files.writeString(Files.createDirectories(data.resolve("pki")).resolve("server.key"), "key");
+        Node node = TestNode.on(
+                new LocalHost("etcd1", stoppedEtcd()),
+                NodeSettings.NONE.with(Setting.DATA_DIR, data).with(Setting.KEY_FILE, key));
+
+        new MoveDataAside(node, "now").apply();
+
+        assertThat(key).hasContent("key");
+        assertThat(data.resolve("member")).doesNotExist();
+        assertThat(directory.resolve("etcd.parked-now/member")).isDirectory();
+    }
+
+    @Test
     void aProcessOfThisMachineHasNoDataMovedOutsideOfItsDirectory() throws Exception {
         Path disk = linkedNode().dataDirectory().toRealPath();
         Path root = Files.createDirectory(directory.toRealPath().resolve("etcd1"));
