@@ -153,10 +153,13 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
             throws InterruptedException {
         Map<String, Installed> byName = new TreeMap<>();
         found.forEach(each -> byName.putIfAbsent(each.member().member().name(), each));
-        List<FoundMember> members =
-                byName.values().stream().map(Installed::member).toList();
         List<Host> inspected =
                 byName.values().stream().map(Installed::reached).map(hosts).toList();
+        List<FoundMember> members = new ParallelWork(AT_ONCE)
+                .all(
+                        List.copyOf(byName.values()),
+                        each -> each.member()
+                                .as(NameLookup.reachable(each.member().member(), inspected)));
         EtcdVersion oldest = found.stream()
                 .map(Installed::version)
                 .min(Comparator.naturalOrder())

@@ -35,6 +35,20 @@ record NameLookup(Host host) {
                 .withHost(resolvesHere(name) ? Optional.of(name) : Optional.empty());
     }
 
+    /**
+     * {@code member}, whose host was reached by a name that only the SSH configuration knows, with the address that the first of {@code hosts} has for that name. An
+     * etcd client on this machine could not use the name.
+     */
+    static NodeSpec reachable(NodeSpec member, List<Host> hosts) throws InterruptedException {
+        for (Host host : resolvesHere(member.address()) ? List.<Host>of() : hosts) {
+            NodeSpec resolved = new NameLookup(host).resolved(member);
+            if (!resolved.equals(member)) {
+                return resolved.withHost(Optional.of(member.sshHost()));
+            }
+        }
+        return member;
+    }
+
     private static boolean resolvesHere(String name) {
         try {
             return InetAddress.getAllByName(name).length > 0;

@@ -20,6 +20,17 @@ class NameLookupTest {
     }
 
     @Test
+    void aNameThatOnlySshKnowsStaysTheHostOfAMember() throws Exception {
+        FakeHost own =
+                new FakeHost("etcd2").answering("getent ahosts -- etcd2.invalid", "127.0.1.1 STREAM etcd2.invalid\n");
+        host.answering("getent ahosts -- etcd2.invalid", "10.0.0.2 STREAM etcd2.invalid\n");
+
+        NodeSpec member = NameLookup.reachable(NodeSpec.of("etcd2", "etcd2.invalid"), List.of(own, host));
+
+        assertThat(List.of(member.address(), member.sshHost())).containsExactly("10.0.0.2", "etcd2.invalid");
+    }
+
+    @Test
     void keepsAnAddressAndANameThatLeadsToLoopback() throws Exception {
         host.answering("getent ahosts -- etcd2.invalid", "127.0.1.1 STREAM etcd2.invalid\n");
 

@@ -67,9 +67,14 @@ public final class ClientSettings {
                         Optional.empty(), Optional.empty(), Optional.empty(), mode == TlsMode.AUTO));
     }
 
+    /** The endpoints at which this machine reaches the members. */
+    public static List<Endpoint> endpoints(ClusterSpec spec) {
+        return spec.members().stream().map(member -> endpoint(spec, member)).toList();
+    }
+
     private static EtcdSettings withoutCertificates(ClusterSpec spec, Optional<EtcdSettings> saved) {
         return new EtcdSettings(
-                spec.members().stream().map(member -> endpoint(spec, member)).toList(),
+                endpoints(spec),
                 withoutFiles(spec).orElseThrow(),
                 saved.flatMap(EtcdSettings::credentials),
                 EtcdSettings.Timeouts.DEFAULT,
@@ -101,15 +106,13 @@ public final class ClientSettings {
     }
 
     private static EtcdSettings of(ClusterSpec spec, Path authority, Path pki, FileNames client) {
-        List<Endpoint> endpoints =
-                spec.members().stream().map(member -> endpoint(spec, member)).toList();
         EtcdSettings.Tls tls = new EtcdSettings.Tls(
                 Optional.of(authority),
                 Optional.of(pki.resolve(client.certificate())),
                 Optional.of(pki.resolve(client.key())),
                 false);
         return new EtcdSettings(
-                endpoints, tls, Optional.empty(), EtcdSettings.Timeouts.DEFAULT, EtcdSettings.KeepAlive.DEFAULT);
+                endpoints(spec), tls, Optional.empty(), EtcdSettings.Timeouts.DEFAULT, EtcdSettings.KeepAlive.DEFAULT);
     }
 
     /**

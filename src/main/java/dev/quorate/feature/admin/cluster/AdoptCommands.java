@@ -1,6 +1,5 @@
 package dev.quorate.feature.admin.cluster;
 
-import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adoption.Adoption;
 import dev.quorate.base.failure.ExitCode;
@@ -21,7 +20,6 @@ import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.ValueTypes;
 import dev.quorate.model.spec.ClusterSpec;
-import dev.quorate.model.spec.MemberUrls;
 import dev.quorate.model.spec.TlsMode;
 import dev.quorate.model.spec.file.ClusterFile;
 import dev.quorate.model.spec.file.ClusterFiles;
@@ -154,7 +152,9 @@ public record AdoptCommands(
         }
         EtcdSettings.Tls tls =
                 tls(invocation, spec).orElse(offered.apply(spec.name()).tls());
-        saving.accept(spec.name(), given -> given.withEndpoints(endpoints(spec)).withTls(tls));
+        saving.accept(
+                spec.name(),
+                given -> given.withEndpoints(ClientSettings.endpoints(spec)).withTls(tls));
         if (spec.tls().clients() == TlsMode.MUTUAL && tls.certificate().isEmpty()) {
             invocation.note("the members require a client certificate; run the command again with --force, and with"
                     + " either --copy-certificate or --cacert, --cert and --key");
@@ -184,12 +184,5 @@ public record AdoptCommands(
                         .certificate()
                         .map(file -> file.startsWith(stateDirectory.cluster(spec.name())))
                         .orElse(true);
-    }
-
-    private static List<Endpoint> endpoints(ClusterSpec spec) {
-        return spec.members().stream()
-                .map(new MemberUrls(spec)::advertiseClients)
-                .map(Endpoint::new)
-                .toList();
     }
 }
