@@ -107,7 +107,7 @@ class CombinedDataIT {
         assertThat(program().runScript("recover").output())
                 .contains(
                         "do: recover force-new-cluster",
-                        "creates a new cluster from the data of etcd1 with its log",
+                        "creates a new cluster from the data of etcd1, using only its log",
                         source)
                 .doesNotContain("data lost");
 
