@@ -1,6 +1,7 @@
 package dev.quorate.testing;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.cluster.binary.InstalledEtcd;
 import dev.quorate.cluster.node.Node;
@@ -23,7 +24,7 @@ public final class TestNode {
     }
 
     public static Node on(Host host, NodeSettings settings) {
-        return new Node(
+        return of(
                 "etcd1",
                 host,
                 ServiceSpec.DEFAULT,
@@ -31,5 +32,17 @@ public final class TestNode {
                 new Node.Configuration(ConfigurationForm.YAML_FILE, Path.of("/etc/etcd/etcd.yaml"), settings),
                 Optional.empty(),
                 true);
+    }
+
+    /** A member that Quorate has installed, and that keeps its name. */
+    public static Node of(
+            String name,
+            Host host,
+            ServiceSpec service,
+            InstalledEtcd program,
+            Node.Configuration configuration,
+            Optional<FileAccess.Owner> owner,
+            boolean joined) {
+        return new Node(name, host, service, program, configuration, owner, joined, name, false);
     }
 }

@@ -9,7 +9,7 @@ public interface ForcedStart {
 
     /** Runs etcd by itself on the data in a directory, until it has applied its log. */
     @FunctionalInterface
-    interface LogReplay {
+    interface Replay {
         void run(Path directory) throws InterruptedException;
     }
 
@@ -27,7 +27,7 @@ public interface ForcedStart {
     boolean hasRemains() throws InterruptedException;
 
     /** @param replay for a runtime that cannot pass the option to the member itself */
-    void start(LogReplay replay) throws InterruptedException;
+    void start(Replay replay) throws InterruptedException;
 
     /** Belongs after the member has been stopped again. */
     default void removeRemains() throws InterruptedException {}

@@ -1,6 +1,5 @@
 package dev.quorate.cluster.node;
 
-import java.util.stream.Collectors;
 import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.FileFacts;
@@ -14,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**

@@ -45,18 +45,6 @@ public record Node(
         boolean adopted) {
     private static final int HOSTS_AT_ONCE = 16;
 
-    /** A member that keeps its name. */
-    public Node(
-            String name,
-            Host host,
-            ServiceSpec definition,
-            InstalledEtcd program,
-            Configuration configuration,
-            Optional<Owner> owner,
-            boolean joined) {
-        this(name, host, definition, program, configuration, owner, joined, name, false);
-    }
-
     /** Whether {@code listed}, a name in the member list, means this member. */
     public boolean isCalled(String listed) {
         return listed.equals(name) || listed.equals(formerName);

@@ -53,7 +53,7 @@ public record RunningCluster(String name, EtcdClientFactory clients, EtcdSetting
 
     /**
      * Changes the membership as soon as a leader answers and etcd accepts the change; fails if that takes longer than the
-     * patience allows. A change that reaches a follower of a leader that has just died would end in doubt.
+     * timeout allows. A change that reaches a follower of a leader that has just died would end in doubt.
      *
      * @param change must be safe to repeat
      */

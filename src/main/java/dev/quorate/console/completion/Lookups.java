@@ -105,7 +105,7 @@ public final class Lookups {
     }
 
     /**
-     * What {@code question} has found when it ends or when the patience runs out. If that is nothing so far, returns what it
+     * What {@code question} has found when it ends or when the time is up. If that is nothing so far, returns what it
      * found the last time.
      *
      * @param name identifies the question

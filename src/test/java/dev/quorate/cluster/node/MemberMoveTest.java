@@ -9,6 +9,7 @@ import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.spec.ServiceSpec;
 import dev.quorate.testing.FakeHost;
+import dev.quorate.testing.TestNode;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -29,7 +30,7 @@ class MemberMoveTest {
     }
 
     private static Node at(String host) {
-        return new Node(
+        return TestNode.of(
                 "etcd1",
                 new FakeHost("etcd1"),
                 ServiceSpec.PROCESSES,

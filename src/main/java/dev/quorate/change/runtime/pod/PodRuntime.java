@@ -4,8 +4,8 @@ import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.Services;
 import dev.quorate.adapter.remote.ShellCommand;
-import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.adapter.remote.StaticPods;
+import dev.quorate.backup.salvage.LogReplay;
 import dev.quorate.change.runtime.ForceFlag;
 import dev.quorate.change.step.member.WriteNodeConfig;
 import dev.quorate.cluster.node.EditScope;
@@ -211,12 +211,9 @@ public final class PodRuntime implements MemberRuntime {
         }
 
         @Override
-        public void start(LogReplay replay) throws InterruptedException {
+        public void start(Replay replay) throws InterruptedException {
             Path directory = MemberStorage.workDirectory(node);
-            node.host()
-                    .run(ShellScript.file("copy-data", "copy the data directory")
-                            .changes("", "", directory))
-                    .orThrow();
+            node.host().run(LogReplay.COPY.changes("", "", directory)).orThrow();
             node.host()
                     .run(ShellCommand.changes("ln", "-s", "--", node.dataDirectory(), directory.resolve("data")))
                     .orThrow();

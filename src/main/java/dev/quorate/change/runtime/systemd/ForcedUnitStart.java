@@ -59,7 +59,7 @@ record ForcedUnitStart(Node node) implements ForcedStart {
     }
 
     @Override
-    public void start(LogReplay replay) throws InterruptedException {
+    public void start(Replay replay) throws InterruptedException {
         Host host = node.host();
         NodeSettings forced = node.settings().with(Setting.FORCE_NEW_CLUSTER, true);
         host.files()

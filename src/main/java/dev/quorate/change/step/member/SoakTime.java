@@ -19,7 +19,7 @@ import java.util.Optional;
  */
 record SoakTime(RunningCluster cluster, EtcdClient client, int voters) {
 
-    /** @throws OperatorException if the cluster does not settle within {@code time} plus the patience for a member */
+    /** @throws OperatorException if the cluster does not settle within {@code time} plus the timeout for a member */
     void pass(Duration time) throws InterruptedException {
         if (time.isZero()) {
             return;

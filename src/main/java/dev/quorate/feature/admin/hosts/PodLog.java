@@ -28,7 +28,7 @@ final class PodLog {
     /** More than the kubelet keeps. */
     private static final int ALL = 1_000_000;
 
-    /** How far back each look of a follower goes. */
+    /** How far back each read of a follower goes. */
     private static final int RECENT = 2_000;
 
     private final Host host;

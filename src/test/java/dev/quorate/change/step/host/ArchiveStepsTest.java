@@ -20,6 +20,7 @@ import dev.quorate.model.nodeconfig.ConfigurationForm;
 import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.spec.ServiceSpec;
 import dev.quorate.testing.FakeHost;
+import dev.quorate.testing.TestNode;
 import dev.quorate.testing.etcd.Shell;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -165,7 +166,7 @@ class ArchiveStepsTest {
     private Step install(String machine) {
         FakeHost host = new FakeHost("etcd1").withFacts(new HostFacts("Linux", machine, "debian 12", "root"));
         Path target = Path.of("/usr/local/bin/etcd");
-        Node node = new Node(
+        Node node = TestNode.of(
                 "etcd1",
                 host,
                 ServiceSpec.DEFAULT,

@@ -31,6 +31,7 @@ import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.spec.ServiceSpec;
 import dev.quorate.testing.FakeHost;
+import dev.quorate.testing.TestNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -384,7 +385,7 @@ class StepsTest {
                 .with(Setting.DATA_DIR, DATA)
                 .with(Setting.LISTEN_CLIENT_URLS, "https://10.0.0.1:2379")
                 .with(Setting.LISTEN_PEER_URLS, "https://10.0.0.1:2380");
-        return new Node(
+        return TestNode.of(
                 "etcd1",
                 host,
                 ServiceSpec.PROCESSES,

@@ -18,6 +18,7 @@ import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.spec.ServiceSpec;
 import dev.quorate.testing.FakeCluster;
 import dev.quorate.testing.FakeHost;
+import dev.quorate.testing.TestNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -108,7 +109,7 @@ class AwaitHealthyTest {
     }
 
     private static Node node(FakeHost host) {
-        return new Node(
+        return TestNode.of(
                 host.name(),
                 host,
                 ServiceSpec.PROCESSES,

@@ -10,6 +10,7 @@ import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.testing.FakeCluster;
 import dev.quorate.testing.FakeHost;
+import dev.quorate.testing.TestNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -102,7 +103,7 @@ class CheckMembersTest {
         for (Map.Entry<Setting, String> each : settings.entrySet()) {
             changed = changed.with(each.getKey(), each.getValue());
         }
-        return new JoiningMember(new Node(
+        return new JoiningMember(TestNode.of(
                 node.name(),
                 node.host(),
                 node.definition(),

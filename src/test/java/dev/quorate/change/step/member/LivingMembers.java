@@ -14,6 +14,7 @@ import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.spec.ServiceSpec;
 import dev.quorate.testing.FakeCluster;
 import dev.quorate.testing.FakeHost;
+import dev.quorate.testing.TestNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -62,7 +63,7 @@ final class LivingMembers {
 
     static JoiningMember newcomer(FakeHost host, String name, NodeSettings peers, EtcdVersion version) {
         NodeSettings settings = peers.with(Setting.NAME, name).with(Setting.DATA_DIR, Path.of("/var/lib/etcd"));
-        return new JoiningMember(new Node(
+        return new JoiningMember(TestNode.of(
                 name,
                 host,
                 ServiceSpec.PROCESSES,

@@ -14,6 +14,7 @@ import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.spec.ServiceSpec;
 import dev.quorate.testing.FakeHost;
+import dev.quorate.testing.TestNode;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -88,7 +89,7 @@ class MoveDataTest {
     }
 
     private Node node(Path data) {
-        return new Node(
+        return TestNode.of(
                 "etcd1",
                 host,
                 ServiceSpec.DEFAULT,

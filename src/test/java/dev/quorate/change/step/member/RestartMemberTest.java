@@ -35,6 +35,7 @@ import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.spec.ServiceSpec;
 import dev.quorate.testing.FakeCluster;
 import dev.quorate.testing.FakeHost;
+import dev.quorate.testing.TestNode;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -333,7 +334,7 @@ class RestartMemberTest {
     }
 
     private static Node node(String name, FakeHost on) {
-        return new Node(
+        return TestNode.of(
                 name,
                 on,
                 ServiceSpec.PROCESSES,

@@ -289,7 +289,8 @@ class DoctorTest {
                         List.of())),
                 List.of(),
                 Map.of(),
-                Optional.of(schedule));
+                Optional.of(schedule),
+                List.of());
         hosts = new HostReadings(
                 true, List.of(new HostReply<>("etcd1", Optional.of(host), Optional.empty())), List.of());
 

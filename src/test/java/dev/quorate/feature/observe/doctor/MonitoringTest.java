@@ -219,7 +219,11 @@ class MonitoringTest {
 
     private static ExaminedCluster unreachable() {
         var host = new HostReading(
-                Optional.empty(), List.of(), Map.of(Path.of("/etc/etcd/ca.crt"), certificate()), Optional.empty());
+                Optional.empty(),
+                List.of(),
+                Map.of(Path.of("/etc/etcd/ca.crt"), certificate()),
+                Optional.empty(),
+                List.of());
         return new ExaminedCluster(
                 new ClusterState(0, List.of(), Optional.empty()),
                 List.of(),

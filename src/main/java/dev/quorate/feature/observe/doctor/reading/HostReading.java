@@ -24,15 +24,6 @@ public record HostReading(
         Optional<ScheduleStatus> schedule,
         List<Path> withoutVolume) {
 
-    /** For a member that is not a container. */
-    public HostReading(
-            Optional<HostEvidence> evidence,
-            List<String> forceFlagFiles,
-            Map<Path, X509Certificate> certificates,
-            Optional<ScheduleStatus> schedule) {
-        this(evidence, forceFlagFiles, certificates, schedule, List.of());
-    }
-
     public StrayFiles strayFiles() {
         return evidence.map(HostEvidence::strayFiles).orElse(StrayFiles.NONE);
     }

@@ -1,6 +1,7 @@
 package dev.quorate.feature.rescue.recover.plan;
 
 import dev.quorate.adapter.remote.Host;
+import dev.quorate.backup.salvage.LogReplay;
 import dev.quorate.backup.snapshot.HostRestoreTools;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
@@ -55,12 +56,12 @@ record ForceMember(Node node, String mark, Polling polling, HostRestoreTools too
     public void apply() throws InterruptedException {
         Host host = node.host();
         node.services().stop(node.service()); // systemd may be about to restart one that has died
-        host.run(DataSalvage.COPY
+        host.run(LogReplay.COPY
                         .changes(node.data(), node.logDirectory(), copy())
-                        .within(DataSalvage.LIMIT))
+                        .within(LogReplay.TIMEOUT))
                 .orThrow();
-        new DataSalvage(Survivors.inspect(node).orElseThrow(), tools).commit(host, node.logDirectory());
-        forced().start(directory -> DataSalvage.applyLog(node, directory, tools));
+        LogReplay.commit(host, Survivors.inspect(node).orElseThrow().data(), node.logDirectory());
+        forced().start(directory -> LogReplay.applyLog(host, tools.etcd(node, directory), directory));
         boolean alone = DatabaseWait.toLoad(List.of(node), polling).until(this::isAlone);
         node.services().stop(node.service());
         forced().removeRemains();

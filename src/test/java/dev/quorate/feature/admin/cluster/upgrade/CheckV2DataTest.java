@@ -13,6 +13,7 @@ import dev.quorate.model.nodeconfig.ConfigurationForm;
 import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.spec.ServiceSpec;
+import dev.quorate.testing.TestNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -90,7 +91,7 @@ class CheckV2DataTest {
     private CheckV2Data check(String deprecation) {
         NodeSettings settings = NodeSettings.NONE.with(Setting.DATA_DIR, data);
         Setting option = Setting.ofFlag("v2-deprecation").orElseThrow();
-        Node node = new Node(
+        Node node = TestNode.of(
                 "etcd1",
                 new LocalHost("etcd1", new Supervisor(Map.of(), Sleeper.real())),
                 ServiceSpec.PROCESSES,

@@ -48,7 +48,8 @@ class ClientAdviceTest {
                 node.configuration().form(),
                 node.configuration().file(),
                 node.settings().with(Setting.ofFlag("enable-v2").orElseThrow(), v2));
-        return new Node(node.name(), node.host(), node.definition(), node.program(), configuration, node.owner(), true);
+        return TestNode.of(
+                node.name(), node.host(), node.definition(), node.program(), configuration, node.owner(), true);
     }
 
     private static List<String> advice(boolean authentication, String... prefixes) {
