@@ -154,7 +154,7 @@ public final class RestartMember extends InformedStep<StepState> implements Retu
         if (!stop.allowed() && !rules.outage()) {
             return expected.next(state)
                     .map(step -> StepState.waiting(
-                            why + "; one at a time, once the earlier steps have made that safe", step))
+                            why + "; one at a time, and only while the other members have a quorum", step))
                     .orElseGet(() -> stop.refusalOfOutage(why));
         }
         changes.set(changes.indexOf(restart), stop.change(restart.text()));

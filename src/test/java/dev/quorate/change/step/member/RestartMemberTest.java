@@ -142,7 +142,7 @@ class RestartMemberTest {
 
         assertThat(step.inspect())
                 .isEqualTo(StepState.waiting(
-                        "its unit changed; one at a time, once the earlier steps have made that safe",
+                        "its unit changed; one at a time, and only while the other members have a quorum",
                         "start member on etcd2"));
         assertThatThrownBy(step::apply).hasMessageContaining("the step 'start member on etcd2'");
         assertThat(host.changes()).isEmpty();
@@ -166,7 +166,7 @@ class RestartMemberTest {
 
         assertThat(step.inspect())
                 .isEqualTo(StepState.waiting(
-                        "its unit changed; one at a time, once the earlier steps have made that safe",
+                        "its unit changed; one at a time, and only while the other members have a quorum",
                         "promote member on etcd3"));
         assertThatThrownBy(step::apply).hasMessageContaining("the step 'promote member on etcd3'");
         assertThat(host.changes()).isEmpty();

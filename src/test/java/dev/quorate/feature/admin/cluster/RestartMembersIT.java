@@ -83,7 +83,7 @@ class RestartMembersIT {
 
         assertThatThrownBy(() -> restart(RestartRules.DEFAULT, killing))
                 .isInstanceOf(OperatorException.class)
-                .hasMessageContaining("1 of 3 voting members healthy");
+                .hasMessageContaining("only while the other members have a quorum");
 
         assertThat(order).hasSize(1);
         restart(RestartRules.DEFAULT, PlanListener.NONE);

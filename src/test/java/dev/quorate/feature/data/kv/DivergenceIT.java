@@ -36,7 +36,7 @@ class DivergenceIT {
             Result versions = program(etcd).runWith("", "version", "--cluster");
             assertThat(versions.output()).startsWith("etcd1, 3.5.30\ncritical: the members' data can diverge");
             assertThat(program(etcd).runWith("", "status").output())
-                    .contains("etcd 3.5.30, critical: the members' data can diverge");
+                    .doesNotContain("critical");
         }
     }
 

@@ -43,7 +43,7 @@ class StatusIT {
 
         assertThat(result.status()).isZero();
         assertThat(result.output().lines())
-                .hasSize(7)
+                .hasSize(6)
                 .anyMatch(line -> line.startsWith("recently started members: etcd"));
         assertThat(result.output().lines().filter(line -> line.contains(", leader, 3.5.")))
                 .hasSize(1);
@@ -78,7 +78,7 @@ class StatusIT {
 
         assertThat(healthy.status()).isZero();
         assertThat(healthy.output())
-                .contains("the server certificate expires in 29 days", "etcd 3.5.30: ")
+                .contains("the server certificate expires in 29 days", "etcd 3.5.30 has 9 known bugs")
                 .doesNotContain("blocker: ", "failure", "disk", "calls", "replace");
 
         etcd.server(2).kill();
