@@ -5,14 +5,16 @@ import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.job.JobScope;
+import dev.quorate.base.time.Polling;
+import dev.quorate.base.time.Sleeper;
 import dev.quorate.kernel.output.RawText;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class SystemShell implements AutoCloseable {
 
     private static final int INTERRUPTED = 130;
-    private static final long GRACE_MILLISECONDS = 300;
+    private static final Duration GRACE = Duration.ofMillis(300);
 
     /** A shell runs a trap only after its present program has ended, so an editor or a pager can ignore Ctrl-C. */
     private static final String CTRL_C = "trap 'exit " + INTERRUPTED + "' INT; ";
@@ -137,14 +139,25 @@ final class SystemShell implements AutoCloseable {
                 .toList();
         all.forEach(ProcessHandle::destroy);
         boolean interrupted = Thread.interrupted();
-        try {
-            process.waitFor(GRACE_MILLISECONDS, TimeUnit.MILLISECONDS);
-        } catch (InterruptedException e) {
-            interrupted = true;
-        }
+        interrupted |= awaitEnd(all);
         all.forEach(ProcessHandle::destroyForcibly);
+        interrupted |= awaitEnd(all);
         if (interrupted) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Not only for the shell: a pager that outlives it would read what is typed at the next prompt. Returns whether it was interrupted. */
+    private static boolean awaitEnd(List<ProcessHandle> processes) {
+        try {
+            // A process that has exited but has not been reaped has no command.
+            new Polling(Sleeper.real(), GRACE, Duration.ofMillis(5))
+                    .until(() -> processes.stream()
+                            .noneMatch(each ->
+                                    each.isAlive() && each.info().command().isPresent()));
+            return false;
+        } catch (InterruptedException _) {
+            return true;
         }
     }
 }

@@ -35,8 +35,7 @@ class DivergenceIT {
 
             Result versions = program(etcd).runWith("", "version", "--cluster");
             assertThat(versions.output()).startsWith("etcd1, 3.5.30\ncritical: the members' data can diverge");
-            assertThat(program(etcd).runWith("", "status").output())
-                    .doesNotContain("critical");
+            assertThat(program(etcd).runWith("", "status").output()).doesNotContain("critical");
         }
     }
 
