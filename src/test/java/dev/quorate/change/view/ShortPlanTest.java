@@ -141,8 +141,7 @@ class ShortPlanTest {
 
         assertThat(shown(plan, line(OutputFormat.AUTO).atTerminal()))
                 .containsExactly(
-                        "1. Start 'default' (because).",
-                        "2. Add a safeguard on 'one' so that etcd never restarts after losing its data.");
+                        "1. Start 'default' (because).", "2. Add a safeguard on 'one' against a start without data.");
         assertThat(Folding.paragraph("12. Start it again", 14)).containsExactly("12. Start it", "    again");
     }
 

@@ -151,7 +151,7 @@ public final class StartMember extends InformedStep<StartMember.Found> implement
         }
         return switch (found.state()) {
             case RUNNING -> StepState.done("running");
-            case PAUSED -> StepState.needed("paused");
+            case PAUSED -> StepState.needed("its process is paused, and will be resumed");
             case STOPPED -> StepState.needed("stopped");
             case DEAD -> StepState.needed("not running");
         };

@@ -263,7 +263,7 @@ class StepsTest {
         step.apply();
         assertThat(step.inspect()).isEqualTo(StepState.done("running"));
         host.withService("etcd", State.PAUSED);
-        assertThat(step.inspect()).isEqualTo(StepState.needed("paused"));
+        assertThat(step.inspect()).isEqualTo(StepState.needed("its process is paused, and will be resumed"));
         step.apply();
         assertThat(host.changes()).containsExactly("start etcd", "resume etcd");
     }
