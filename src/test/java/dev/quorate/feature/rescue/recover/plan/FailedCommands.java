@@ -25,6 +25,7 @@ import dev.quorate.testing.FailingCommand;
 import dev.quorate.testing.LocalCluster;
 import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.IndependentClient;
+import io.etcd.jetcd.cluster.Member;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -105,9 +106,10 @@ final class FailedCommands {
             loseQuorum();
         }
         List<Object> before = processesAndFiles();
+        List<Long> idsBefore = memberIds(repair);
 
         boolean failed = !attempt(operation(repair, snapshot), fault.among(hosts));
-        boolean switched = fault.stoppedAny().get() || !members(repair).containsAll(List.of("etcd1", "etcd2", "etcd3"));
+        boolean switched = fault.stoppedAny().get() || !memberIds(repair).equals(idsBefore);
         assertThat(failed).as("a repair without a fault has failed").isIn(false, fault.number() > 0);
         if (failed && !switched) {
             assertThat(processesAndFiles()).isEqualTo(before);
@@ -120,7 +122,7 @@ final class FailedCommands {
         assertThat(IndependentClient.missing(judge, keys)).isEmpty();
         assertThat(IndependentClient.missing(judge, List.of(later)).isEmpty())
                 .isEqualTo(repair != Repair.RESTORE || aborted);
-        assertThat(members(Repair.REPLACE)).containsExactlyInAnyOrder("etcd1", "etcd2", "etcd3");
+        assertThat(voters()).extracting(Member::getName).containsExactlyInAnyOrder("etcd1", "etcd2", "etcd3");
         tidy(snapshot);
         return !failed ? "tolerated" : (switched ? "switched" : "untouched") + (aborted ? ", aborted" : ", continued");
     }
@@ -204,11 +206,14 @@ final class FailedCommands {
         return found;
     }
 
-    /** The names of the voting members; those of the cluster file for a repair that cannot change them before a stop. */
-    private List<String> members(Repair repair) throws Exception {
-        if (repair != Repair.REPLACE) {
-            return List.copyOf(cluster.get().members(List.of()));
-        }
+    /** The IDs of the voting members; empty for a repair that cannot change them before a stop. */
+    private List<Long> memberIds(Repair repair) throws Exception {
+        return repair == Repair.REPLACE
+                ? voters().stream().map(Member::getId).sorted().toList()
+                : List.of();
+    }
+
+    private List<Member> voters() throws Exception {
         try (IndependentClient client = new IndependentClient(judge)) {
             return Waits.await("the member list")
                     .ignoreException(IOException.class)
@@ -216,7 +221,6 @@ final class FailedCommands {
                     .getMembers()
                     .stream()
                     .filter(member -> !member.isLearner())
-                    .map(member -> member.getName())
                     .toList();
         }
     }
