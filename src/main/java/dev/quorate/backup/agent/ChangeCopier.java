@@ -93,10 +93,16 @@ record ChangeCopier(
     private void stop() throws InterruptedException {
         ChangeBatch last = feed.take(timer.newest().access());
         feed.close();
-        new ParallelWork(1).all(List.of(last), batch -> {
-            writer.stop(batch);
-            return batch;
-        });
+        try {
+            new ParallelWork(1).all(List.of(last), batch -> {
+                writer.stop(batch);
+                return batch;
+            });
+        } catch (RuntimeException e) {
+            // The agent tries again after a failure, unless it still sees the request to stop.
+            Thread.currentThread().interrupt();
+            throw e;
+        }
         tools.note().accept("stopped after revision " + last.position().revision());
     }
 

@@ -189,6 +189,17 @@ class BackupAgentIT {
                 .contains("restored, 1, ", "passed");
     }
 
+    @Test
+    void stopsWhenItsLastWriteFails() throws Exception {
+        etcd = EtcdCluster.of(EtcdBinaries.V3_5).start();
+        try (RunningBackupAgent agent = agent()) {
+            Files.move(destination, destination.resolveSibling("away"));
+            Files.createFile(destination);
+
+            assertThat(agent.interrupt().status()).isNotZero();
+        }
+    }
+
     private RunningBackupAgent agent(String... more) {
         return new RunningBackupAgent(
                 directory.resolve("home"),

@@ -66,10 +66,15 @@ final class RunningBackupAgent implements AutoCloseable {
                 });
     }
 
+    /** Presses Ctrl-C, and waits for the end. */
+    Program.Result interrupt() {
+        close();
+        return agent.task().resultNow();
+    }
+
     /** Presses Ctrl-C, and returns its messages. */
     String stop() {
-        close();
-        Program.Result result = agent.task().resultNow();
+        Program.Result result = interrupt();
         assertThat(result.status()).as("%s", result).isZero();
         return result.errorText();
     }
