@@ -1,7 +1,7 @@
 package dev.quorate.adapter.remote.ssh;
 
-import dev.quorate.adapter.remote.CommandOutput;
 import dev.quorate.base.concurrent.Daemons;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,7 +10,7 @@ import net.schmizz.sshj.SSHClient;
 import org.jspecify.annotations.Nullable;
 
 /** An open connection to a host: one client for each server on the route, each connected through the one before. */
-final class Connection implements Transport {
+final class Connection implements LoginTransport {
 
     /** One below OpenSSH's default of MaxSessions. */
     private static final int MAX_COMMANDS = 9;
@@ -60,8 +60,8 @@ final class Connection implements Transport {
     }
 
     @Override
-    public HostProcess process(CommandOutput sink) {
-        return new RemoteProcess(this, sink);
+    public HostProcess start(String line) throws IOException, InterruptedException {
+        return RemoteProcess.start(this, line);
     }
 
     @Override

@@ -20,7 +20,7 @@ final class Elevator {
     }
 
     /** @throws OperatorException if root is needed but the user cannot become root */
-    Elevation elevation(Runner runner, Sudo sudo) throws InterruptedException {
+    Elevation elevation(Runner runner, SshHop end, Sudo sudo) throws InterruptedException {
         if (sudo == Sudo.NONE) {
             return new Elevation.None();
         }
@@ -28,23 +28,22 @@ final class Elevator {
         return switch (probe.text().strip().lines().reduce("", (_, last) -> last)) {
             case "root" -> new Elevation.None();
             case "free" -> new Elevation.Free();
-            case "asks" -> withPassword(runner, sudo);
+            case "asks" -> withPassword(runner, end, sudo);
             case "terminal" ->
                 throw OperatorException.of(
                         ExitCode.ERROR,
-                        "sudo for %s requires a terminal, because sudoers sets requiretty".formatted(runner.end()),
+                        "sudo for %s requires a terminal, because sudoers sets requiretty".formatted(end),
                         "add 'Defaults:%s !requiretty' with visudo on that host, or log in as root"
-                                .formatted(runner.end().user()));
+                                .formatted(end.user()));
             case "fails" ->
                 throw OperatorException.of(
                         ExitCode.ERROR,
-                        "sudo fails for %s: %s"
-                                .formatted(runner.end(), probe.errorText().strip()),
+                        "sudo fails for %s: %s".formatted(end, probe.errorText().strip()),
                         "fix sudo on that host so that 'sudo true' works, or log in as root");
             default ->
                 throw OperatorException.of(
                         ExitCode.ERROR,
-                        "%s is not root, and sudo is not installed".formatted(runner.end()),
+                        "%s is not root, and sudo is not installed".formatted(end),
                         "install sudo on that host, or log in as root");
         };
     }
@@ -54,8 +53,7 @@ final class Elevator {
         return runner.run(probe, new Elevation.None()).orThrow();
     }
 
-    private Elevation withPassword(Runner runner, Sudo sudo) throws InterruptedException {
-        SshHop end = runner.end();
+    private Elevation withPassword(Runner runner, SshHop end, Sudo sudo) throws InterruptedException {
         passwords.requireUntried(end);
         List<SudoPasswords.Given> given = sudo == Sudo.PASSWORDLESS ? List.of() : passwords.given();
         if (sudo == Sudo.PASSWORDLESS || given.isEmpty() && !secrets.person()) {
@@ -66,26 +64,24 @@ final class Elevator {
                                     + " --sudo-password-env, or allow %s to use sudo with NOPASSWD")
                             .formatted(end.user()));
         }
-        return given.isEmpty() ? asked(runner) : ofGiven(runner, given);
+        return given.isEmpty() ? asked(runner, end) : ofGiven(runner, end, given);
     }
 
-    private Elevation ofGiven(Runner runner, List<SudoPasswords.Given> given) throws InterruptedException {
+    private Elevation ofGiven(Runner runner, SshHop end, List<SudoPasswords.Given> given) throws InterruptedException {
         for (SudoPasswords.Given each : given) {
             Elevation.Password password = new Elevation.Password(each.secret());
-            if (right(runner.run(ShellCommand.reads("true"), password), runner.end())) {
+            if (right(runner.run(ShellCommand.reads("true"), password), end)) {
                 return password;
             }
         }
         throw refused(
-                runner.end(),
-                "sudo for %s rejected %s".formatted(runner.end(), given.getLast()),
-                "the first line must be the password of %s on that host"
-                        .formatted(runner.end().user()));
+                end,
+                "sudo for %s rejected %s".formatted(end, given.getLast()),
+                "the first line must be the password of %s on that host".formatted(end.user()));
     }
 
-    private Elevation asked(Runner runner) throws InterruptedException {
-        SshHop end = runner.end();
-        Attempt attempt = new Attempt(runner);
+    private Elevation asked(Runner runner, SshHop end) throws InterruptedException {
+        Attempt attempt = new Attempt(runner, end);
         try {
             if (secrets.open("sudo " + end.user(), "sudo password for " + end + ": ", attempt)) {
                 return attempt.last();
@@ -107,9 +103,11 @@ final class Elevator {
     private final class Attempt implements Secrets.Lock {
 
         private final Runner runner;
+        private final SshHop end;
         private Optional<Elevation.Password> tried = Optional.empty();
 
-        Attempt(Runner runner) {
+        Attempt(Runner runner, SshHop end) {
+            this.end = end;
             this.runner = runner;
         }
 
@@ -121,12 +119,12 @@ final class Elevator {
         public boolean opensWith(char[] secret) throws InterruptedException {
             Elevation.Password password = new Elevation.Password(secret);
             tried = Optional.of(password);
-            return right(runner.run(ShellCommand.reads("true"), password), runner.end());
+            return right(runner.run(ShellCommand.reads("true"), password), end);
         }
 
         @Override
         public boolean asks() {
-            return !passwords.gaveUp(runner.end().user());
+            return !passwords.gaveUp(end.user());
         }
     }
 

@@ -2,21 +2,28 @@ package dev.quorate.adapter.remote.ssh;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 
-/** One run of a command line on a host. */
-interface HostProcess {
+/** A command line that runs on a host, with its three streams. */
+interface HostProcess extends AutoCloseable {
+
+    OutputStream input();
+
+    InputStream output();
+
+    InputStream errors();
 
     /**
+     * Called after both output streams have ended.
+     *
      * @return the exit status; 128 plus the signal number if a signal ended the command
-     * @throws TimeoutException if the command did not end within {@code limit}; it keeps running, as after an interruption
-     * @throws NotBegunException if the connection was lost before the command was sent
-     * @throws IOException if the connection was lost later
+     * @throws IOException if the connection was lost
      */
-    int run(String line, InputStream input, Duration limit) throws IOException, InterruptedException, TimeoutException;
+    int status(Duration timeout) throws IOException, InterruptedException, TimeoutException;
 
-    /** The process group on the host, once it is known. */
-    Optional<Long> group();
+    /** Releases the streams without waiting. A command that has not ended may keep running. */
+    @Override
+    void close();
 }

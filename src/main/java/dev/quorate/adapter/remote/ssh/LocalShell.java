@@ -1,31 +1,24 @@
 package dev.quorate.adapter.remote.ssh;
 
-import dev.quorate.adapter.remote.CommandOutput;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
  * Runs commands on this machine under the conditions that sshd would give them: in a session of their own without a terminal, in the
  * home directory, and without the operator's environment variables and umask. etcd's programs would obey {@code ETCD_*} variables.
  */
-record LocalShell(SshHop end) implements Transport {
+record LocalShell(SshHop end) implements LoginTransport {
 
     private static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
-
-    @Override
-    public String host() {
-        return end.name();
-    }
 
     @Override
     public boolean alive() {
@@ -33,14 +26,10 @@ record LocalShell(SshHop end) implements Transport {
     }
 
     @Override
-    public HostProcess process(CommandOutput sink) {
-        return new LocalProcess(this, new ProcessStreams(sink));
-    }
-
-    @Override
     public void close() {}
 
-    private Process start(String line) {
+    @Override
+    public HostProcess start(String line) {
         Path home = end.tokens().home();
         String user = SshTokens.localUser();
         ProcessBuilder builder = new ProcessBuilder("/bin/sh", "-c", "umask 022; exec setsid sh -c \"$1\"", "sh", line)
@@ -48,30 +37,39 @@ record LocalShell(SshHop end) implements Transport {
         builder.environment().clear();
         builder.environment().putAll(Map.of("PATH", PATH, "HOME", home.toString(), "USER", user, "LOGNAME", user));
         try {
-            return builder.start();
+            return new LocalProcess(builder.start());
         } catch (IOException e) {
             String what = "cannot start a shell for %s, which is this machine: %s".formatted(host(), e.getMessage());
             throw new OperatorException(Failure.of(ExitCode.IO, what), e);
         }
     }
 
-    private record LocalProcess(LocalShell shell, ProcessStreams streams) implements HostProcess {
+    private record LocalProcess(Process process) implements HostProcess {
 
         @Override
-        public int run(String line, InputStream input, Duration limit)
-                throws IOException, InterruptedException, TimeoutException {
-            Process process = shell.start(line);
-            streams.transfer(
-                    process.getInputStream(), process.getErrorStream(), input, process.getOutputStream(), limit);
-            if (!process.waitFor(limit.toNanos(), TimeUnit.NANOSECONDS)) {
+        public OutputStream input() {
+            return process.getOutputStream();
+        }
+
+        @Override
+        public InputStream output() {
+            return process.getInputStream();
+        }
+
+        @Override
+        public InputStream errors() {
+            return process.getErrorStream();
+        }
+
+        @Override
+        public int status(Duration timeout) throws InterruptedException, TimeoutException {
+            if (!process.waitFor(timeout)) {
                 throw new TimeoutException();
             }
             return process.exitValue();
         }
 
         @Override
-        public Optional<Long> group() {
-            return streams.group();
-        }
+        public void close() {}
     }
 }

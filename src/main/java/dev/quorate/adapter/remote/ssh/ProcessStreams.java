@@ -34,13 +34,18 @@ final class ProcessStreams {
         void run() throws IOException;
     }
 
-    /** Copies {@code input} to the command, and returns when the command has closed both of its output streams. */
-    void transfer(InputStream output, InputStream errors, InputStream input, OutputStream toCommand, Duration limit)
+    /**
+     * Copies {@code input} to the command, and returns its exit status when it has closed both of its output streams.
+     *
+     * @throws TimeoutException if the command did not end within {@code limit}; it keeps running, as after an interruption
+     */
+    int transfer(HostProcess process, InputStream input, Duration limit)
             throws IOException, InterruptedException, TimeoutException {
         CompletableFuture<Void> reading =
-                both(start(() -> pass(output, this::output)), start(() -> passErrors(errors)));
-        var _ = start(() -> feed(input, toCommand));
+                both(start(() -> pass(process.output(), this::output)), start(() -> passErrors(process.errors())));
+        var _ = start(() -> feed(input, process.input()));
         await(reading, limit);
+        return process.status(limit);
     }
 
     /** The process group of the command, once it has reported it. */
@@ -69,7 +74,7 @@ final class ProcessStreams {
         }
     }
 
-    private static IOException broken(ExecutionException thrown) {
+    static IOException broken(ExecutionException thrown) {
         ConnectFailure.cause(thrown, Error.class).ifPresent(error -> {
             throw error;
         });

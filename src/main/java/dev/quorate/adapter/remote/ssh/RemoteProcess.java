@@ -1,14 +1,13 @@
 package dev.quorate.adapter.remote.ssh;
 
-import dev.quorate.adapter.remote.CommandOutput;
 import dev.quorate.base.concurrent.Daemons;
 import dev.quorate.base.time.Sleeper;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import net.schmizz.sshj.connection.channel.Channel;
 import net.schmizz.sshj.connection.channel.OpenFailException;
 import net.schmizz.sshj.connection.channel.direct.Session;
 import net.schmizz.sshj.connection.channel.direct.Signal;
@@ -23,31 +22,30 @@ final class RemoteProcess implements HostProcess {
     private static final int SIGNALLED = 128;
 
     private final Connection connection;
-    private final ProcessStreams streams;
+    private final Session.Command command;
 
-    RemoteProcess(Connection connection, CommandOutput sink) {
+    private RemoteProcess(Connection connection, Session.Command command) {
         this.connection = connection;
-        this.streams = new ProcessStreams(sink);
+        this.command = command;
     }
 
-    @Override
-    public int run(String line, InputStream input, Duration limit)
-            throws IOException, InterruptedException, TimeoutException {
+    static RemoteProcess start(Connection connection, String line) throws IOException, InterruptedException {
         connection.places().acquire();
         Session session = null;
+        RemoteProcess started = null;
         try {
-            session = open();
-            Session.Command command = begin(session, line);
-            streams.transfer(
-                    command.getInputStream(), command.getErrorStream(), input, command.getOutputStream(), limit);
-            return status(command);
+            session = open(connection);
+            started = new RemoteProcess(connection, begin(session, line));
+            return started;
         } finally {
-            leave(session);
+            if (started == null) {
+                leave(connection, session);
+            }
         }
     }
 
     /** Tries again if the server refuses a session: it still counts a session for a moment after it was closed. */
-    private Session open() throws IOException, InterruptedException {
+    private static Session open(Connection connection) throws IOException, InterruptedException {
         for (int tries = 1; ; tries++) {
             try {
                 return CommandChannel.open(connection.client());
@@ -63,8 +61,23 @@ final class RemoteProcess implements HostProcess {
     }
 
     @Override
-    public Optional<Long> group() {
-        return streams.group();
+    public OutputStream input() {
+        return command.getOutputStream();
+    }
+
+    @Override
+    public InputStream output() {
+        return command.getInputStream();
+    }
+
+    @Override
+    public InputStream errors() {
+        return command.getErrorStream();
+    }
+
+    @Override
+    public void close() {
+        leave(connection, command);
     }
 
     private static Session.Command begin(Session session, String line) throws IOException {
@@ -75,7 +88,8 @@ final class RemoteProcess implements HostProcess {
         }
     }
 
-    private int status(Session.Command command) throws IOException {
+    @Override
+    public int status(Duration timeout) throws IOException {
         command.join(STATUS.toMillis(), TimeUnit.MILLISECONDS);
         if (command.getExitStatus() != null) {
             return command.getExitStatus();
@@ -105,14 +119,14 @@ final class RemoteProcess implements HostProcess {
      * Closes the session in the background, because closing waits for the command to end. Its permit is released only
      * afterwards: the server counts sessions that are not closed.
      */
-    private void leave(@Nullable Session session) {
+    private static void leave(Connection connection, @Nullable Channel session) {
         Daemons.start("ssh close", () -> {
             close(session);
             connection.places().release();
         });
     }
 
-    private static void close(@Nullable Session session) {
+    private static void close(@Nullable Channel session) {
         try {
             if (session != null) {
                 session.close();

@@ -24,10 +24,6 @@ record Runner(Transport connection) {
     /** {@code $1} is the process group. The {@code kill} of dash does not accept {@code --}. */
     private static final ShellScript END = ShellScript.file("end-command", "stop a command");
 
-    SshHop end() {
-        return connection.end();
-    }
-
     CommandResult run(ShellCommand command, Elevation elevation) throws InterruptedException {
         var kept = new CollectedOutput();
         int status = stream(command, elevation, new ByteArrayInputStream(command.input()), kept);
@@ -36,20 +32,20 @@ record Runner(Transport connection) {
 
     int stream(ShellCommand command, Elevation elevation, InputStream input, CommandOutput output)
             throws InterruptedException {
-        HostProcess process = connection.process(output);
-        try {
-            return process.run(elevation.line(command), elevation.input(input), command.limit());
+        var streams = new ProcessStreams(output);
+        try (HostProcess process = connection.start(elevation.line(command))) {
+            return streams.transfer(process, elevation.input(input), command.limit());
         } catch (InterruptedException e) {
-            kill(process, elevation);
+            kill(streams, elevation);
             throw e;
         } catch (TimeoutException e) {
-            kill(process, elevation);
+            kill(streams, elevation);
             throw OperatorException.of(
                     ExitCode.ERROR,
                     "'%s' did not finish within %d s on %s and was stopped"
                             .formatted(command, command.limit().toSeconds(), connection.host()));
         } catch (OutputLimitException e) {
-            kill(process, elevation);
+            kill(streams, elevation);
             throw new OperatorException(tooMuch(command), e);
         } catch (IOException e) {
             Interruptions.rethrow(e);
@@ -69,13 +65,13 @@ record Runner(Transport connection) {
     private Failure lost(ShellCommand command, IOException e) {
         if (e instanceof NotBegunException) {
             return new Failure(
-                    "the SSH connection to %s was lost before '%s': %s".formatted(end(), command, e.getMessage()),
+                    "%s was lost before '%s': %s".formatted(connection.description(), command, e.getMessage()),
                     "run the command again",
                     ExitCode.BAD_CONNECTION);
         }
         boolean reads = command.access() == ShellCommand.Access.READS;
         return new Failure(
-                "the SSH connection to %s was lost during '%s': %s".formatted(end(), command, e.getMessage()),
+                "%s was lost during '%s': %s".formatted(connection.description(), command, e.getMessage()),
                 reads
                         ? "run the command again"
                         : "the operation may or may not have finished; check that host, then run the command again",
@@ -86,8 +82,8 @@ record Runner(Transport connection) {
      * Ends the whole process group with another command, which runs as the same user: sshd may not signal processes of root.
      * It runs on its own thread, so that a second Ctrl-C does not prevent it.
      */
-    private void kill(HostProcess process, Elevation elevation) throws InterruptedException {
-        process.group().ifPresent(group -> {
+    private void kill(ProcessStreams streams, Elevation elevation) throws InterruptedException {
+        streams.group().ifPresent(group -> {
             Thread ending = Daemons.start("ssh kill", () -> end(group, elevation));
             try {
                 ending.join(ENDING);
@@ -99,9 +95,9 @@ record Runner(Transport connection) {
 
     private void end(long group, Elevation elevation) {
         ShellCommand kill = END.changes(group);
-        HostProcess killing = connection.process(new CollectedOutput());
-        try {
-            killing.run(elevation.line(kill), elevation.input(InputStream.nullInputStream()), ENDING);
+        try (HostProcess killing = connection.start(elevation.line(kill))) {
+            new ProcessStreams(new CollectedOutput())
+                    .transfer(killing, elevation.input(InputStream.nullInputStream()), ENDING);
         } catch (IOException | InterruptedException | TimeoutException _) {
             return;
         }

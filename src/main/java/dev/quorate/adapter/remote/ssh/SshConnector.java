@@ -38,9 +38,9 @@ final class SshConnector {
      *
      * @throws OperatorException with one clear reason
      */
-    Transport connect(SshSettings settings) throws InterruptedException {
+    LoginTransport connect(SshSettings settings) throws InterruptedException {
         List<SshHop> route = routes.to(settings);
-        Optional<Transport> here = machine.mayBeEndOf(route) ? toThisMachine(route.getLast()) : Optional.empty();
+        Optional<LoginTransport> here = machine.mayBeEndOf(route) ? toThisMachine(route.getLast()) : Optional.empty();
         if (here.isPresent()) {
             return here.get();
         }
@@ -62,7 +62,7 @@ final class SshConnector {
      * Empty unless it is certain that {@code hop} is this machine. A login that works without a question is preferred to a local
      * shell, so that commands keep the environment that sshd gives them.
      */
-    private Optional<Transport> toThisMachine(SshHop hop) throws InterruptedException {
+    private Optional<LoginTransport> toThisMachine(SshHop hop) throws InterruptedException {
         Connection connection = new Connection(hop.name());
         Contact contact;
         try {

@@ -34,7 +34,9 @@ record SshFileWriter(SshHost host) {
     private static final int CHECKSUM_DIFFERS = 70;
 
     private static final ShellScript WRITE = ShellScript.file("write-files", "write files");
-    private static final ShellScript CREATE = new ShellScript("create a file", "umask 077; set -C; exec cat >\"$1\"");
+    private static final ShellScript CREATE = new ShellScript(
+            "create a file",
+            "umask 077; set -C; cat >\"$1\" || exit; [ \"$(wc -c <\"$1\")\" -eq \"$2\" ] || { echo 'the file arrived incomplete' >&2; exit 1; }");
 
     void write(List<NewFile> files) throws InterruptedException {
         List<Object> words = new ArrayList<>();
@@ -71,7 +73,7 @@ record SshFileWriter(SshHost host) {
     void uploadTemporary(Path local, Path path) throws InterruptedException {
         try (InputStream content = Files.newInputStream(local);
                 ByteProgress progress = ByteProgress.begin("copying to " + host.name(), Files.size(local))) {
-            run(List.of(path), CREATE.changes(path), progress.counting(content));
+            run(List.of(path), CREATE.changes(path, Files.size(local)), progress.counting(content));
         } catch (IOException e) {
             throw cannotRead(local, e);
         }

@@ -34,7 +34,7 @@ record SshFiles(SshHost host) implements HostFiles {
             "if [ -e \"$2\" ] || [ -L \"$2\" ]; then echo \"$2 already exists\" >&2; exit 1; fi; mv -T -- \"$1\""
                     + " \"$2\"";
     private static final List<String> STATS = List.of("LC_ALL=C", "stat", "-c", "%F|%s|%a|%U|%G|%n", "--");
-    private static final String LIST = "[ ! -d \"$1\" ] || find -H \"$1\" -mindepth 1 -maxdepth 1 -printf '%f\\0'";
+    private static final String LIST = "[ ! -d \"$1\" ] || find -H \"$1\" -mindepth 1 -maxdepth 1 -print0";
     private static final String ACCESS = "[ -z \"$3\" ] || chown -h -- \"$3\" \"$1\" || exit; chmod -- \"$2\" \"$1\"";
 
     private static final ShellScript CHECKSUMS = ShellScript.file("checksums", "compute checksums");
@@ -145,7 +145,8 @@ record SshFiles(SshHost host) implements HostFiles {
     public List<String> list(Path directory) throws InterruptedException {
         String names = reading("list", directory, LIST, directory).text();
         return Stream.of(names.split("\0"))
-                .filter(name -> !name.isEmpty())
+                .filter(path -> !path.isEmpty())
+                .map(path -> path.substring(path.lastIndexOf('/') + 1))
                 .sorted()
                 .toList();
     }

@@ -14,27 +14,38 @@ import java.io.IOException;
 import java.io.InputStream;
 import org.jspecify.annotations.Nullable;
 
-/** A host over SSH, or this machine in its place. It connects on first use, and again if the connection was lost before a command started. */
+/** A host over SSH, or over another {@link Transport}. It connects on first use, and again if the connection was lost before a command started. */
 final class SshHost implements Host {
 
-    private final SshSettings settings;
-    private final SshConnector connector;
-    private final Elevator elevator;
+    private final String name;
+    private final String way;
+    private final Connector connector;
     private @Nullable Access access;
     private @Nullable HostFacts facts;
 
     /** A connection, and how its commands become root. */
-    private record Access(Transport connection, Runner runner, Elevation elevation) {}
+    record Access(Runner runner, Elevation elevation) {
+        Transport connection() {
+            return runner.connection();
+        }
+    }
 
-    SshHost(SshSettings settings, SshConnector connector, Elevator elevator) {
-        this.settings = settings;
+    /** Opens a connection. */
+    @FunctionalInterface
+    interface Connector {
+        Access connect() throws InterruptedException;
+    }
+
+    /** @param way how the host is reached, for the trace: {@code SSH to root@10.0.0.1} */
+    SshHost(String name, String way, Connector connector) {
+        this.name = name;
+        this.way = way;
         this.connector = connector;
-        this.elevator = elevator;
     }
 
     @Override
     public String name() {
-        return settings.name();
+        return name;
     }
 
     @Override
@@ -83,8 +94,8 @@ final class SshHost implements Host {
             local = open.connection() instanceof LocalShell;
             return open;
         } finally {
-            String way = local ? "this machine" : "SSH to " + settings.destination();
-            CommandTrace.current().ifPresent(trace -> trace.host(name() + " (" + way + ")"));
+            String taken = local ? "this machine" : way;
+            CommandTrace.current().ifPresent(trace -> trace.host(name() + " (" + taken + ")"));
         }
     }
 
@@ -118,16 +129,8 @@ final class SshHost implements Host {
         }
         close();
         facts = null;
-        Transport connection = connector.connect(settings);
-        try {
-            Runner runner = new Runner(connection);
-            access = new Access(connection, runner, elevator.elevation(runner, settings.sudo()));
-            return access;
-        } finally {
-            if (access == null) {
-                connection.close();
-            }
-        }
+        access = connector.connect();
+        return access;
     }
 
     synchronized void close() {

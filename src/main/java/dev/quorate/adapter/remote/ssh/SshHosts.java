@@ -33,7 +33,24 @@ public final class SshHosts implements AutoCloseable {
     }
 
     public Host host(SshSettings settings) {
-        return hosts.get().computeIfAbsent(settings, each -> new SshHost(each, connector, elevator));
+        return hosts.get()
+                .computeIfAbsent(
+                        settings,
+                        each -> new SshHost(each.name(), "SSH to " + each.destination(), () -> connect(each)));
+    }
+
+    private SshHost.Access connect(SshSettings settings) throws InterruptedException {
+        LoginTransport connection = connector.connect(settings);
+        SshHost.Access access = null;
+        try {
+            Runner runner = new Runner(connection);
+            access = new SshHost.Access(runner, elevator.elevation(runner, connection.end(), settings.sudo()));
+            return access;
+        } finally {
+            if (access == null) {
+                connection.close();
+            }
+        }
     }
 
     /** Opens a TCP connection from the host to {@code address}. */

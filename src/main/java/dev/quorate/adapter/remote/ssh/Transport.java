@@ -1,20 +1,25 @@
 package dev.quorate.adapter.remote.ssh;
 
-import dev.quorate.adapter.remote.CommandOutput;
+import java.io.IOException;
 
-/** The means by which commands reach a host: an SSH connection, or a shell on this machine. */
+/** The means by which commands reach a host: an SSH connection, a shell on this machine, or a program such as kubectl. */
 interface Transport extends AutoCloseable {
 
     /** The operator's name for the host. */
     String host();
 
-    /** The host and the user that commands start as. */
-    SshHop end();
+    /** For messages: {@code the SSH connection to etcd1 (root@10.0.0.1)}. */
+    String description();
 
     boolean alive();
 
-    /** Prepares one run of a command, whose output goes to {@code sink}. */
-    HostProcess process(CommandOutput sink);
+    /**
+     * Starts a line in the host's shell.
+     *
+     * @throws NotBegunException if the connection was lost before the line was sent
+     * @throws IOException if the connection was lost later
+     */
+    HostProcess start(String line) throws IOException, InterruptedException;
 
     @Override
     void close();

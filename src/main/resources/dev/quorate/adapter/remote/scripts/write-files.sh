@@ -10,7 +10,8 @@ checksum() {
 while [ $# -gt 0 ]; do
     new=$1
     rm -rf -- "$new"
-    head -c "$6" >"$new" || exit
+    # The head of busybox reads more than it prints, and would take the beginning of the next file.
+    if [ $# -gt 6 ]; then dd bs=65536 count="$6" iflag=count_bytes,fullblock status=none; else head -c "$6"; fi >"$new" || exit
     [ "$(checksum "$6" <"$new" | cut -d" " -f1)" = "$5" ] || exit 70
     [ -z "$4" ] || chown -- "$4" "$new" || exit
     chmod -- "$3" "$new" && sync -- "$new" && mv -fT -- "$new" "$2" || exit
