@@ -29,7 +29,8 @@ public record ServiceSpec(
         Restart restart,
         List<String> after,
         OptionalInt openFiles,
-        Optional<ContainerSpec> container) {
+        Optional<ContainerSpec> container,
+        Optional<StatefulSetSpec> statefulSet) {
 
     /** What starts members and keeps track of their processes. */
     public enum Manager {
@@ -44,7 +45,9 @@ public record ServiceSpec(
         /** The kubelet of each host, from the manifest that kubeadm has written. */
         STATIC_POD,
         /** Docker or Podman. Each member names its container. */
-        CONTAINER
+        CONTAINER,
+        /** A StatefulSet in Kubernetes. Each member is one of its pods. */
+        STATEFULSET
     }
 
     /**
@@ -122,7 +125,18 @@ public record ServiceSpec(
             Restart restart,
             List<String> after,
             OptionalInt openFiles) {
-        this(manager, name, file, description, documentation, account, restart, after, openFiles, Optional.empty());
+        this(
+                manager,
+                name,
+                file,
+                description,
+                documentation,
+                account,
+                restart,
+                after,
+                openFiles,
+                Optional.empty(),
+                Optional.empty());
     }
 
     /** @param owner of the member's data */
@@ -142,7 +156,23 @@ public record ServiceSpec(
                 Restart.DEFAULT,
                 List.of(),
                 OptionalInt.empty(),
-                container);
+                container,
+                Optional.empty());
+    }
+
+    public static ServiceSpec of(StatefulSetSpec statefulSet) {
+        return new ServiceSpec(
+                Manager.STATEFULSET,
+                statefulSet.name(),
+                CONTAINERS.file,
+                DEFAULT.description,
+                List.of(),
+                CONTAINERS.account,
+                Restart.DEFAULT,
+                List.of(),
+                OptionalInt.empty(),
+                Optional.empty(),
+                Optional.of(statefulSet));
     }
 
     public ServiceSpec {
@@ -184,7 +214,7 @@ public record ServiceSpec(
         return switch (manager) {
             case SYSTEMD -> name + ".service";
             case STATIC_POD -> name + StaticPods.SUFFIX;
-            case PROCESS -> name;
+            case PROCESS, STATEFULSET -> name;
             case CONTAINER -> container.map(own -> own.id().service()).orElse(name + ".docker");
         };
     }

@@ -11,6 +11,11 @@ final class ServiceLines {
     private ServiceLines() {}
 
     static Lines of(ServiceSpec service) {
+        if (service.statefulSet().isPresent()) {
+            return StatefulSetSection.lines(
+                    new Lines("  ").set("manager", Words.of(service.manager())),
+                    service.statefulSet().get());
+        }
         Lines lines = new Lines("  ")
                 .word(
                         "manager",

@@ -27,6 +27,7 @@ final class ServiceReader {
             case PROCESS -> withoutUnit(section, ServiceSpec.PROCESSES, "local processes");
             case STATIC_POD -> withoutUnit(section, ServiceSpec.STATIC_PODS, "static pods");
             case CONTAINER -> withoutUnit(section, ServiceSpec.CONTAINERS, "containers");
+            case STATEFULSET -> StatefulSetSection.read(section);
         };
     }
 

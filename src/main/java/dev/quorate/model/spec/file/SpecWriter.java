@@ -47,7 +47,7 @@ public final class SpecWriter {
                     "The CA, the certificates and their files.",
                     CertificatesLines.of(spec.certificates()));
         }
-        if (spec.service().onHosts()) {
+        if (spec.service().onHosts() && spec.service().statefulSet().isEmpty()) {
             hosts(text, spec);
         }
         return text.toString();

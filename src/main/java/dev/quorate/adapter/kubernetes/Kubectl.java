@@ -1,0 +1,195 @@
+package dev.quorate.adapter.kubernetes;
+
+import dev.quorate.adapter.document.JsonReader;
+import dev.quorate.adapter.document.PlainValue;
+import dev.quorate.adapter.remote.CommandResult;
+import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.base.concurrent.Daemons;
+import dev.quorate.base.failure.Excerpt;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.job.JobScope;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * The user's kubectl, pinned to one namespace of one context. Its output passes through pipes and never through a file, because it
+ * can contain Secrets. {@link KubectlProblem#of(Throwable)} tells the failures apart.
+ *
+ * @param kubeconfig kubectl's default if empty
+ */
+public record Kubectl(String program, Optional<Path> kubeconfig, String context, String namespace) {
+
+    public static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    private static final int MAX_ERROR_LENGTH = 400;
+
+    public Kubectl(Optional<Path> kubeconfig, String context, String namespace) {
+        this("kubectl", kubeconfig, context, namespace);
+    }
+
+    /** For messages: {@code namespace milvus of context prod}. */
+    public String place() {
+        return "namespace %s of context %s".formatted(namespace, context);
+    }
+
+    /** The whole command line for {@code arguments}. */
+    public List<String> words(List<String> arguments) {
+        List<String> words = new ArrayList<>(List.of(program));
+        kubeconfig.ifPresent(file -> words.add("--kubeconfig=" + file));
+        words.add("--context=" + context);
+        words.add("--namespace=" + namespace);
+        words.addAll(arguments);
+        return words;
+    }
+
+    /** The command as the operator can type it. */
+    public String line(String... arguments) {
+        return command(List.of(arguments)).line();
+    }
+
+    /** The object; empty only if the API server says that it does not exist. */
+    public Optional<PlainValue> get(String kind, String name) throws InterruptedException {
+        return json(require(
+                "read %s %s".formatted(kind, name), "get", kind, "--ignore-not-found", "--output=json", "--", name));
+    }
+
+    /** @param options such as {@code --selector=app=etcd} */
+    public List<PlainValue> list(String kinds, String... options) throws InterruptedException {
+        List<String> arguments = new ArrayList<>(List.of("get", kinds, "--output=json"));
+        arguments.addAll(List.of(options));
+        return json(require("list " + kinds, arguments, new byte[0], TIMEOUT))
+                .map(list -> list.get("items").items())
+                .orElse(List.of());
+    }
+
+    private Optional<PlainValue> json(CommandResult result) {
+        return JsonReader.values(
+                        result.text(),
+                        fault -> failure(
+                                "read the output of kubectl",
+                                KubectlProblem.OTHER,
+                                "invalid JSON in line " + fault.line()))
+                .stream()
+                .findFirst();
+    }
+
+    public CommandResult require(String purpose, String... arguments) throws InterruptedException {
+        return require(purpose, List.of(arguments), new byte[0], TIMEOUT);
+    }
+
+    /**
+     * @param purpose completes "cannot": {@code delete pod etcd-0}
+     * @throws OperatorException unless kubectl succeeds
+     */
+    public CommandResult require(String purpose, List<String> arguments, byte[] input, Duration timeout)
+            throws InterruptedException {
+        CommandResult result = run(arguments, input, timeout);
+        if (!result.succeeded()) {
+            throw failure(purpose, result.errorText());
+        }
+        return result;
+    }
+
+    /**
+     * Runs kubectl, whatever its exit status.
+     *
+     * @throws OperatorException if it cannot be started, or does not finish within {@code timeout}
+     */
+    public CommandResult run(List<String> arguments, byte[] input, Duration timeout) throws InterruptedException {
+        return execute(command(arguments).withInput(input).within(timeout));
+    }
+
+    private ShellCommand command(List<String> arguments) {
+        return new ShellCommand(words(arguments), ShellCommand.Access.READS, new byte[0], TIMEOUT, Optional.empty());
+    }
+
+    CommandResult execute(ShellCommand command) throws InterruptedException {
+        Process process = launch(command.words());
+        try {
+            FutureTask<byte[]> output = drain(process.getInputStream());
+            FutureTask<byte[]> errors = drain(process.getErrorStream());
+            Daemons.start("kubectl input", () -> feed(process, command.input()));
+            long timeout = command.limit().toMillis();
+            if (!process.waitFor(timeout, TimeUnit.MILLISECONDS)) {
+                throw new TimeoutException();
+            }
+            return new CommandResult(
+                    context,
+                    command,
+                    process.exitValue(),
+                    output.get(timeout, TimeUnit.MILLISECONDS),
+                    errors.get(timeout, TimeUnit.MILLISECONDS));
+        } catch (TimeoutException _) {
+            throw failure(
+                    "reach Kubernetes",
+                    KubectlProblem.UNREACHABLE,
+                    "kubectl did not finish within %d s"
+                            .formatted(command.limit().toSeconds()));
+        } catch (ExecutionException e) {
+            throw failure("read the output of kubectl", KubectlProblem.OTHER, String.valueOf(e.getMessage()));
+        } finally {
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
+            process.destroyForcibly();
+        }
+    }
+
+    /** Starts a long-lived kubectl. The caller reads its streams and ends it. */
+    public Process start(List<String> arguments) {
+        return launch(words(arguments));
+    }
+
+    Process launch(List<String> words) {
+        try {
+            return new ProcessBuilder(JobScope.commandLine(words)).start();
+        } catch (IOException e) {
+            throw failure("reach Kubernetes", KubectlProblem.NOT_INSTALLED, "kubectl cannot be started");
+        }
+    }
+
+    private static FutureTask<byte[]> drain(InputStream stream) {
+        FutureTask<byte[]> content = new FutureTask<>(stream::readAllBytes);
+        Daemons.start("kubectl output", content);
+        return content;
+    }
+
+    private static void feed(Process process, byte[] input) {
+        try (OutputStream stream = process.getOutputStream()) {
+            stream.write(input);
+        } catch (IOException _) {
+            // the exit status shows whether the unread input matters
+        }
+    }
+
+    /** The failure of a kubectl that has printed {@code errorOutput}. Its last line is the error; those before are retries. */
+    public OperatorException failure(String purpose, String errorOutput) {
+        List<String> lines = errorOutput.strip().lines().toList();
+        String reason = lines.isEmpty() ? "kubectl failed without a message" : lines.getLast();
+        return failure(purpose, KubectlProblem.of(errorOutput), Excerpt.of(reason, MAX_ERROR_LENGTH));
+    }
+
+    private OperatorException failure(String purpose, KubectlProblem problem, String reason) {
+        String hint = switch (problem) {
+            case NO_CONTEXT -> "check the kubeconfig; 'kubectl config get-contexts' lists its contexts";
+            case NOT_LOGGED_IN -> "log in to Kubernetes again, and check with: " + line("get", "pods");
+            case FORBIDDEN -> "ask for this permission; to list yours, run: " + line("auth", "can-i", "--list");
+            case UNREACHABLE -> "check the connection with: " + line("get", "pods");
+            case NOT_INSTALLED -> "install kubectl, and add its directory to PATH";
+            case NOT_FOUND, ALREADY_EXISTS, CONFLICT, OTHER -> null;
+        };
+        ExitCode code = problem == KubectlProblem.UNREACHABLE ? ExitCode.BAD_CONNECTION : ExitCode.ERROR;
+        return new OperatorException(
+                new Failure("cannot %s in %s: %s".formatted(purpose, place(), reason), hint, code), problem.asCause());
+    }
+}

@@ -1,0 +1,144 @@
+package dev.quorate.cluster.statefulset;
+
+import dev.quorate.adapter.document.PlainValue;
+import dev.quorate.adapter.kubernetes.Kubectl;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.model.nodeconfig.NodeSettings;
+import dev.quorate.model.spec.StatefulSetSpec;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * A StatefulSet as its owner has defined it now. The methods that resolve settings read ConfigMaps and Secrets on their first call.
+ *
+ * @param json the whole object
+ * @param container the container of its template that runs etcd
+ */
+public record StatefulSetDefinition(StatefulSetSpec spec, PlainValue json, PlainValue container, KubeData data) {
+
+    /**
+     * A volume claim of a pod, as etcd's container mounts it.
+     *
+     * @param volume the name of the volume in the pod
+     * @param subPath empty for the whole volume
+     */
+    public record ClaimMount(String volume, String claim, Path path, String subPath) {}
+
+    /** @throws OperatorException if it cannot be read, does not exist, or is not the one that was saved */
+    public static StatefulSetDefinition read(StatefulSetSpec spec) throws InterruptedException {
+        return read(spec, spec.kubectl());
+    }
+
+    static StatefulSetDefinition read(StatefulSetSpec spec, Kubectl kubectl) throws InterruptedException {
+        PlainValue json = kubectl.get("statefulset", spec.name())
+                .orElseThrow(() -> OperatorException.of(
+                        ExitCode.ERROR,
+                        "there is no " + spec.described(),
+                        "check that the context leads to the right Kubernetes: "
+                                + kubectl.line("get", "statefulsets")));
+        if (spec.uid()
+                .filter(uid -> !uid.equals(json.get("metadata").text("uid")))
+                .isPresent()) {
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    "the %s is not the one that was saved: the context now leads to another Kubernetes, or the StatefulSet was created again"
+                            .formatted(spec.described()),
+                    "correct the kubeconfig; if this is the right StatefulSet, repeat 'cluster adopt' with --force, or 'connect'");
+        }
+        PlainValue container = containers(json).stream()
+                .filter(each -> each.text("name").equals(spec.container()))
+                .findFirst()
+                .orElseThrow(() -> OperatorException.of(
+                        ExitCode.ERROR,
+                        "the %s has no container %s".formatted(spec.described(), spec.container()),
+                        "repeat 'cluster adopt' with --force"));
+        return new StatefulSetDefinition(spec, json, container, new KubeData(kubectl));
+    }
+
+    static List<PlainValue> containers(PlainValue statefulSet) {
+        return statefulSet
+                .get("spec")
+                .get("template")
+                .get("spec")
+                .get("containers")
+                .items();
+    }
+
+    /** {@code spec.template.spec}. */
+    public PlainValue podSpec() {
+        return json.get("spec").get("template").get("spec");
+    }
+
+    public String image() {
+        return container.text("image");
+    }
+
+    public int replicas() {
+        return number(json.get("spec").text("replicas"), 1);
+    }
+
+    /** The names of the pods that it should have now. */
+    public List<String> pods() {
+        return pods(replicas());
+    }
+
+    List<String> pods(int count) {
+        int first = number(json.get("spec").get("ordinals").text("start"), 0);
+        return IntStream.range(first, first + count)
+                .mapToObj(ordinal -> spec.name() + "-" + ordinal)
+                .toList();
+    }
+
+    private static int number(String text, int byDefault) {
+        return text.matches("\\d{1,9}") ? Integer.parseInt(text) : byDefault;
+    }
+
+    /** The settings that etcd gets in {@code pod}, with the paths of the container and with etcd's defaults. */
+    public NodeSettings settings(String pod) {
+        return in(pod).settings();
+    }
+
+    /** The environment of etcd's container in {@code pod}. Of its Secret keys, only settings of etcd are included. */
+    public Map<String, String> variables(String pod) {
+        return in(pod).variables(TemplateContainer::isSetting);
+    }
+
+    TemplateContainer in(String pod) {
+        return new TemplateContainer(json, container, pod, data);
+    }
+
+    /** The claims that {@code pod} gets from the claim templates, and those that the template names. */
+    public List<ClaimMount> claimMounts(String pod) {
+        return container.get("volumeMounts").items().stream()
+                .flatMap(mount -> claim(mount.text("name"), pod)
+                        .map(claim -> new ClaimMount(
+                                mount.text("name"),
+                                claim,
+                                Path.of("/", mount.text("mountPath")),
+                                mount.text("subPath")))
+                        .stream())
+                .toList();
+    }
+
+    private Optional<String> claim(String volume, String pod) {
+        if (json.get("spec").get("volumeClaimTemplates").items().stream()
+                .anyMatch(template -> template.get("metadata").text("name").equals(volume))) {
+            return Optional.of(volume + "-" + pod);
+        }
+        return podSpec().get("volumes").items().stream()
+                .filter(each -> each.text("name").equals(volume) && each.has("persistentVolumeClaim"))
+                .map(each -> each.get("persistentVolumeClaim").text("claimName"))
+                .findFirst();
+    }
+
+    /** The operator's resource that owns it, such as {@code EtcdCluster main}. Such a StatefulSet must not be changed. */
+    public Optional<String> owner() {
+        return json.get("metadata").get("ownerReferences").items().stream()
+                .map(owner -> owner.text("kind") + " " + owner.text("name"))
+                .findFirst();
+    }
+}
