@@ -55,16 +55,27 @@ make_images() {
 
 # make_image FOLDER NAME:TAG COMMAND PROGRAM...: an archive as "docker save" writes it, with the programs and the C library.
 make_image() {
-    local archive=$1/${2%%:*}.tar parts=$1/parts sum
-    mkdir -p "$parts"/files/{usr/local/bin,lib,lib64}
+    local parts=$1/parts
+    mkdir -p "$parts/files/usr/local/bin"
     cp -L "${@:4}" "$parts/files/usr/local/bin/"
-    cp -L "$(debian_base "$cache")"/usr/lib/*-linux-gnu/{ld-linux*,libc.so.6,libdl.so.2,libpthread.so.0,libresolv.so.2} "$parts/files/lib/"
-    cp -l "$parts"/files/lib/ld-linux* "$parts/files/lib64/"
+    add_c_library "$parts/files"
+    pack_image "$parts" "$1/${2%%:*}.tar" "$2" "{\"Env\":[\"PATH=/usr/local/bin\"],\"Cmd\":$3}"
+}
+
+add_c_library() {
+    mkdir -p "$1"/{lib,lib64}
+    cp -L "$(debian_base "$cache")"/usr/lib/*-linux-gnu/{ld-linux*,libc.so.6,libdl.so.2,libpthread.so.0,libresolv.so.2} "$1/lib/"
+    cp -l "$1"/lib/ld-linux* "$1/lib64/"
+}
+
+# pack_image PARTS ARCHIVE NAME:TAG CONFIG: packs PARTS/files, and removes PARTS.
+pack_image() {
+    local parts=$1 archive=$2 sum
     tar -C "$parts/files" --owner=0 --group=0 -cf "$parts/layer.tar" .
     sum=$(openssl dgst -sha256 -r "$parts/layer.tar" | cut -d' ' -f1)
-    printf '{"architecture":"%s","os":"linux","config":{"Env":["PATH=/usr/local/bin"],"Cmd":%s},"rootfs":{"type":"layers","diff_ids":["sha256:%s"]}}\n' \
-        "$(chroot "$(debian_base "$cache")" dpkg --print-architecture)" "$3" "$sum" >"$parts/config.json"
-    printf '[{"Config":"config.json","RepoTags":["localhost/%s"],"Layers":["layer.tar"]}]\n' "$2" >"$parts/manifest.json"
+    printf '{"architecture":"%s","os":"linux","config":%s,"rootfs":{"type":"layers","diff_ids":["sha256:%s"]}}\n' \
+        "$(chroot "$(debian_base "$cache")" dpkg --print-architecture)" "$4" "$sum" >"$parts/config.json"
+    printf '[{"Config":"config.json","RepoTags":["localhost/%s"],"Layers":["layer.tar"]}]\n' "$3" >"$parts/manifest.json"
     tar -C "$parts" -cf "$archive" manifest.json config.json layer.tar
     rm -rf "$parts"
 }

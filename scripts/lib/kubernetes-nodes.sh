@@ -18,13 +18,7 @@ kubernetes() {
     [[ $servers =~ ^[0-3]$ ]] || die "the number of API servers is one from 0 to 3"
     able_for_kubernetes
     make_ready "${#nodes[@]}"
-    mkdir -p "$kubernetes_cache"
-    # Plain hosts of other sets do not wait for this lock.
-    exec 9>"$kubernetes_cache/lock"
-    flock 9
-    for name in $(names); do power_off "$name"; done
-    need_kubernetes_layer
-    [[ -e $image_store ]] || import_images
+    prepare_for_nodes
     # Its certificates last a year, and tests count on most of it.
     [[ -n $(find "$(formed)" -maxdepth 0 -mtime -30 2>/dev/null) ]] || form_cluster
     for name in "${nodes[@]}"; do
@@ -39,6 +33,18 @@ kubernetes() {
     list
 }
 
+# Powers all hosts off and makes what every node needs. The caller releases the lock, descriptor 9.
+prepare_for_nodes() {
+    local name
+    mkdir -p "$kubernetes_cache"
+    # Plain hosts of other sets do not wait for this lock.
+    exec 9>"$kubernetes_cache/lock"
+    flock 9
+    for name in $(names); do power_off "$name"; done
+    need_kubernetes_layer
+    [[ -e $image_store ]] || import_images
+}
+
 blank_node() {
     [[ $1 == etcd[1-9] ]] || die "name a host from etcd1 to etcd9"
     [[ -e $set/number && -e $image_store ]] || die "there is no cluster to join: run testhosts kubernetes first"
@@ -48,10 +54,11 @@ blank_node() {
     list
 }
 
+# make_node_disk NAME [workloads]
 make_node_disk() {
     local disk=$set/$1 database
     forget_disk "$1"
-    mkdir -p "$disk/containerd"
+    mkdir -p "$disk/containerd" "$disk/${2:-}"
     if [[ -e $image_store ]]; then
         # Layers never change, so all nodes share them. The databases do.
         cp -al "$image_store/." "$disk/containerd/" 2>/dev/null || cp -a --remove-destination "$image_store/." "$disk/containerd/"

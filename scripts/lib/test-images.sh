@@ -1,0 +1,49 @@
+# Makes the images that only some tests need, and gives them to a host. To be sourced by testhosts, whose functions it uses.
+# shellcheck shell=bash
+
+readonly images_cache=${cache:?}/images
+
+# load_image HOST IMAGE
+load_image() {
+    local archive
+    [[ $2 =~ ^(busybox|bitnami-10|bitnami-12)$ ]] || die "the image is busybox, bitnami-10 or bitnami-12"
+    archive=$images_cache/$2-$(image_sources | sha256sum | cut -c1-12).tar
+    mkdir -p "$images_cache"
+    (
+        flock 8
+        [[ -e $archive ]] || make_test_image "$2" "$archive"
+    ) 8>"$images_cache/lock"
+    if is_node "$1"; then
+        run_on "$1" ctr -n k8s.io images import -
+    elif run_on "$1" systemctl -q is-enabled docker.service; then
+        run_on "$1" docker load -q
+    else
+        run_on "$1" podman load -q
+    fi <"$archive" >/dev/null
+}
+
+image_sources() { cat "${BASH_SOURCE[0]}"; }
+
+make_test_image() {
+    local parts=$images_cache/parts
+    rm -rf "$parts"
+    add_busybox "$parts/files"
+    pack_image "$parts" "$2.new" busybox:1 '{"Env":["PATH=/bin"],"Cmd":["sh"]}'
+    mv "$2.new" "$2"
+}
+
+add_busybox() {
+    local unpacked=$images_cache/busybox work=$images_cache/packages lists program
+    if [[ ! -e $unpacked/bin/busybox ]]; then
+        # shellcheck source=scripts/lib/packages.sh
+        . "${root:?}/scripts/lib/packages.sh"
+        lists=$(package_lists "${debian_release:?}" busybox)
+        unpack_packages "$lists" "$unpacked" busybox
+        rm -rf "$work"
+    fi
+    mkdir -p "$1"/{bin,etc}
+    mkdir -m 1777 "$1/tmp"
+    add_c_library "$1"
+    cp "$unpacked/bin/busybox" "$1/bin/"
+    for program in $(chroot "$1" /bin/busybox --list); do [[ -e $1/bin/$program ]] || ln -s busybox "$1/bin/$program"; done
+}
