@@ -133,6 +133,12 @@ public record Containers(Host host) implements Services {
         return read(container, "programs").lines().map(Path::of).findFirst();
     }
 
+    /** The output of {@code command} in the running container; empty text if it could not be run. */
+    public String output(ContainerName container, List<String> command) throws InterruptedException {
+        CommandResult result = host.run(SCRIPT.reads(arguments(container, "run", command.toArray())));
+        return result.succeeded() ? result.text() : "";
+    }
+
     /** Copies {@code program} out of {@code image}. */
     public void extract(ContainerName container, String image, String program, Path target)
             throws InterruptedException {

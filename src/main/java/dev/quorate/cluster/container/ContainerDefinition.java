@@ -125,15 +125,16 @@ public record ContainerDefinition(
                                         || network.address().equals(host)));
     }
 
-    public boolean isBitnami() {
-        return "etcd".equals(variables.get("BITNAMI_APP_NAME"))
-                || command.stream().anyMatch(word -> word.startsWith("/opt/bitnami/scripts/"));
+    /** Present if the container is started through the scripts of Bitnami's image. */
+    public Optional<BitnamiImage> bitnami() {
+        return BitnamiImage.of(command, variables);
     }
 
     /** The command line from etcd on, or from a shell whose script has it; empty if the container runs no member. */
     public List<String> etcdCommand() {
-        if (isBitnami()) {
-            return List.of("etcd");
+        Optional<BitnamiImage> scripted = bitnami().filter(BitnamiImage::runsSetup);
+        if (scripted.isPresent()) {
+            return scripted.get().etcdCommand();
         }
         for (int index = 0; index < command.size(); index++) {
             String word = command.get(index);

@@ -52,19 +52,26 @@ public record MemberContainer(Host host, ContainerDefinition definition, NodeSet
         if (definition.etcdCommand().isEmpty()) {
             return Optional.empty();
         }
+        Map<String, String> variables = definition
+                .bitnami()
+                .map(image -> image.etcdVariables(definition
+                        .onHost(BitnamiImage.CONFIGURATION)
+                        .flatMap(file -> text(host, file))
+                        .isPresent()))
+                .orElse(definition.variables());
         NodeSettings found = new ConfigurationReader(
                         path -> definition.onHost(path).flatMap(file -> text(host, file)))
-                .started(definition.etcdCommand(), definition.variables(), ProcessManager.DOCKER)
+                .started(definition.etcdCommand(), variables, ProcessManager.DOCKER)
                 .settings();
-        return Optional.of(new MemberContainer(host, definition, withDefaults(found, definition.isBitnami())));
+        return Optional.of(new MemberContainer(host, definition, withDefaults(found)));
     }
 
-    private static NodeSettings withDefaults(NodeSettings found, boolean bitnami) {
+    private static NodeSettings withDefaults(NodeSettings found) {
         Map<Setting, String> values = new TreeMap<>(found.values());
         values.values().removeIf(String::isEmpty);
         values.putIfAbsent(Setting.NAME, "default");
-        values.putIfAbsent(Setting.DATA_DIR, bitnami ? "/bitnami/etcd/data" : values.get(Setting.NAME) + ".etcd");
-        values.putIfAbsent(Setting.LISTEN_CLIENT_URLS, bitnami ? "http://0.0.0.0:2379" : "http://localhost:2379");
+        values.putIfAbsent(Setting.DATA_DIR, values.get(Setting.NAME) + ".etcd");
+        values.putIfAbsent(Setting.LISTEN_CLIENT_URLS, "http://localhost:2379");
         values.putIfAbsent(Setting.ADVERTISE_CLIENT_URLS, "http://localhost:2379");
         values.putIfAbsent(Setting.LISTEN_PEER_URLS, "http://localhost:2380");
         values.putIfAbsent(Setting.INITIAL_ADVERTISE_PEER_URLS, "http://localhost:2380");
@@ -138,13 +145,39 @@ public record MemberContainer(Host host, ContainerDefinition definition, NodeSet
     /** Why Quorate must not stop this container or replace its data; empty if it may. */
     public Optional<StepState.Blocked> limitation() {
         String name = definition.id().name();
-        if (definition.isBitnami()) {
-            return blocked(
-                    name
-                            + " runs Bitnami's image, whose start-up scripts can add members and restore snapshots by themselves",
-                    "run the etcd project's image with the same volume, user and data directory, then adopt the cluster again");
-        }
-        return swarmLimitation(name).or(() -> storageLimitation(name)).or(() -> joinLimitation(name));
+        return swarmLimitation(name)
+                .or(() -> storageLimitation(name))
+                .or(() -> scriptLimitation(name))
+                .or(() -> joinLimitation(name));
+    }
+
+    /** Whether the start-up script of Bitnami's image runs before etcd. */
+    public boolean hasStartScript() {
+        return definition.bitnami().filter(BitnamiImage::runsSetup).isPresent();
+    }
+
+    /** Whether a start-up script can delete the data directory, and the volume also has the directory above it. */
+    public boolean parksBesideData() {
+        return hasStartScript()
+                && settings.path(Setting.DATA_DIR).equals(Optional.of(BitnamiImage.DATA))
+                && definition.mountOf(BitnamiImage.VOLUME).equals(definition.mountOf(BitnamiImage.DATA))
+                && withoutVolume().isEmpty();
+    }
+
+    /** Inside the data directory, old data is safe from the script only because it belongs to root. */
+    private Optional<StepState.Blocked> scriptLimitation(String name) {
+        boolean exposed = hasStartScript()
+                && !parksBesideData()
+                && definition
+                        .inside(settings.path(Setting.DATA_DIR).orElseThrow())
+                        .startsWith(BitnamiImage.DATA)
+                && definition.traits().user().matches("(0|root|)(:.*)?");
+        return exposed
+                ? blocked(
+                        "%s runs Bitnami's start-up script as root, and that script can delete all of its volume on %s"
+                                .formatted(name, BitnamiImage.DATA),
+                        "stop the container, move the content of the volume to a subdirectory named data, mount the volume on /bitnami/etcd, then adopt the cluster again")
+                : Optional.empty();
     }
 
     private Optional<StepState.Blocked> swarmLimitation(String name) {

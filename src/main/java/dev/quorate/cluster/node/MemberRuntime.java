@@ -79,6 +79,11 @@ public interface MemberRuntime {
         return Optional.empty();
     }
 
+    /** The script that runs before the etcd of {@code node}, if it can change the data or the membership. */
+    default Optional<ImageScript> imageScript(Node node) throws InterruptedException {
+        return Optional.empty();
+    }
+
     // Programs
 
     MemberPrograms programs(Node node);
@@ -133,6 +138,14 @@ public interface MemberRuntime {
     /** Asks the host if the cluster file may not know. */
     default DataOwner dataOwner(Node node) throws InterruptedException {
         return new DataOwner(node.owner(), false);
+    }
+
+    /**
+     * Whether data that is moved aside must be next to the data directory of an isolated member, and not inside it, because its
+     * {@link #imageScript} can delete that directory. Both are then on one volume.
+     */
+    default boolean parksBesideData(Node node) throws InterruptedException {
+        return false;
     }
 
     /** Whether {@code node} is defined with another data directory, which {@link #checkDefinition} refuses unless the plan reverts it. */

@@ -28,7 +28,7 @@ public record MemberStorage(Node node, Path path, Kind kind, String mark) {
     /** How the member's path leads to the directory. */
     public enum Kind {
         PLAIN,
-        /** The target of a link, or a directory that also has files that the member needs. The other directories are next to it. */
+        /** The target of a link, or a directory that must stay because of its owner or of other files in it. The other directories are next to it. */
         LINKED,
         /** A mount point, a link to one, or a directory of a container, which may be all of its volume. The other directories are inside it. */
         MOUNTED
@@ -47,6 +47,10 @@ public record MemberStorage(Node node, Path path, Kind kind, String mark) {
         List<MemberStorage> directories = new ArrayList<>();
         for (Path path : logInData(node).isPresent() ? List.of(node.dataDirectory()) : node.stateDirectories()) {
             Path real = real(node.host(), path);
+            if (path.equals(node.dataDirectory()) && node.runtime().parksBesideData(node)) {
+                directories.add(new MemberStorage(node, real, Kind.LINKED, mark));
+                continue;
+            }
             boolean mounted = node.runtime().isIsolated()
                     || node.host()
                             .run(ShellCommand.reads("mountpoint", "-q", real))

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class MemberContainerTest {
 
     private static final ContainerName ID = new ContainerName("docker", "milvus-etcd", Optional.empty());
+    private static final String RUN = "word=/opt/bitnami/scripts/etcd/run.sh";
     private static final String VOLUME = "mount=/srv/volumes/etcd\n/etcd\ntrue\n\n";
 
     private static Optional<MemberContainer> inspected(String... items) {
@@ -64,7 +65,7 @@ class MemberContainerTest {
         assertThat(limitation("word=etcd", VOLUME)).contains("does not keep /default.etcd on a volume");
         assertThat(limitation("word=etcd", "word=--data-dir=/etcd", "word=--wal-dir=/log", VOLUME))
                 .contains("does not keep /log on a volume");
-        assertThat(limitation("word=/opt/bitnami/scripts/etcd/entrypoint.sh")).contains("Bitnami");
+
         assertThat(limitation("word=etcd", "word=--data-dir=/etcd", VOLUME, "remove=true"))
                 .contains("removed or replaced when it stops");
         assertThat(limitation("word=etcd", "word=--data-dir=/etcd", VOLUME, "mode=container:1"))
@@ -92,6 +93,63 @@ class MemberContainerTest {
                         "--env=ETCD_INITIAL_CLUSTER_STATE=existing")
                 .noneMatch(option -> option.contains("FORCE_NEW_CLUSTER"))
                 .endsWith("sha256:1");
+    }
+
+    private static MemberContainer bitnami(String target, String... items) {
+        return inspected(
+                        "word=/opt/bitnami/scripts/etcd/entrypoint.sh",
+                        "mount=/srv/volume\n" + target + "\ntrue\n\n",
+                        String.join("\0", items))
+                .orElseThrow();
+    }
+
+    @Test
+    void readsTheSettingsThatBitnamisScriptsGiveEtcd() {
+        MemberContainer member =
+                bitnami("/bitnami/etcd", RUN, "variable=ETCD_DATA_DIR=/ignored", "variable=ETCD_ROOT_PASSWORD=secret");
+
+        assertThat(member.onHost(Setting.DATA_DIR)).contains(Path.of("/srv/volume/data"));
+        assertThat(member.limitation()).isEmpty();
+        assertThat(new TemporaryContainer(member, "default=http://etcd:2380").options())
+                .contains(
+                        "--entrypoint=/opt/bitnami/etcd/bin/etcd", "--env=ETCD_LISTEN_CLIENT_URLS=http://0.0.0.0:2379")
+                .noneMatch(option -> option.contains("secret"));
+    }
+
+    @Test
+    void ignoresOtherVariablesIfBitnamisScriptsWriteAConfigurationFile() {
+        MemberContainer member = bitnami(
+                "/bitnami/etcd",
+                RUN,
+                "variable=ETCD_NAME=ignored",
+                "variable=ETCD_CFG_NAME=a",
+                "variable=ETCD_CFG_CLIENT_CERT_FILE=/tls/a.crt");
+
+        assertThat(member.memberName()).isEqualTo("a");
+        assertThat(member.settings().get(Setting.CERT_FILE)).contains("/tls/a.crt");
+        assertThat(member.withoutVolume()).containsExactly(Path.of("/a.etcd"));
+    }
+
+    @Test
+    void readsTheFlagsOfACommandThatSkipsBitnamisSetup() {
+        MemberContainer member = bitnami("/bitnami/etcd", "word=etcd", "word=--name=a");
+
+        assertThat(member.memberName()).isEqualTo("a");
+        assertThat(member.onHost(Setting.DATA_DIR)).contains(Path.of("/srv/volume/data"));
+        assertThat(member.hasStartScript()).isFalse();
+    }
+
+    @Test
+    void keepsOldDataWhereBitnamisScriptCannotDeleteIt() {
+        assertThat(bitnami("/bitnami/etcd", RUN).parksBesideData()).isTrue();
+        assertThat(bitnami("/bitnami/etcd/data", RUN, "user=1001").parksBesideData())
+                .isFalse();
+        assertThat(bitnami("/bitnami/etcd/data", RUN, "user=1001").limitation()).isEmpty();
+        assertThat(bitnami("/bitnami/etcd/data", RUN, "user=root")
+                        .limitation()
+                        .orElseThrow()
+                        .reason())
+                .contains("can delete all of its volume");
     }
 
     @Test

@@ -7,8 +7,10 @@ import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.Services;
 import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.cluster.container.BitnamiImage;
 import dev.quorate.cluster.container.MemberContainer;
 import dev.quorate.cluster.node.EditScope;
+import dev.quorate.cluster.node.ImageScript;
 import dev.quorate.cluster.node.MemberDefinition;
 import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.node.MemberPrograms;
@@ -112,6 +114,14 @@ public final class ContainerRuntime implements MemberRuntime {
     }
 
     @Override
+    public Optional<ImageScript> imageScript(Node node) throws InterruptedException {
+        ContainerName id = containerOf(node);
+        return MemberContainer.on(node.host(), id)
+                .filter(MemberContainer::hasStartScript)
+                .map(_ -> new ImageScript(node, false, command -> new Containers(node.host()).output(id, command)));
+    }
+
+    @Override
     public MemberPrograms programs(Node node) {
         return new ImagePrograms(node, containerOf(node));
     }
@@ -167,6 +177,15 @@ public final class ContainerRuntime implements MemberRuntime {
     @Override
     public Step writeService(NodeLayout layout, EditScope scope) {
         return new CheckContainer(layout.node(), false);
+    }
+
+    /** The name of the directory rules out most containers without a question to the engine. */
+    @Override
+    public boolean parksBesideData(Node node) throws InterruptedException {
+        return node.dataDirectory().endsWith(BitnamiImage.VOLUME.relativize(BitnamiImage.DATA))
+                && MemberContainer.on(node.host(), containerOf(node))
+                        .filter(MemberContainer::parksBesideData)
+                        .isPresent();
     }
 
     @Override

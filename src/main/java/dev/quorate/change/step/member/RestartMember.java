@@ -21,6 +21,7 @@ import dev.quorate.session.health.Role;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Restarts a member whose process is older than its program or files, while the other members keep serving. They must have a
@@ -40,6 +41,7 @@ public final class RestartMember extends InformedStep<StepState> implements Retu
     private final ExpectedVotes expected;
     private final RestartRules rules;
     private final StartMember starting;
+    private final StartPrecautions precautions;
 
     /** @param expected the votes that earlier steps of the plan will add */
     public RestartMember(
@@ -50,6 +52,7 @@ public final class RestartMember extends InformedStep<StepState> implements Retu
         this.expected = expected;
         this.rules = rules;
         this.starting = new StartMember(node, cluster);
+        this.precautions = new StartPrecautions(node);
     }
 
     @Override
@@ -60,6 +63,12 @@ public final class RestartMember extends InformedStep<StepState> implements Retu
     @Override
     public Optional<RunningCluster> returnedTo() {
         return starting.returnedTo();
+    }
+
+    @Override
+    public List<String> notes() {
+        return Stream.concat(starting.notes().stream(), precautions.notes().stream())
+                .toList();
     }
 
     @Override
@@ -179,7 +188,7 @@ public final class RestartMember extends InformedStep<StepState> implements Retu
         Optional<ClusterState> before =
                 probe().filter(state -> !rules.outage() || state.votes().present());
         if (before.isEmpty()) {
-            node.services().restart(node.service());
+            restart();
             // for a moment the process is still the shell that starts etcd
             cluster.polling().until(() -> find() instanceof StepState.Done);
             return;
@@ -187,9 +196,15 @@ public final class RestartMember extends InformedStep<StepState> implements Retu
         requireVotes(before.get());
         try (EtcdClient client = cluster.connect()) {
             MoveLeader.handOver(client, before.get(), node.nameIn(before.get()));
-            node.services().restart(node.service());
+            restart();
+            precautions.finishStart(List.of());
             await(client, before.get());
         }
+    }
+
+    private void restart() throws InterruptedException {
+        precautions.beforeRestart();
+        node.services().restart(node.service());
     }
 
     private void requireVotes(ClusterState state) throws InterruptedException {

@@ -61,6 +61,7 @@ public final class RestartUnresponsiveMember implements Step {
 
     @Override
     public void apply() throws InterruptedException {
+        new StartPrecautions(node).beforeRestart();
         node.services().restart(node.service());
         restarted = true;
     }

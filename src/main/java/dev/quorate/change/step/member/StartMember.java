@@ -2,7 +2,6 @@ package dev.quorate.change.step.member;
 
 import dev.quorate.adapter.remote.HostFiles;
 import dev.quorate.adapter.remote.ServiceStatus.State;
-import dev.quorate.adapter.remote.Services;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
@@ -30,6 +29,7 @@ public final class StartMember extends InformedStep<StartMember.Found> implement
     private final Node node;
     private final Optional<RunningCluster> cluster;
     private final List<Node> peers;
+    private final StartPrecautions precautions;
     private boolean started;
 
     /** The state of the service, and why it must not be started. */
@@ -49,6 +49,7 @@ public final class StartMember extends InformedStep<StartMember.Found> implement
         this.node = node;
         this.peers = List.copyOf(peers);
         this.cluster = cluster;
+        this.precautions = new StartPrecautions(node);
     }
 
     /** For a member whose data the same plan has just restored, or that has none yet: it has no writes that the others lack. */
@@ -162,17 +163,24 @@ public final class StartMember extends InformedStep<StartMember.Found> implement
         if (found.refusal().isPresent()) {
             throw found.refusal().get().failure();
         }
-        Services services = node.services();
+
         if (found.state() == State.PAUSED) {
-            services.resume(node.service());
+            node.services().resume(node.service());
             return;
         }
         new StartGuard(node).allowStart();
         try {
-            services.start(node.service());
+            precautions.beforeStart(cluster.isPresent() && node.joined());
+            node.services().start(node.service());
         } catch (OperatorException e) {
             throw new StartRequirements(node).explain(e);
         }
         started = true;
+        precautions.finishStart(peers);
+    }
+
+    @Override
+    public List<String> notes() {
+        return precautions.notes();
     }
 }

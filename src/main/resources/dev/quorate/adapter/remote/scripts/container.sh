@@ -137,6 +137,7 @@ join() {
 case $verb in
 status | start | stop | restart | extract | join) "$verb" "$@" ;;
 inspect) inspect "$1" "$name" ;;
+run) "$engine" exec "$name" "$@" ;;
 signal)
     running=$(process)
     [ "$1" != CONT ] || [ "$(inspect '{{.State.Status}}' "$name")" != paused ] || "$engine" unpause "$name" >/dev/null
