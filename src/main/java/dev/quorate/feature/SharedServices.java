@@ -74,8 +74,8 @@ public final class SharedServices implements AutoCloseable {
             new Lazy<>(() -> new LocalHost("this machine", new Supervisor(Map.of(), Sleeper.real())));
     private final Lazy<SshHosts> sshHosts;
     private final ContainerTunnels tunnels = new ContainerTunnels(this::stateDirectory, this::sshHosts);
-    private final Lazy<ClusterHosts> clusterHosts =
-            new Lazy<>(() -> new LostHosts(stateDirectory(), makeClusterHosts()));
+    private final Lazy<LocalClusterHosts> allHosts = new Lazy<>(this::makeClusterHosts);
+    private final Lazy<ClusterHosts> clusterHosts = new Lazy<>(() -> new LostHosts(stateDirectory(), allHosts.get()));
     private final Lazy<OperationRunner> operations = new Lazy<>(() -> makeOperations(clusterHosts()));
     private final Lazy<Passphrases> passphrases = new Lazy<>(this::makePassphrases);
 
@@ -108,7 +108,7 @@ public final class SharedServices implements AutoCloseable {
         return new SessionResolver(environment, contexts());
     }
 
-    private ClusterHosts makeClusterHosts() {
+    private LocalClusterHosts makeClusterHosts() {
         return new LocalClusterHosts(stateDirectory(), Sleeper.real(), new SshClusterHosts(sshHosts));
     }
 
@@ -222,7 +222,7 @@ public final class SharedServices implements AutoCloseable {
 
     /** Like {@link #operations}, but also connects to the hosts that are lost in a drill. */
     public OperationRunner operationsOnLostHosts() {
-        return makeOperations(makeClusterHosts());
+        return makeOperations(allHosts.get());
     }
 
     /** Runs changes that need only the endpoints of the session's cluster. */
@@ -274,6 +274,7 @@ public final class SharedServices implements AutoCloseable {
 
     @Override
     public void close() {
+        allHosts.ifMade(LocalClusterHosts::close);
         tunnels.close();
         sshHosts.ifMade(SshHosts::close);
         connections.ifMade(Connections::close);

@@ -117,10 +117,7 @@ public record Containers(Host host) implements Services {
                             .formatted(container.name(), host.name(), (result.errorText() + result.text()).strip()),
                     "if this user is not allowed to run " + container.engine() + ", add --sudo");
         }
-        return PodLogLine.all(result.text()
-                .lines()
-                .map(line -> line.replaceFirst(" ", " stdout F "))
-                .toList());
+        return PodLogLine.ofTimestamped(result.text());
     }
 
     /** What the engine prints for a Go template of the container; empty if there is no such container. */

@@ -9,6 +9,11 @@ import java.util.Optional;
 
 /** A line that a container has written. Its runtime stores it as {@code TIME STREAM F TEXT}, with {@code P} for a part of a long line. */
 public record PodLogLine(Instant time, String text) {
+    /** The lines that a container engine or kubectl prints with {@code --timestamps}. */
+    public static List<PodLogLine> ofTimestamped(String log) {
+        return all(log.lines().map(line -> line.replaceFirst(" ", " stdout F ")).toList());
+    }
+
     /** Leaves out what has another form, such as a line that is still being written. */
     static List<PodLogLine> all(List<String> stored) {
         List<PodLogLine> lines = new ArrayList<>();

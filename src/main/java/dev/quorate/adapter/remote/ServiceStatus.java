@@ -25,7 +25,7 @@ public record ServiceStatus(State state, Optional<Running> process, boolean star
         DEAD
     }
 
-    /** A process and the time it started. */
+    /** A process and the time it started. A negative ID tells the runs of a pod apart, but is not that of a process on the host. */
     public record Running(long pid, Instant since) {}
 
     public static ServiceStatus running(Running process) {

@@ -18,6 +18,7 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.node.HostSettings;
+import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.format.snapshot.SnapshotFaults;
@@ -148,7 +149,11 @@ public record SnapshotLocations(
         if (!MemberRuntime.of(cluster).hasSshHosts()) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
-                    "member %s of %s runs on this machine, so it has no separate host".formatted(name, cluster.name()),
+                    "member %s of %s is a %s, so it has no host that can keep snapshots"
+                            .formatted(
+                                    name,
+                                    cluster.name(),
+                                    MemberOwner.of(cluster).noun()),
                     "specify a local directory");
         }
         NodeSpec member = cluster.member(name).orElseThrow();

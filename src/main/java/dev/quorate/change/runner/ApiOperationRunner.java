@@ -12,6 +12,7 @@ import dev.quorate.cluster.home.ClusterLock;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.hosts.ClusterHosts;
 import dev.quorate.cluster.hosts.ClusterHosts.Hosts;
+import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.plan.Plan;
@@ -79,6 +80,10 @@ public final class ApiOperationRunner {
         PlanConfirmation.requireApprovable(invocation.command());
         try (CachedClients clients = new CachedClients(tools.clients())) {
             Session session = sessions.current();
+            Optional<KnownCluster> known = session.cluster().flatMap(this::known);
+            known.map(KnownCluster::spec)
+                    .flatMap(spec -> MemberRuntime.of(spec).location(spec))
+                    .ifPresent(invocation::note);
             RunningCluster cluster = new RunningCluster(session.shownName(), clients, settings, tools.polling());
             ClusterState state = cluster.probe();
             Supplier<Plan> plan = () -> Plan.ofCommand(operation.name(), operation.plan(cluster, state));
@@ -91,9 +96,8 @@ public final class ApiOperationRunner {
                 return report;
             }
             LockKind kind = state.alarms().isEmpty() ? LockKind.CHANGE : LockKind.RECOVERY;
-            Optional<LockRequest> lock = session.cluster()
-                    .flatMap(this::known)
-                    .map(known -> new LockRequest(invocation, known, operation.name(), kind, tools));
+            Optional<LockRequest> lock =
+                    known.map(found -> new LockRequest(invocation, found, operation.name(), kind, tools));
             return ClusterLock.during(
                     clusterDirectory(session.cluster(), state),
                     operation.name(),

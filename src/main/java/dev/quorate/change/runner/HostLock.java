@@ -14,9 +14,10 @@ import java.util.stream.Collectors;
  * One host's copy of the {@link ChangeLock}: a file below {@code /run}, which needs no disk space. It is named after the unit
  * of etcd, which is the same for all operators, whatever they call the cluster.
  *
+ * @param root see {@link MemberRuntime#recordRoot}
  * @param lease how long it lasts unless it is renewed
  */
-record HostLock(Host host, String unit, LockOwner claim, Duration lease) {
+record HostLock(Host host, Path root, String unit, LockOwner claim, Duration lease) {
 
     private static final ShellScript SCRIPT = ShellScript.file("change-lock", "use the lock for changes");
     private static final Duration LIMIT = Duration.ofSeconds(15);
@@ -53,7 +54,7 @@ record HostLock(Host host, String unit, LockOwner claim, Duration lease) {
     }
 
     private Object[] arguments(String action) {
-        Path file = host.root().resolve("run").resolve("quorate-" + unit + ".lock");
+        Path file = root.resolve("run").resolve("quorate-" + unit + ".lock");
         String weaker = claim.kind().takesOver().stream().map(Enum::name).collect(Collectors.joining(" "));
         return new Object[] {
             action, file, lease.toSeconds(), claim.run(), claim.console(), claim.kind(), claim.holder(), weaker

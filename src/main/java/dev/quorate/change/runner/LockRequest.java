@@ -40,15 +40,17 @@ record LockRequest(Invocation invocation, KnownCluster cluster, String operation
 
     /** In the order of the members' names, which is the same in every cluster file. */
     private List<HostLock> locks(Hosts open, Predicate<NodeSpec> members) throws InterruptedException {
-        if (!MemberRuntime.of(cluster.spec()).hasSshHosts()) {
+        MemberRuntime runtime = MemberRuntime.of(cluster.spec());
+        if (runtime.isLocal()) {
             return List.of();
         }
         LockOwner claim = LockOwner.of(change(), kind, cluster.clusterDirectory(), tools);
         return cluster.spec().members().stream()
                 .filter(members)
                 .sorted(Comparator.comparing(NodeSpec::name))
-                .map(member ->
-                        new HostLock(open.of(member), cluster.spec().service().unit(), claim, ChangeLock.LEASE))
+                .map(open::of)
+                .map(host -> new HostLock(
+                        host, runtime.recordRoot(host), cluster.spec().service().unit(), claim, ChangeLock.LEASE))
                 .toList();
     }
 

@@ -23,6 +23,7 @@ import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.home.SavedConnection;
 import dev.quorate.cluster.hosts.ClusterHosts;
 import dev.quorate.cluster.hosts.ClusterHosts.Hosts;
+import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Confirmation;
@@ -146,6 +147,7 @@ public final class OperationRunner {
         if (operation.asks()) {
             PlanConfirmation.requireApprovable(invocation.command());
         }
+        MemberRuntime.of(cluster.spec()).location(cluster.spec()).ifPresent(invocation::note);
         String timestamp = tools.timestamp();
         if (invocation.dryRun()) {
             PlanReport found = preview(cluster, operation, timestamp, Control.NONE);
@@ -209,6 +211,7 @@ public final class OperationRunner {
      * @throws OperatorException if a host could not be inspected or a step is refused
      */
     public void show(Invocation invocation, KnownCluster cluster, ClusterOperation operation, boolean whole) {
+        MemberRuntime.of(cluster.spec()).location(cluster.spec()).ifPresent(invocation::note);
         PlanReport found = preview(cluster, operation);
         Optional<PlanHash> hash =
                 PlanConfirmation.of(invocation, cluster, operation).hash(found);

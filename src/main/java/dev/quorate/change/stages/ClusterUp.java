@@ -72,7 +72,7 @@ public record ClusterUp(PlanOptions options, Ending ending) implements ClusterOp
                         stages.parkFormerData(),
                         stages.importAuthority(),
                         cluster.checkAuthority()
-                                .onlyIf(MemberRuntime.of(cluster.spec()).hasSshHosts() || !options.outage())),
+                                .onlyIf(!MemberRuntime.of(cluster.spec()).isLocal() || !options.outage())),
                 preparation.here(),
                 preparation.onHosts(),
                 List.of(

@@ -17,6 +17,7 @@ import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.plan.Stage;
+import dev.quorate.kernel.plan.Step;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -102,9 +103,13 @@ public record LeaveStages(
      * @param whole the cluster, with the endpoint of {@code member} if the URL that it advertises may not be reachable
      */
     static List<Stage> membership(MemberIdentity member, SaveSnapshot snapshot, RunningCluster whole) {
+        Optional<Step> stop = member.managed()
+                .filter(node -> node.runtime().stopsBeforeRemoval(node))
+                .map(node -> StopMember.keepingQuorum(node, whole));
         return List.of(
                 Stage.of(snapshot),
                 Stage.of(new MoveLeader(member.name(), whole)),
+                Stage.of(stop),
                 removeMember(member, snapshot.from()));
     }
 

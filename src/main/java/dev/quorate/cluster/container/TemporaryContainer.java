@@ -3,15 +3,11 @@ package dev.quorate.cluster.container;
 import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.adapter.remote.Containers;
 import dev.quorate.cluster.container.ContainerDefinition.Network;
-import dev.quorate.model.nodeconfig.Setting;
-import dev.quorate.model.spec.DerivedOptions;
+import dev.quorate.cluster.node.FirstStart;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -46,7 +42,8 @@ public record TemporaryContainer(MemberContainer member, String initialCluster) 
         if (!definition.traits().user().isEmpty()) {
             options.add("--user=" + definition.traits().user());
         }
-        variables().forEach((name, value) -> options.add("--env=" + name + "=" + value));
+        FirstStart.variables(member.settings(), initialCluster)
+                .forEach((name, value) -> options.add("--env=" + name + "=" + value));
         options.addAll(List.of(
                 "--workdir=" + definition.traits().workingDirectory(),
                 "--no-healthcheck",
@@ -66,21 +63,5 @@ public record TemporaryContainer(MemberContainer member, String initialCluster) 
             options.add("--ip=" + network.address());
         }
         return options;
-    }
-
-    /** Variables replace those of the image, whereas etcd refuses a flag that conflicts with one. Its log shows when it is ready. */
-    private Map<String, String> variables() {
-        Map<String, String> variables = new TreeMap<>();
-        member.settings().values().forEach((setting, value) -> {
-            if (!DerivedOptions.isForBootstrap(setting)
-                    && !setting.equals(Setting.FORCE_NEW_CLUSTER)
-                    && !setting.flag().matches("log-.*|logger")) {
-                variables.put("ETCD_" + setting.flag().toUpperCase(Locale.ROOT).replace('-', '_'), value);
-            }
-        });
-        variables.put("ETCD_INITIAL_CLUSTER", initialCluster);
-        variables.put("ETCD_CONFIG_FILE", "");
-        variables.put("ETCD_INITIAL_CLUSTER_STATE", "existing");
-        return variables;
     }
 }

@@ -1,41 +1,79 @@
 package dev.quorate.cluster.hosts;
 
 import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.OnDemandHost;
 import dev.quorate.base.time.Sleeper;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.model.spec.ServiceSpec;
 import dev.quorate.session.StateDirectory;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
-/**
- * The hosts of clusters whose {@link MemberRuntime} provides them itself, such as directories for processes on this machine.
- *
- * @param others connects to the hosts of all other clusters
- */
-public record LocalClusterHosts(StateDirectory stateDirectory, Sleeper pause, ClusterHosts others)
-        implements ClusterHosts {
+/** The hosts of clusters whose {@link MemberRuntime} provides them itself: directories of this machine, or temporary pods. */
+public final class LocalClusterHosts implements ClusterHosts, AutoCloseable {
+
+    private final StateDirectory stateDirectory;
+    private final Sleeper pause;
+    private final ClusterHosts others;
+
+    /** A plan, its dry run and a diagnosis share these, because each takes seconds to create. */
+    private final Map<Key, OnDemandHost> onDemand = new ConcurrentHashMap<>();
+
+    private record Key(ServiceSpec service, String host) {}
+
+    /** @param others connects to the hosts of all other clusters */
+    public LocalClusterHosts(StateDirectory stateDirectory, Sleeper pause, ClusterHosts others) {
+        this.stateDirectory = stateDirectory;
+        this.pause = pause;
+        this.others = others;
+    }
 
     @Override
     public Hosts open(ClusterSpec spec) {
-        if (MemberRuntime.of(spec).hasSshHosts()) {
-            return others.open(spec);
-        }
-        ClusterDirectory cluster = new ClusterDirectory(stateDirectory.cluster(spec.name()));
-        return new Open(spec, cluster.members(), pause);
+        return MemberRuntime.of(spec).hasSshHosts() ? others.open(spec) : new Open(spec);
     }
 
-    private record Open(ClusterSpec spec, Path directory, Sleeper pause) implements Hosts {
+    /** Deletes the hosts that were created on demand. */
+    @Override
+    public void close() {
+        onDemand.values().forEach(OnDemandHost::close);
+    }
+
+    private final class Open implements Hosts {
+
+        private final ClusterSpec spec;
+        private final Queue<OnDemandHost> retained = new ConcurrentLinkedQueue<>();
+
+        Open(ClusterSpec spec) {
+            this.spec = spec;
+        }
 
         @Override
         public Host of(NodeSpec member) {
-            return MemberRuntime.of(spec)
+            Path directory = new ClusterDirectory(stateDirectory.cluster(spec.name())).members();
+            Host host = MemberRuntime.of(spec)
                     .ownHost(spec, member, directory, pause)
                     .orElseThrow();
+            if (!(host instanceof OnDemandHost created)) {
+                return host;
+            }
+            OnDemandHost shared = onDemand.computeIfAbsent(new Key(spec.service(), host.name()), _ -> created);
+            shared.retain();
+            retained.add(shared);
+            return shared;
         }
 
         @Override
-        public void close() {}
+        public void close() {
+            for (OnDemandHost host = retained.poll(); host != null; host = retained.poll()) {
+                host.release();
+            }
+        }
     }
 }

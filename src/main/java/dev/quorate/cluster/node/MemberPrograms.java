@@ -14,6 +14,16 @@ public interface MemberPrograms {
     /** Whether a plan can work with the etcd of {@code version}, which the member has. */
     StepState judge(EtcdVersion version);
 
+    /** {@link #judge} for a member whose owner chooses its image: any release of the minor version will do. */
+    static StepState judgeImage(Node node, EtcdVersion version) {
+        EtcdVersion wanted = node.program().version();
+        return version.minorVersion().equals(wanted.minorVersion())
+                ? StepState.done("etcd " + version + " in its image")
+                : StepState.blocked(
+                        "the image has etcd %s, but the cluster file specifies %s".formatted(version, wanted),
+                        "give all members the same minor version, then repeat 'cluster adopt' with --force");
+    }
+
     /** Whether the member's release may differ from the cluster file, so that a repair must use the one that it has. */
     default boolean mayDiffer() {
         return false;

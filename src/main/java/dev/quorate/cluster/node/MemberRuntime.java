@@ -6,11 +6,13 @@ import dev.quorate.adapter.remote.Services;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.base.time.Sleeper;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.RenderedFile;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.ServiceSpec;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -39,6 +41,26 @@ public interface MemberRuntime {
 
     /** Whether each member is on a host that Quorate logs in to by SSH, and that has systemd, accounts and a network of its own. */
     boolean hasSshHosts();
+
+    /** Whether members are processes of this machine, with their files in the cluster's directory. */
+    default boolean isLocal() {
+        return false;
+    }
+
+    /** The sentence before each plan that says where the members of {@code cluster} are, if their addresses do not. */
+    default Optional<String> location(ClusterSpec cluster) {
+        return Optional.empty();
+    }
+
+    /** How long it may take until the host of a member runs its first command. */
+    default Duration connectTimeout() {
+        return Duration.ofSeconds(10);
+    }
+
+    /** The directory that stands for {@code /} in the paths of the locks and records that Quorate keeps on {@code host}. */
+    default Path recordRoot(Host host) {
+        return host.root();
+    }
 
     /**
      * Where the commands and files of {@code member} are, if that is not a host reached by SSH.
@@ -70,7 +92,17 @@ public interface MemberRuntime {
     String starter(Node node);
 
     /** The log of {@code member}, if the journal of its host does not have it. */
-    default Optional<ServiceLog> log(NodeSpec member) {
+    default Optional<ServiceLog> log(ClusterSpec cluster, NodeSpec member) {
+        return Optional.empty();
+    }
+
+    /** Whether {@code node} must be stopped before it is removed from the cluster, because it could add itself again. */
+    default boolean stopsBeforeRemoval(Node node) {
+        return false;
+    }
+
+    /** Why {@code node} could not be started again after all members have been stopped. */
+    default Optional<StepState.Blocked> refusalOfOutage(Node node) throws InterruptedException {
         return Optional.empty();
     }
 

@@ -37,6 +37,9 @@ public record MemberStorage(Node node, Path path, Kind kind, String mark) {
     private static final ShellScript MOVE = ShellScript.file("move-content", "move the data aside");
     private static final String GIVE = "chown -hR root:root -- \"$1\" && chmod u+rwX,go= -- \"$1\"";
     private static final Set<String> OF_THE_FILE_SYSTEM = Set.of("lost+found");
+    /** An entry of a volume with the locks and records of Quorate. */
+    public static final String RECORDS = ".quorate";
+
     private static final String PARKED = ".parked-";
     private static final String RESTORED = ".restored-";
     private static final String COPIED = ".copy-";
@@ -267,6 +270,7 @@ public record MemberStorage(Node node, Path path, Kind kind, String mark) {
     /** Whether {@code name}, an entry of the directory, is state of the member. */
     public static boolean isState(String name) {
         return !OF_THE_FILE_SYSTEM.contains(name)
+                && !name.equals(RECORDS)
                 && Stream.of(PARKED, RESTORED, COPIED).noneMatch(name::startsWith);
     }
 }

@@ -183,7 +183,7 @@ public record NodeLayout(
         return owner(spec.service().account().ownership());
     }
 
-    /** Empty if members are processes of this machine: their files belong to the user who runs the console. */
+    /** Empty without SSH hosts: the files then belong to the user who runs the commands, which is that of etcd. */
     private Optional<Owner> owner(Ownership ownership) {
         return runtime().hasSshHosts() ? Optional.of(new Owner(ownership.user(), ownership.group())) : Optional.empty();
     }
@@ -324,7 +324,7 @@ public record NodeLayout(
         files.addAll(new ClusterCertificates(spec).targets(member));
         files.forEach(file -> addParents(file, open));
         List<NodeDirectory> directories = new ArrayList<>();
-        if (!runtime().hasSshHosts()) {
+        if (runtime().isLocal()) {
             // there are no system directories such as /etc/default below the directory of a process
             configurationFile()
                     .map(file -> file.path().resolveSibling(""))

@@ -4,6 +4,7 @@ import dev.quorate.adapter.document.PlainValue;
 import dev.quorate.adapter.kubernetes.Kubectl;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.cluster.container.BitnamiImage;
 import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.spec.StatefulSetSpec;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A StatefulSet as its owner has defined it now. The methods that resolve settings read ConfigMaps and Secrets on their first call.
@@ -105,6 +107,14 @@ public record StatefulSetDefinition(StatefulSetSpec spec, PlainValue json, Plain
     /** The environment of etcd's container in {@code pod}. Of its Secret keys, only settings of etcd are included. */
     public Map<String, String> variables(String pod) {
         return in(pod).variables(TemplateContainer::isSetting);
+    }
+
+    /** Present if etcd is started through the scripts of Bitnami's image. */
+    public Optional<BitnamiImage> bitnami() {
+        List<String> command = Stream.of("command", "args")
+                .flatMap(field -> container.get(field).texts().stream())
+                .toList();
+        return BitnamiImage.of(command, in(pods(1).getFirst()).variables(_ -> false));
     }
 
     TemplateContainer in(String pod) {

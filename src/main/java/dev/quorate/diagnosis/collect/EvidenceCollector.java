@@ -15,6 +15,7 @@ import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.hosts.ClusterHosts;
 import dev.quorate.cluster.hosts.ClusterHosts.Hosts;
+import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.records.RevisionRecord;
 import dev.quorate.cluster.records.SeenRevision;
@@ -177,10 +178,9 @@ public record EvidenceCollector(
             EndpointAnswers endpoints,
             List<NodeLayout> layouts)
             throws InterruptedException {
-        if (!endpoints.quorum()
-                || assessed.client().isEmpty()
-                || !layouts.getFirst().runtime().hasSshHosts()) {
-            return asked.within(HostAnswers.CONNECTED_BY);
+        MemberRuntime runtime = layouts.getFirst().runtime();
+        if (!endpoints.quorum() || assessed.client().isEmpty() || !runtime.hasSshHosts()) {
+            return asked.within(runtime.connectTimeout());
         }
         Map<String, Answer<HostEvidence>> found =
                 asked.within(assessed.settings().timeouts().dial().plus(LOGIN));

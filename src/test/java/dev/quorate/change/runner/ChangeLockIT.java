@@ -223,7 +223,7 @@ class ChangeLockIT {
         LockOwner claim = new LockOwner(UUID.randomUUID().toString(), console, kind, "a change of " + console);
         return HOSTS.stream()
                 .map(name -> new LocalHost(name, root.resolve(name), new Supervisor(Map.of(), Sleeper.real())))
-                .map(host -> new HostLock(host, "etcd.service", claim, lease))
+                .map(host -> new HostLock(host, host.root(), "etcd.service", claim, lease))
                 .toList();
     }
 

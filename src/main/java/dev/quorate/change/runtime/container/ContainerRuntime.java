@@ -22,6 +22,7 @@ import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.RenderedFile;
 import dev.quorate.model.nodeconfig.Setting;
+import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.ServiceSpec;
 import java.nio.file.Path;
@@ -109,7 +110,7 @@ public final class ContainerRuntime implements MemberRuntime {
     }
 
     @Override
-    public Optional<ServiceLog> log(NodeSpec member) {
+    public Optional<ServiceLog> log(ClusterSpec cluster, NodeSpec member) {
         return member.container().map(container -> (host, lines) -> new Containers(host).log(container.id(), lines));
     }
 
@@ -203,12 +204,7 @@ public final class ContainerRuntime implements MemberRuntime {
 
         @Override
         public StepState judge(EtcdVersion version) {
-            EtcdVersion wanted = node.program().version();
-            return version.minorVersion().equals(wanted.minorVersion())
-                    ? StepState.done("etcd " + version + " in its image")
-                    : StepState.blocked(
-                            "the image has etcd %s, but the cluster file specifies %s".formatted(version, wanted),
-                            "give all containers the same minor version, then run 'cluster adopt NAME --hosts HOST --force'");
+            return MemberPrograms.judgeImage(node, version);
         }
 
         @Override

@@ -9,6 +9,7 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.step.member.StopMember;
 import dev.quorate.cluster.container.MemberContainer;
 import dev.quorate.cluster.container.TemporaryContainer;
+import dev.quorate.cluster.node.FirstStart;
 import dev.quorate.cluster.node.LogReason;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.kernel.plan.Step;
@@ -30,21 +31,12 @@ record JoinInTemporaryContainer(Node node) implements Step {
 
     @Override
     public StepState inspect() throws InterruptedException {
-        if (!new Containers(node.host()).isJoining(ContainerRuntime.containerOf(node)) && hasJoined()) {
+        if (!new Containers(node.host()).isJoining(ContainerRuntime.containerOf(node)) && FirstStart.hasJoined(node)) {
             return StepState.done("the member already has the cluster's data");
         }
         return StepState.needed(
                 "the member has no data yet",
                 List.of("run the member's image once with its volumes and networks, then remove that container"));
-    }
-
-    /** An etcd that could not join leaves a database without members. */
-    private boolean hasJoined() throws InterruptedException {
-        return node.readData()
-                .filter(data -> data.database().stream()
-                        .flatMap(database -> database.cluster().members().stream())
-                        .anyMatch(member -> member.id() == data.memberId()))
-                .isPresent();
     }
 
     @Override

@@ -43,6 +43,11 @@ public final class ProcessRuntime extends InstalledRuntime {
     }
 
     @Override
+    public boolean isLocal() {
+        return true;
+    }
+
+    @Override
     public Optional<Host> ownHost(ClusterSpec cluster, NodeSpec member, Path directory, Sleeper pause) {
         return Optional.of(new MemberProcesses(directory, pause).of(cluster, member));
     }

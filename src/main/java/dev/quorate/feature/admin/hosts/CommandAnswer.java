@@ -1,5 +1,6 @@
 package dev.quorate.feature.admin.hosts;
 
+import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ssh.SshSettings;
 import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.failure.Failure;
@@ -27,14 +28,21 @@ record CommandAnswer<T>(String host, Optional<T> value, Optional<Failure> failur
     static <T> List<CommandAnswer<T>> ofAll(List<SshSettings> hosts, int width, Work<T> work)
             throws InterruptedException {
 
-        return new ParallelWork(width).all(hosts, host -> of(host, work));
+        return new ParallelWork(width).all(hosts, host -> of(host.name(), host, work::on));
     }
 
-    private static <T> CommandAnswer<T> of(SshSettings host, Work<T> work) throws InterruptedException {
+    /** Like {@link #ofAll}, for hosts that need not be reached by SSH. */
+    static <T> List<CommandAnswer<T>> ofHosts(List<Host> hosts, int width, ParallelWork.Work<Host, T> work)
+            throws InterruptedException {
+        return new ParallelWork(width).all(hosts, host -> of(host.name(), host, work));
+    }
+
+    private static <H, T> CommandAnswer<T> of(String name, H host, ParallelWork.Work<H, T> work)
+            throws InterruptedException {
         try {
-            return new CommandAnswer<>(host.name(), Optional.of(work.on(host)), Optional.empty());
+            return new CommandAnswer<>(name, Optional.of(work.on(host)), Optional.empty());
         } catch (OperatorException e) {
-            return new CommandAnswer<>(host.name(), Optional.empty(), Optional.of(e.failure()));
+            return new CommandAnswer<>(name, Optional.empty(), Optional.of(e.failure()));
         }
     }
 

@@ -1,9 +1,13 @@
 package dev.quorate.feature.admin.hosts;
 
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.local.LocalHost;
+import dev.quorate.adapter.remote.local.Supervisor;
 import dev.quorate.adapter.remote.ssh.SshSettings;
 import dev.quorate.adapter.remote.ssh.Sudo;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.time.Sleeper;
 import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.node.HostSettings;
@@ -58,9 +62,35 @@ final class HostChoice {
         clusterFile(values)
                 .map(ClusterFile::load)
                 .ifPresent(cluster -> cluster.members()
-                        .forEach(member ->
-                                MemberRuntime.of(cluster).log(member).ifPresent(log -> logs.put(member.name(), log))));
+                        .forEach(member -> MemberRuntime.of(cluster)
+                                .log(cluster, member)
+                                .ifPresent(log -> logs.put(member.name(), log))));
         return logs;
+    }
+
+    boolean hasSshHosts(Values values) {
+        return clusterFile(values)
+                .map(ClusterFile::load)
+                .map(cluster -> MemberRuntime.of(cluster).hasSshHosts())
+                .orElse(true);
+    }
+
+    /** This machine under the name of each selected member, for members whose logs are read without a host. */
+    List<Host> readFromHere(Values values) {
+        ClusterSpec cluster = ClusterFile.load(clusterFile(values).orElseThrow());
+        List<String> members = cluster.members().stream().map(NodeSpec::name).toList();
+        List<String> named = HostFlags.named(values);
+        named.stream().filter(name -> !members.contains(name)).findFirst().ifPresent(name -> {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "%s is not a member of %s".formatted(name, cluster.name()),
+                    "specify one of " + String.join(", ", members));
+        });
+        return (named.isEmpty() ? members : named)
+                .stream()
+                        .distinct()
+                        .<Host>map(name -> new LocalHost(name, new Supervisor(Map.of(), Sleeper.real())))
+                        .toList();
     }
 
     private Optional<Path> clusterFile(Values values) {
@@ -78,7 +108,16 @@ final class HostChoice {
     }
 
     private SshSettings settings(ClusterSpec spec, NodeSpec member) {
-        if (!MemberRuntime.of(spec).hasSshHosts()) {
+        MemberRuntime runtime = MemberRuntime.of(spec);
+        if (!runtime.hasSshHosts() && !runtime.isLocal()) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "%s of %s is a %s, not a host"
+                            .formatted(
+                                    member.name(), spec.name(), runtime.owner().noun()),
+                    "run 'host logs' for its log, or use kubectl");
+        }
+        if (runtime.isLocal()) {
             Path directory = new ClusterDirectory(stateDirectory.cluster(spec.name()))
                     .members()
                     .resolve(member.name());

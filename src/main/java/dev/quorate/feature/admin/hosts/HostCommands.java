@@ -164,14 +164,19 @@ public final class HostCommands implements CommandGroup {
         Map<String, MemberRuntime.ServiceLog> logs = unit.equals("etcd") ? choice.ownLogs(invocation) : Map.of();
         var request =
                 new Journals.Request(unit, invocation.get(LINES), invocation.get(SINCE), invocation.get(FOLLOW), logs);
-        List<SshSettings> hosts = withSudo(invocation);
-        Journals journals = new Journals(connections.get(), invocation, hosts);
+        Journals journals = new Journals(invocation, logHosts(invocation, request));
         var width = invocation.get(HostFlags.WIDTH);
         if (request.follow()) {
             journals.follow(request, width);
         } else {
             journals.show(request, width, invocation.get(EXPLAIN) ? ExplainedLogs::of : journals::plain);
         }
+    }
+
+    private List<Host> logHosts(Invocation invocation, Journals.Request request) {
+        return request.ownLogs().isEmpty() || choice.hasSshHosts(invocation)
+                ? withSudo(invocation).stream().map(connections.get()::host).toList()
+                : choice.readFromHere(invocation);
     }
 
     private void trust(Invocation invocation) throws InterruptedException {

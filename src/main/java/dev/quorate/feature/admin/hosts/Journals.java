@@ -1,9 +1,8 @@
 package dev.quorate.feature.admin.hosts;
 
 import dev.quorate.adapter.remote.CommandResult;
+import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellCommand;
-import dev.quorate.adapter.remote.ssh.SshHosts;
-import dev.quorate.adapter.remote.ssh.SshSettings;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.node.MemberRuntime;
@@ -19,7 +18,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The journals of several hosts, merged by time. */
-record Journals(SshHosts connections, Invocation invocation, List<SshSettings> hosts) {
+record Journals(Invocation invocation, List<Host> hosts) {
 
     private static final Duration MAX_DURATION = Duration.ofDays(30);
 
@@ -72,7 +71,8 @@ record Journals(SshHosts connections, Invocation invocation, List<SshSettings> h
 
     /** @param result turns the entries into the view to print */
     void show(Request request, int width, Function<List<LogEntry>, View> result) throws InterruptedException {
-        List<CommandAnswer<List<LogEntry>>> answers = CommandAnswer.ofAll(hosts, width, host -> entries(host, request));
+        List<CommandAnswer<List<LogEntry>>> answers =
+                CommandAnswer.ofHosts(hosts, width, host -> entries(host, request));
         List<LogEntry> all = CommandAnswer.values(answers).stream()
                 .flatMap(List::stream)
                 .sorted(Comparator.comparing(LogEntry::time))
@@ -81,15 +81,15 @@ record Journals(SshHosts connections, Invocation invocation, List<SshSettings> h
         CommandAnswer.requireAll(answers, invocation::note);
     }
 
-    private List<LogEntry> entries(SshSettings host, Request request) throws InterruptedException {
+    private List<LogEntry> entries(Host host, Request request) throws InterruptedException {
         if (request.ownLogs().containsKey(host.name())) {
-            return new PodLog(connections.host(host), request).entries();
+            return new PodLog(host, request).entries();
         }
-        CommandResult result = connections.host(host).run(request.command());
+        CommandResult result = host.run(request.command());
         Optional<JournalAccess> access = JournalAccess.of(result.errorText());
         access.ifPresent(found -> found.require(host.name()));
         if (access.filter(JournalAccess::isPod).isPresent()) {
-            List<LogEntry> entries = new PodLog(connections.host(host), request).entries();
+            List<LogEntry> entries = new PodLog(host, request).entries();
             if (entries.isEmpty()) {
                 invocation.note(host.name() + ": the pod's log has no matching entries; " + PodLog.DELETED);
             }
@@ -119,8 +119,8 @@ record Journals(SshHosts connections, Invocation invocation, List<SshSettings> h
         JournalMerger merging =
                 new JournalMerger(entries -> invocation.print(new LogsView(entries, nameWidth(), true)));
         int all = Math.max(width, hosts.size());
-        List<CommandAnswer<Integer>> answers = merging.during(() -> CommandAnswer.ofAll(
-                hosts, all, host -> new JournalTail(connections.host(host), request, merging, invocation::note).run()));
+        List<CommandAnswer<Integer>> answers = merging.during(() -> CommandAnswer.ofHosts(
+                hosts, all, host -> new JournalTail(host, request, merging, invocation::note).run()));
         CommandAnswer.requireAll(answers, invocation::note);
     }
 

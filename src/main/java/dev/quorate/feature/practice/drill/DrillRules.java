@@ -22,7 +22,7 @@ final class DrillRules {
 
     static boolean isSandbox(KnownCluster cluster) {
         return cluster.spec().name().equals(ClusterFiles.PRACTICE)
-                && !MemberRuntime.of(cluster.spec()).hasSshHosts();
+                && MemberRuntime.of(cluster.spec()).isLocal();
     }
 
     /** {@code --yes} is typed out of habit, and does not say which cluster was meant. */
@@ -51,6 +51,14 @@ final class DrillRules {
     }
 
     static void requireFit(KnownCluster cluster, Drill drill) {
+        MemberRuntime runtime = MemberRuntime.of(cluster.spec());
+        if (!runtime.hasSshHosts() && !runtime.isLocal()) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "drills do not support members that are %ss"
+                            .formatted(runtime.owner().noun()),
+                    "practice on a sandbox: sandbox up");
+        }
         if (MemberOwner.of(cluster.spec()).issuer() == MemberOwner.Issuer.KUBEADM && drill.needsOwnHosts()) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,

@@ -4,8 +4,6 @@ import dev.quorate.backup.destination.ContinuousBackups;
 import dev.quorate.backup.schedule.InstalledServices;
 import dev.quorate.backup.schedule.ScheduleStatus;
 import dev.quorate.backup.schedule.SeenSchedule;
-import dev.quorate.base.failure.ExitCode;
-import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.runner.OperationRunner;
 import dev.quorate.change.schedule.SnapshotSchedule;
 import dev.quorate.change.view.PlanHash;
@@ -13,7 +11,6 @@ import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.hosts.ClusterHosts;
 import dev.quorate.cluster.hosts.HostReply;
-import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.CompletionKind;
@@ -163,12 +160,7 @@ record ScheduleCommands(
 
     private KnownCluster cluster(Invocation invocation) {
         KnownCluster cluster = choice.cluster(invocation);
-        if (!MemberRuntime.of(cluster.spec()).hasSshHosts()) {
-            throw OperatorException.of(
-                    ExitCode.INVALID_INPUT,
-                    cluster.spec().name() + " runs on this machine without systemd, so a timer cannot be installed",
-                    "to save snapshots while the console is open, run: every 1h snapshot save");
-        }
+        SnapshotSchedule.requireTimers(cluster.spec());
         return cluster;
     }
 }

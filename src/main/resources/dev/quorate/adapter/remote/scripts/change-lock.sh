@@ -12,6 +12,7 @@ if [ "$action" != take ] && [ ! -e "$file" ]; then
     echo free
     exit
 fi
+[ "$action" != take ] || mkdir -p -- "${file%/*}"
 # flock makes reading and writing one step. The file may have been deleted while it waited.
 while [ "$action" != look ]; do
     exec 9>>"$file"

@@ -14,7 +14,9 @@ trap '[ $? -eq 0 ] || rm -rf -- "$3"' EXIT
 mkdir -p -- "$3"
 [ -n "$1" ] || exit 0
 mkdir -p -- "$3/data/member"
-cp -aL --reflink=auto -- "$1/snap" "$3/data/member/snap"
-cp -aL --reflink=auto -- "$2" "$3/data/member/wal"
+clone=
+! cp --help 2>&1 | grep -q -e --reflink || clone=--reflink=auto
+cp -aL $clone -- "$1/snap" "$3/data/member/snap"
+cp -aL $clone -- "$2" "$3/data/member/wal"
 # The original may be a copy that was made read-only.
 chmod -R u+rwX -- "$3/data"

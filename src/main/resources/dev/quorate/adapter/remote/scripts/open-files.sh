@@ -28,6 +28,16 @@ compare() {
     done
 }
 
+# The process of a pod cannot be seen, but its locks can: etcd locks its database with flock, and its log with fcntl.
+case $1 in -*)
+    if [ -f "$database" ] && command -v flock >/dev/null && ! flock -n -s 9 9<"$database"; then echo "same database"; fi
+    for inode in $(stat -c %i -- "$log"/*.wal 2>/dev/null); do
+        if grep -q "OFDLCK.*:$inode " /proc/locks; then echo "same log" && break; fi
+    done
+    exit 0
+    ;;
+esac
+
 # A unit or a container may run a script or an init process that starts etcd.
 processes=$1
 while [ -n "$processes" ]; do

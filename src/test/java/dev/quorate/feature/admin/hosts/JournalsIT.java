@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -113,7 +114,7 @@ class JournalsIT {
     }
 
     private Journals journals(SshSettings... from) {
-        return new Journals(connections, invocation, List.of(from));
+        return new Journals(invocation, Stream.of(from).map(connections::host).toList());
     }
 
     private static SshSettings host(String name, String user) {

@@ -27,7 +27,9 @@ record StopOldMember(StagedData data, Node installed) implements Step {
             return StepState.done("has its new data");
         }
         Optional<StepState.Blocked> elsewhere = OpenFiles.of(installed).refusal();
-        return elsewhere.isPresent() ? elsewhere.get() : member().inspect();
+        Optional<StepState.Blocked> refusal =
+                elsewhere.isPresent() ? elsewhere : data.node().runtime().refusalOfOutage(data.node());
+        return refusal.isPresent() ? refusal.get() : member().inspect();
     }
 
     @Override

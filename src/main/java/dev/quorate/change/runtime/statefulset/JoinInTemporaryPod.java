@@ -1,0 +1,111 @@
+package dev.quorate.change.runtime.statefulset;
+
+import dev.quorate.adapter.remote.PodLogLine;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.step.member.StopMember;
+import dev.quorate.cluster.node.FirstStart;
+import dev.quorate.cluster.node.LogReason;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.statefulset.MemberPod;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.nodeconfig.NodeSettings;
+import dev.quorate.model.nodeconfig.Setting;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Gives a member that was added to the cluster its first data. The template may say that the cluster is new, and an image may have a
+ * script that changes the membership, so plain etcd runs once in the place of the stopped pod.
+ */
+record JoinInTemporaryPod(Node node) implements Step {
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(30);
+    private static final Duration STOP_TIMEOUT = Duration.ofMinutes(2);
+    private static final int ALL_LINES = -1;
+
+    @Override
+    public StepLabel label() {
+        return new StepLabel("join in a temporary pod", node.name());
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        PodAccess access = PodAccess.of(node);
+        if (access.get(access.joiningName()).isEmpty() && FirstStart.hasJoined(node)) {
+            return StepState.done("the member already has the cluster's data");
+        }
+        return StepState.needed(
+                "the member has no data yet",
+                List.of("run etcd once in the pod %s, then delete that pod".formatted(access.joiningName())));
+    }
+
+    /** The etcd of an interrupted attempt is stopped, and the new one continues with its data. */
+    @Override
+    public void apply() throws InterruptedException {
+        StopMember.regardlessOfQuorum(node).apply(); // without data it has no vote
+        PodAccess access = PodAccess.of(node);
+        TemporaryPods manifests = TemporaryPods.of(access);
+        access.create(
+                access.joiningName(),
+                manifests.joining(
+                        access.joiningName(), variables(manifests.definition().settings(access.name()))));
+        boolean joined = access.await(TIMEOUT, () -> hasCaughtUp(access));
+        deletePod(access);
+        if (!joined) {
+            throw OperatorException.of(
+                    ExitCode.BAD_CONNECTION,
+                    "the member did not receive the cluster's data within %d minutes".formatted(TIMEOUT.toMinutes()),
+                    "check the logs of the other members: host logs --explain");
+        }
+    }
+
+    /** Clients that resolve the member's name must not reach a learner. */
+    private Map<String, String> variables(NodeSettings settings) {
+        NodeSettings local = settings.with(
+                Setting.LISTEN_CLIENT_URLS,
+                settings.list(Setting.LISTEN_CLIENT_URLS).getFirst().replaceFirst("//.*:", "//127.0.0.1:"));
+        return FirstStart.variables(local, String.join(",", node.settings().list(Setting.INITIAL_CLUSTER)));
+    }
+
+    private static boolean hasCaughtUp(PodAccess access) throws InterruptedException {
+        String name = access.joiningName();
+        MemberPod pod = access.get(name)
+                .filter(found -> found.startFailure().isEmpty() && (found.hasExited() || !found.hasFinished()))
+                .orElse(null);
+        if (pod == null) {
+            OperatorException failure = access.failure(name, "cannot run");
+            deletePod(access);
+            throw failure;
+        }
+        if (pod.process().isEmpty() && !pod.hasExited()) {
+            return false;
+        }
+        List<String> log = access.log(name, ALL_LINES, false).stream()
+                .map(PodLogLine::text)
+                .toList();
+        if (pod.hasExited()) {
+            deletePod(access);
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    "etcd exited in the temporary pod: " + LogReason.of(log),
+                    "correct the cause, then run the command again");
+        }
+        return log.stream().anyMatch(line -> line.contains("ready to serve client requests"));
+    }
+
+    /** Returns when its etcd has exited, so that another one may use the data. */
+    static void deletePod(PodAccess access) throws InterruptedException {
+        String name = access.joiningName();
+        if (access.get(name).isEmpty()) {
+            return;
+        }
+        access.delete(name);
+        if (!access.await(STOP_TIMEOUT, () -> access.get(name).isEmpty())) {
+            throw access.failure(name, "did not stop within %d s".formatted(STOP_TIMEOUT.toSeconds()));
+        }
+    }
+}

@@ -1,0 +1,162 @@
+package dev.quorate.change.runtime.statefulset;
+
+import dev.quorate.adapter.document.PlainValue;
+import dev.quorate.adapter.kubernetes.Kubectl;
+import dev.quorate.adapter.remote.CommandResult;
+import dev.quorate.adapter.remote.PodLogLine;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.time.Polling;
+import dev.quorate.base.time.Sleeper;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.statefulset.MemberPod;
+import dev.quorate.cluster.statefulset.StatefulSetDefinition;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.model.spec.StatefulSetSpec;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The pod of one member and the temporary pods beside it, through the API of Kubernetes.
+ *
+ * @param name of the member's pod
+ */
+record PodAccess(StatefulSetSpec spec, String name, Sleeper pause) {
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(400);
+
+    /** The host of such a member has the name of its pod. */
+    static PodAccess of(Node node) {
+        return new PodAccess(
+                node.definition().statefulSet().orElseThrow(), node.host().name(), Sleeper.real());
+    }
+
+    static PodAccess of(ClusterSpec cluster, NodeSpec member, Sleeper pause) {
+        StatefulSetSpec spec = cluster.service().statefulSet().orElseThrow();
+        return new PodAccess(spec, spec.pod(member), pause);
+    }
+
+    /** How many pods come before this one in {@code definition}. */
+    int position(StatefulSetDefinition definition) {
+        String first = definition.json().get("spec").get("ordinals").text("start");
+        return Integer.parseInt(name.substring(name.lastIndexOf('-') + 1))
+                - (first.isEmpty() ? 0 : Integer.parseInt(first));
+    }
+
+    Kubectl kubectl() {
+        return spec.kubectl();
+    }
+
+    StatefulSetDefinition definition() throws InterruptedException {
+        return StatefulSetDefinition.read(spec);
+    }
+
+    /** The pod in which the member gets its first data. The StatefulSet adopts only pods whose names end with a number. */
+    String joiningName() {
+        return name + "-quorate-join";
+    }
+
+    Optional<MemberPod> get() throws InterruptedException {
+        return get(name);
+    }
+
+    Optional<MemberPod> get(String pod) throws InterruptedException {
+        return kubectl().get("pod", pod).map(this::pod);
+    }
+
+    /** Those of {@code pods} that exist, by name. There must be at least two names, or kubectl prints no list. */
+    Map<String, MemberPod> get(List<String> pods) throws InterruptedException {
+        String[] options =
+                Stream.concat(Stream.of("--ignore-not-found"), pods.stream()).toArray(String[]::new);
+        return kubectl().list("pods", options).stream()
+                .map(this::pod)
+                .collect(Collectors.toMap(MemberPod::name, pod -> pod));
+    }
+
+    MemberPod pod(PlainValue json) {
+        return new MemberPod(json, spec.container());
+    }
+
+    void create(String pod, byte[] manifest) throws InterruptedException {
+        kubectl()
+                .require(
+                        "create the temporary pod " + pod,
+                        List.of("create", "--validate=false", "--filename=-"),
+                        manifest,
+                        Kubectl.TIMEOUT);
+    }
+
+    /** Does not wait until it is gone. */
+    void delete(String pod, String... options) throws InterruptedException {
+        Stream<String> words = Stream.of("delete", "pod", pod, "--ignore-not-found", "--wait=false");
+        kubectl()
+                .require(
+                        "delete the pod " + pod,
+                        Stream.concat(words, Stream.of(options)).toArray(String[]::new));
+    }
+
+    /** The last lines of the member's log, with those of the run before if the current one has too few. */
+    List<PodLogLine> log(int lines) throws InterruptedException {
+        Optional<MemberPod> pod =
+                get().filter(found -> !found.isStopped() && (found.process().isPresent() || found.hasExited()));
+        if (pod.isEmpty()) {
+            return List.of();
+        }
+        List<PodLogLine> current = log(name, lines, false);
+        if (current.size() >= lines
+                || pod.get().process().isEmpty()
+                || !pod.get().hasExited()) {
+            return current;
+        }
+        return Stream.concat(log(name, lines - current.size(), true).stream(), current.stream())
+                .toList();
+    }
+
+    /** @param previous whether to read the run of the container before the current one; empty if there was none */
+    List<PodLogLine> log(String pod, int lines, boolean previous) throws InterruptedException {
+        CommandResult result = kubectl()
+                .run(
+                        List.of(
+                                "logs",
+                                pod,
+                                "--container=" + spec.container(),
+                                "--timestamps",
+                                "--tail=" + lines,
+                                "--previous=" + previous),
+                        new byte[0],
+                        Kubectl.TIMEOUT);
+        if (!result.succeeded() && !previous) {
+            throw kubectl().failure("read the log of the pod " + pod, result.errorText());
+        }
+        return PodLogLine.ofTimestamped(result.text());
+    }
+
+    /** The output of {@code command} in the member's own container; empty if it cannot be run. */
+    String output(List<String> command) throws InterruptedException {
+        List<String> arguments = Stream.concat(
+                        Stream.of("exec", name, "--container=" + spec.container(), "--"), command.stream())
+                .toList();
+        return kubectl().run(arguments, new byte[0], Kubectl.TIMEOUT).text();
+    }
+
+    boolean await(Duration timeout, Polling.Condition condition) throws InterruptedException {
+        return new Polling(pause, timeout, POLL_INTERVAL).until(condition);
+    }
+
+    /** The failure of a wait for {@code pod}, with what Kubernetes says about it now. */
+    OperatorException failure(String pod, String what) throws InterruptedException {
+        return OperatorException.of(
+                ExitCode.BAD_CONNECTION,
+                "the pod %s %s: %s"
+                        .formatted(
+                                pod,
+                                what,
+                                get(pod).map(MemberPod::waitingReason).orElse("it does not exist")),
+                "check its events and its node: " + kubectl().line("describe", "pod", name));
+    }
+}

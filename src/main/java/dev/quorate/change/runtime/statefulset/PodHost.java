@@ -1,0 +1,193 @@
+package dev.quorate.change.runtime.statefulset;
+
+import dev.quorate.adapter.remote.CommandOutput;
+import dev.quorate.adapter.remote.CommandResult;
+import dev.quorate.adapter.remote.HostFacts;
+import dev.quorate.adapter.remote.HostFiles;
+import dev.quorate.adapter.remote.OnDemandHost;
+import dev.quorate.adapter.remote.Services;
+import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.adapter.remote.ssh.ProgramHost;
+import dev.quorate.base.concurrent.Daemons;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Interruption;
+import dev.quorate.base.failure.OperatorException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/** The host of a member of a StatefulSet. Its commands and files are in a {@link HelperPod}. Its {@link #services} need none. */
+final class PodHost implements OnDemandHost {
+
+    private static final Duration UPKEEP_INTERVAL = HelperPod.LEASE.dividedBy(4);
+
+    private final PodAccess access;
+    private final int members;
+    private final ProgramHost shell;
+    private final ReentrantLock starting = new ReentrantLock();
+    private final AtomicInteger users = new AtomicInteger();
+    private final AtomicBoolean usedLately = new AtomicBoolean();
+    private final AtomicReference<@Nullable Started> started = new AtomicReference<>();
+
+    /** Repeated until the host is released, because a command asks a host many times and each attempt can take a minute. */
+    private volatile @Nullable OperatorException failure;
+
+    private record Started(HelperPod pod, ExecutorService upkeep) {}
+
+    /** @param members how many the cluster file has */
+    PodHost(PodAccess access, int members) {
+        this.members = members;
+        this.access = access;
+        this.shell = new ProgramHost(access.name(), this::exec);
+    }
+
+    private ProcessBuilder exec(String line) {
+        try {
+            starting.lockInterruptibly();
+            try {
+                return helper().exec(line);
+            } finally {
+                starting.unlock();
+            }
+        } catch (InterruptedException e) {
+            throw new Interruption(e);
+        }
+    }
+
+    private HelperPod helper() throws InterruptedException {
+        Started current = started.get();
+        if (current != null) {
+            return current.pod();
+        }
+        if (failure != null) {
+            throw failure;
+        }
+        try {
+            return start(TemporaryPods.of(access), Optional.empty());
+        } catch (OperatorException e) {
+            failure = e;
+            throw e;
+        }
+    }
+
+    /** Only a running container shows which user its image has, so a second pod may be needed. */
+    private HelperPod start(TemporaryPods manifests, Optional<TemporaryPods.User> user) throws InterruptedException {
+        HelperPod pod = new HelperPod(access, manifests);
+        started.set(new Started(pod, Daemons.every(UPKEEP_INTERVAL, "helper pod", () -> maintain(pod))));
+        Optional<TemporaryPods.User> needed = Optional.empty();
+        boolean usable = false;
+        try {
+            needed = pod.start(user);
+            usable = needed.isEmpty();
+        } finally {
+            if (!usable) {
+                deletePod();
+            }
+        }
+        if (!usable && user.isPresent()) {
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    "a temporary pod beside %s is not permitted to run the programs of etcd's image".formatted(name()),
+                    "check that the security policy of the namespace allows shareProcessNamespace");
+        }
+        return usable ? pod : start(manifests, needed);
+    }
+
+    private void maintain(HelperPod pod) {
+        if (starting.isLocked()) {
+            return;
+        }
+        try {
+            if ((users.get() == 0 && !usedLately.getAndSet(false)) || !pod.keepAlive()) {
+                close();
+            }
+        } catch (OperatorException _) {
+            // Kubernetes cannot be reached, which the next command reports
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** A helper pod on another node would keep the volume from being attached to {@code node}. */
+    void followTo(String node) {
+        Started current = started.get();
+        if (current != null
+                && current.pod().node().filter(own -> !own.equals(node)).isPresent()) {
+            close();
+        }
+    }
+
+    @Override
+    public void retain() {
+        users.incrementAndGet();
+    }
+
+    @Override
+    public void release() {
+        usedLately.set(true);
+        if (users.decrementAndGet() == 0) {
+            failure = null;
+        }
+    }
+
+    @Override
+    public void close() {
+        deletePod();
+        shell.close();
+    }
+
+    /** Also after Ctrl-C. */
+    private void deletePod() {
+        Started current = started.getAndSet(null);
+        if (current == null) {
+            return;
+        }
+        current.upkeep().shutdown();
+        boolean interrupted = Thread.interrupted();
+        try {
+            current.pod().delete();
+        } catch (OperatorException _) {
+            // it exits when its lease ends, and the next helper pod deletes it
+        } catch (InterruptedException _) {
+            interrupted = true;
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    @Override
+    public String name() {
+        return access.name();
+    }
+
+    @Override
+    public CommandResult run(ShellCommand command) throws InterruptedException {
+        return shell.host().run(command);
+    }
+
+    @Override
+    public int stream(ShellCommand command, CommandOutput output) throws InterruptedException {
+        return shell.host().stream(command, output);
+    }
+
+    @Override
+    public HostFiles files() {
+        return shell.host().files();
+    }
+
+    @Override
+    public Services services() {
+        return new PodServices(access, members, this);
+    }
+
+    @Override
+    public HostFacts facts() throws InterruptedException {
+        return shell.host().facts();
+    }
+}

@@ -1,0 +1,195 @@
+package dev.quorate.change.runtime.statefulset;
+
+import dev.quorate.adapter.remote.PodLogLine;
+import dev.quorate.adapter.remote.ServiceStatus;
+import dev.quorate.adapter.remote.Services;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.cluster.statefulset.MemberPod;
+import dev.quorate.cluster.statefulset.StatefulSetDefinition;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Stops and starts the pod of one member. The pod in which the member joins uses the same data, so it counts as a part of the service. */
+record PodServices(PodAccess access, int members, PodHost host) implements Services {
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
+
+    /** In seconds. A leader needs up to 7 to find a successor, and a start-up script that hangs ignores the signal. */
+    private static final int GRACE_PERIOD = 10;
+
+    @Override
+    public ServiceStatus status(String service) throws InterruptedException {
+        Map<String, MemberPod> pods = access.get(List.of(access.name(), access.joiningName()));
+        MemberPod pod = pods.get(access.name());
+        boolean joining = pods.containsKey(access.joiningName());
+        if (pod == null || pod.isStopped()) {
+            boolean created = pod == null && access.definition().pods().contains(access.name());
+            return new ServiceStatus(ServiceStatus.State.STOPPED, Optional.empty(), joining || created);
+        }
+        return pod.process()
+                .map(ServiceStatus::running)
+                .orElseGet(() -> new ServiceStatus(ServiceStatus.State.DEAD, Optional.empty(), true));
+    }
+
+    @Override
+    public void stop(String service) throws InterruptedException {
+        stop(GRACE_PERIOD);
+    }
+
+    /** The member stays stopped. Kubernetes gives every container at least a second. */
+    @Override
+    public void kill(String service) throws InterruptedException {
+        stop(1);
+    }
+
+    private void stop(int gracePeriod) throws InterruptedException {
+        JoinInTemporaryPod.deletePod(access);
+        if (status("").inactive()) {
+            return;
+        }
+        RemovalHook hook = prepareDeletion();
+        if (!access.await(TIMEOUT, () -> holdAndDelete(gracePeriod))) {
+            throw access.failure(access.name(), "did not stop within %d s".formatted(TIMEOUT.toSeconds()));
+        }
+        hook.enable();
+    }
+
+    /** A pod that is already being deleted takes no finalizer, so its successor is awaited. */
+    private boolean holdAndDelete(int gracePeriod) throws InterruptedException {
+        Optional<MemberPod> found = access.get();
+        if (found.isPresent() && !found.get().isDeleted()) {
+            patch(found.get(), "finalizers");
+            access.delete(access.name(), "--grace-period=" + gracePeriod);
+        }
+        return found.filter(MemberPod::isStopped).isPresent();
+    }
+
+    /** The UID makes the patch fail on a successor of {@code pod}. */
+    private void patch(MemberPod pod, String directive) throws InterruptedException {
+        String patch =
+                "{\"metadata\":{\"uid\":\"%s\",\"%s\":[\"%s\"]}}".formatted(pod.uid(), directive, MemberPod.HOLD);
+        access.kubectl()
+                .require(
+                        "change the finalizers of the pod " + pod.name(),
+                        "patch",
+                        "pod",
+                        pod.name(),
+                        "--patch=" + patch);
+    }
+
+    private void release(MemberPod pod) throws InterruptedException {
+        if (pod.isHeld()) {
+            patch(pod, "$deleteFromPrimitiveList/finalizers");
+        }
+    }
+
+    private RemovalHook prepareDeletion() throws InterruptedException {
+        StatefulSetDefinition definition = access.definition();
+        new PodConditions(access, definition, members).requireDeletable();
+        RemovalHook hook = new RemovalHook(definition, host);
+        hook.disable();
+        return hook;
+    }
+
+    @Override
+    public void start(String service) throws InterruptedException {
+        JoinInTemporaryPod.deletePod(access);
+        Optional<MemberPod> found = access.get();
+        if (found.isEmpty()) {
+            scaleUp();
+            awaitSuccessor("");
+        } else if (found.get().isDeleted()) {
+            new PodConditions(access, access.definition(), members).requireWanted();
+            awaitStopped();
+            release(found.get());
+            awaitSuccessor(found.get().uid());
+        } else if (found.get().process().isPresent()) {
+            release(found.get());
+        } else {
+            restart(service); // the kubelet delays the next attempt by up to five minutes
+        }
+    }
+
+    /** Without the finalizer the pod's name would be free while its etcd may still run. */
+    private void awaitStopped() throws InterruptedException {
+        if (!access.await(
+                TIMEOUT,
+                () -> access.get()
+                        .filter(pod -> pod.isHeld() && pod.isDeleted() && !pod.isStopped())
+                        .isEmpty())) {
+            throw access.failure(access.name(), "did not stop within %d s".formatted(TIMEOUT.toSeconds()));
+        }
+    }
+
+    /** Adds only this pod: the members before it are started by their own steps, which may run at the same time. */
+    private void scaleUp() throws InterruptedException {
+        int position = access.position(access.definition());
+        if (!access.await(Duration.ofSeconds(30), () -> access.definition().replicas() >= position)) {
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    "%s cannot be started before the pods with lower numbers".formatted(access.name()),
+                    "run 'recover' to see how to start the other members");
+        }
+        if (access.definition().replicas() == position) {
+            access.kubectl()
+                    .require(
+                            "scale the StatefulSet",
+                            "scale",
+                            "statefulset",
+                            access.spec().name(),
+                            "--current-replicas=" + position,
+                            "--replicas=" + (position + 1));
+        }
+    }
+
+    /** It does not hold the pod, so that the member comes back even if the console is killed. */
+    @Override
+    public void restart(String service) throws InterruptedException {
+        Optional<MemberPod> found = access.get();
+        if (found.isEmpty() || found.get().isDeleted()) {
+            start(service);
+            return;
+        }
+        RemovalHook hook = prepareDeletion();
+        release(found.get());
+        access.delete(access.name());
+        awaitSuccessor(found.get().uid());
+        hook.enable();
+    }
+
+    private void awaitSuccessor(String formerUid) throws InterruptedException {
+        boolean started = access.await(TIMEOUT, () -> {
+            Optional<MemberPod> pod = access.get().filter(found -> !found.uid().equals(formerUid));
+            pod.flatMap(MemberPod::node).ifPresent(host::followTo);
+            return pod.filter(found -> found.process().isPresent() || found.hasExited())
+                    .isPresent();
+        });
+        if (!started) {
+            throw access.failure(access.name(), "did not start within %d s".formatted(TIMEOUT.toSeconds()));
+        }
+    }
+
+    @Override
+    public void pause(String service) {
+        throw OperatorException.of(ExitCode.INVALID_INPUT, "Kubernetes cannot pause the pod " + access.name());
+    }
+
+    /** A pod is never paused. */
+    @Override
+    public void resume(String service) {}
+
+    /** Always empty: the StatefulSet decides when a changed template takes effect. */
+    @Override
+    public List<Path> changedSinceStart(String service, Path program, List<Path> files) {
+        return List.of();
+    }
+
+    @Override
+    public List<String> logTail(String service, int lines) throws InterruptedException {
+        return access.log(lines).stream().map(PodLogLine::text).toList();
+    }
+}

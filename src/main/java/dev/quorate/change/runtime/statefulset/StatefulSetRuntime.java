@@ -1,0 +1,237 @@
+package dev.quorate.change.runtime.statefulset;
+
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.Services;
+import dev.quorate.base.time.Sleeper;
+import dev.quorate.cluster.binary.EtcdProgram;
+import dev.quorate.cluster.container.BitnamiImage;
+import dev.quorate.cluster.node.EditScope;
+import dev.quorate.cluster.node.ImageScript;
+import dev.quorate.cluster.node.MemberDefinition;
+import dev.quorate.cluster.node.MemberOwner;
+import dev.quorate.cluster.node.MemberPrograms;
+import dev.quorate.cluster.node.MemberRuntime;
+import dev.quorate.cluster.node.MemberStorage;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.node.OwnerTask;
+import dev.quorate.cluster.statefulset.StatefulSetDefinition;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.nodeconfig.Setting;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.model.spec.ServiceSpec;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Members as the pods of a StatefulSet. */
+public final class StatefulSetRuntime implements MemberRuntime {
+
+    private static final MemberOwner OWNER = new MemberOwner(
+            "StatefulSet pod",
+            "NAMESPACE",
+            MemberOwner.Issuer.OWNER,
+            Map.of(
+                    OwnerTask.CREATE, cannot("create them", "install the chart or apply the StatefulSet yourself"),
+                    OwnerTask.ADD,
+                            cannot(
+                                    "add a member",
+                                    "run 'member add NAME --peer-urls URL', then raise the replicas and the initial cluster in the chart's values or the manifest, with the initial cluster state 'existing'"),
+                    OwnerTask.REMOVE,
+                            cannot(
+                                    "remove a member",
+                                    "run 'member remove NAME' for the pod with the highest number, then lower the replicas in the chart's values or the manifest"),
+                    OwnerTask.MOVE,
+                            cannot("move a member", "cordon its node, delete its claim and its pod, and run 'recover'"),
+                    OwnerTask.REPLACE_CA,
+                            cannot(
+                                    "replace their certificates",
+                                    "update the Secrets that the pods mount, and run 'cluster restart'"),
+                    OwnerTask.CHANGE_VERSION,
+                            cannot(
+                                    "change their version",
+                                    "run 'snapshot save', then change the image in the chart's values or the manifest, by at most one minor version"),
+                    OwnerTask.CONFIGURE,
+                            cannot("change their template", "make the change in the chart's values or the manifest")));
+
+    private static MemberOwner.Reservation cannot(String task, String procedure) {
+        return new MemberOwner.Reservation("so Quorate cannot " + task, procedure, true);
+    }
+
+    @Override
+    public ServiceSpec.Manager manager() {
+        return ServiceSpec.Manager.STATEFULSET;
+    }
+
+    @Override
+    public MemberOwner owner() {
+        return OWNER;
+    }
+
+    @Override
+    public boolean hasSshHosts() {
+        return false;
+    }
+
+    @Override
+    public Optional<Host> ownHost(ClusterSpec cluster, NodeSpec member, Path directory, Sleeper pause) {
+        return Optional.of(new PodHost(
+                PodAccess.of(cluster, member, pause), cluster.members().size()));
+    }
+
+    @Override
+    public Optional<String> location(ClusterSpec cluster) {
+        return cluster.service().statefulSet().map(set -> "%s is the %s.".formatted(cluster.name(), set.described()));
+    }
+
+    @Override
+    public Duration connectTimeout() {
+        return HelperPod.START_TIMEOUT.plusSeconds(30);
+    }
+
+    @Override
+    public Path recordRoot(Host host) {
+        return TemporaryPods.VOLUME.resolve(MemberStorage.RECORDS);
+    }
+
+    @Override
+    public boolean isIsolated() {
+        return true;
+    }
+
+    @Override
+    public Services services(Host host) {
+        return host.services();
+    }
+
+    @Override
+    public String starter(Node node) {
+        return "Kubernetes";
+    }
+
+    @Override
+    public Optional<ServiceLog> log(ClusterSpec cluster, NodeSpec member) {
+        return Optional.of(
+                (_, lines) -> PodAccess.of(cluster, member, Sleeper.real()).log(lines));
+    }
+
+    @Override
+    public boolean stopsBeforeRemoval(Node node) {
+        return true;
+    }
+
+    @Override
+    public Optional<StepState.Blocked> refusalOfOutage(Node node) throws InterruptedException {
+        PodAccess access = PodAccess.of(node);
+        return new PodConditions(
+                        access,
+                        access.definition(),
+                        node.settings().list(Setting.INITIAL_CLUSTER).size())
+                .refusalOfOutage();
+    }
+
+    @Override
+    public Optional<ImageScript> imageScript(Node node) throws InterruptedException {
+        if (!parksBesideData(node)) {
+            return Optional.empty();
+        }
+        PodAccess access = PodAccess.of(node);
+        StatefulSetDefinition definition = access.definition();
+        return definition
+                .bitnami()
+                .filter(BitnamiImage::runsSetup)
+                .map(_ -> new ImageScript(
+                        node, RemovalHook.kind(definition) == RemovalHook.Kind.BITNAMI, access::output));
+    }
+
+    /** No helper pod is created if that directory is a mount point. */
+    @Override
+    public boolean parksBesideData(Node node) {
+        return node.dataDirectory().equals(BitnamiImage.DATA);
+    }
+
+    @Override
+    public MemberPrograms programs(Node node) {
+        return new HelperPrograms(node);
+    }
+
+    @Override
+    public ScriptSupport scriptSupport(NodeLayout layout, Path directory) {
+        throw new IllegalStateException("no script is installed beside a pod");
+    }
+
+    @Override
+    public String definitionName() {
+        return "the template of its StatefulSet";
+    }
+
+    @Override
+    public MemberDefinition definition(NodeLayout layout) throws InterruptedException {
+        return MemberDefinition.of(new CheckStatefulSet(layout, true).inspect());
+    }
+
+    @Override
+    public Optional<Step> checkDefinition(NodeLayout layout, boolean controls, boolean reverts) {
+        return Optional.of(new CheckStatefulSet(layout, controls));
+    }
+
+    @Override
+    public SettingRisks risks(NodeLayout layout) throws InterruptedException {
+        PodAccess access = PodAccess.of(layout.node());
+        boolean forced = access.definition()
+                .settings(access.name())
+                .get(Setting.FORCE_NEW_CLUSTER)
+                .filter(Boolean::parseBoolean)
+                .isPresent();
+        return new SettingRisks(
+                forced ? List.of("the StatefulSet " + access.spec().name()) : List.of(), List.of());
+    }
+
+    @Override
+    public Step writeConfiguration(NodeLayout layout, String mark, EditScope scope) {
+        return new CheckStatefulSet(layout, false);
+    }
+
+    @Override
+    public Step writeService(NodeLayout layout, EditScope scope) {
+        return new CheckStatefulSet(layout, false);
+    }
+
+    @Override
+    public Optional<Step> joinOnce(Node node) {
+        return Optional.of(new JoinInTemporaryPod(node));
+    }
+
+    private record HelperPrograms(Node node) implements MemberPrograms {
+
+        @Override
+        public Optional<EtcdVersion> version() throws InterruptedException {
+            return EtcdProgram.versionAt(node.host(), directory().resolve("etcd"));
+        }
+
+        @Override
+        public StepState judge(EtcdVersion version) {
+            return MemberPrograms.judgeImage(node, version);
+        }
+
+        @Override
+        public boolean mayDiffer() {
+            return true;
+        }
+
+        @Override
+        public Path directory() {
+            return HelperPod.PROGRAMS;
+        }
+
+        @Override
+        public Path provide(String program, Path free) {
+            return directory();
+        }
+    }
+}
