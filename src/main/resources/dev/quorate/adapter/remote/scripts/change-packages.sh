@@ -20,10 +20,15 @@ if ! command -v apt-get >/dev/null; then
 fi
 
 # A source that fails may not be the one that has etcd.
-[ "$action" != download ] || apt-get -q update >/dev/null 2>&1 || true
+updated=
+[ "$action" != download ] || updated=$(apt-get -q update 2>&1) || updated="Failed to fetch"
 for package; do
     offered=$(apt-cache madison "$package" | awk '$NF == "Packages" { print $3 }' | uniq)
     chosen=$(printf '%s\n' "$offered" | grep -E -m 1 "^([0-9]+:)?$version([-+]|\$)") || {
+        case $updated in *"Failed to fetch"*)
+            echo "apt-get update failed, and the old package lists do not have $package $version" >&2
+            exit 1
+        esac
         echo "the package repositories do not have $package $version; available versions: $(printf '%s\n' "${offered:-none}" | paste -s -d ' ')" >&2
         exit 1
     }

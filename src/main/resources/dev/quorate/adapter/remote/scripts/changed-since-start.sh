@@ -1,6 +1,6 @@
 #!/bin/sh
 # A time of change that is yet to come tells of a clock that was wrong, and would ask for restarts until then.
-shown=$(LC_ALL=C TZ=UTC systemctl show -p MainPID,ExecMainStartTimestamp,DropInPaths -- "$1")
+shown=$(LC_ALL=C TZ=UTC systemctl show -p MainPID,ExecMainStartTimestamp,DropInPaths -- "$1") || exit
 value() { printf '%s\n' "$shown" | sed -n "s/^$1=//p"; }
 pid=$(value MainPID)
 [ "${pid:-0}" != 0 ] || exit 0

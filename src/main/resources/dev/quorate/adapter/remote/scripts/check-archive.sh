@@ -4,4 +4,5 @@ cd "$(dirname "$1")" || exit
 [ -r "$1" ] || { echo missing; exit; }
 [ -r SHA256SUMS ] || { echo none; exit; }
 line=$(grep "[ *]$(basename "$1")\$" SHA256SUMS) || { echo unlisted; exit; }
-echo "$line" | sha256sum -c --status && echo right || echo wrong
+sum=$(sha256sum <"$(basename "$1")") || exit
+case $(echo "$line" | tr A-F a-f) in "${sum%% *} "*) echo right ;; *) echo wrong ;; esac

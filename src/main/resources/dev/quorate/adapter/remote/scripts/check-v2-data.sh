@@ -10,7 +10,7 @@ trap 'rm -rf "$copy"' EXIT
 # dash does not run the line above when a signal ends it
 trap 'exit 1' HUP INT TERM
 mkdir -p "$copy/member/snap"
-find "$2/member/snap" -name '*.snap' -exec cp -p {} "$copy/member/snap" ';'
+find "$2/member/snap" -name '*.snap' -exec cp -p -t "$copy/member/snap" {} + || exit
 cp -a "$3" "$copy/member/wal" || exit
 said=$("$1" check v2store --data-dir "$copy" 2>&1) && echo none && exit
 case $said in

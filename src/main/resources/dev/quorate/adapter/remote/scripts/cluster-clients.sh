@@ -1,7 +1,10 @@
 #!/bin/sh
 # Prints the names of programs on this host that use etcd, one per line: those connected to its port $1, and the usual ones.
+# It fails after printing the usual ones if the connections cannot be listed.
+connections=$(ss -Htnp state established "( dport = :$1 )")
+status=$?
 {
-    ss -Htnp state established "( dport = :$1 )" 2>/dev/null | sed -n 's/.*(("\([^"]*\)",pid=\([0-9]*\).*/\2 \1/p' |
+    printf '%s\n' "$connections" | sed -n 's/.*(("\([^"]*\)",pid=\([0-9]*\).*/\2 \1/p' |
         while read -r pid name; do
             # The backup agent notices a recovery by itself.
             grep -qs quorate-follow- "/proc/$pid/cgroup" || echo "$name"
@@ -11,3 +14,4 @@
     done
     [ ! -f /etc/kubernetes/manifests/kube-apiserver.yaml ] || echo kube-apiserver
 } | grep -vx -e etcd -e etcdctl | tr -cd 'A-Za-z0-9_.:\n-' | sort -u
+exit $status

@@ -3,15 +3,17 @@
 # is empty, the drop-ins and environment files of the unit $1.
 unit=$1
 shift
+[ -z "$unit" ] || shown=$(systemctl show -p DropInPaths,EnvironmentFiles --value -- "$unit") || exit
 {
     printf '%s\n' "$@"
     if [ -n "$unit" ]; then
         printf '%s\n' "/etc/systemd/system/$unit.d"/*.conf
-        systemctl show -p DropInPaths,EnvironmentFiles --value -- "$unit" | tr ' ' '\n'
+        printf '%s\n' "$shown" | tr ' ' '\n'
     fi
 } | sort -u | while read -r file; do
     [ -f "$file" ] || continue
-    if sed 's/#.*//; /^ *;/d' "$file" | tr -d "\"'" |
+    settings=$(sed 's/#.*//; /^ *;/d' "$file") || exit
+    if printf '%s\n' "$settings" | tr -d "\"'" |
         grep -qiE -e '-force-new-cluster([[:space:]\\]|$)|force[-_]new[-_]cluster *[=:] *(true|t|1|yes|on)\b'; then
         printf '%s\n' "$file"
     fi

@@ -12,6 +12,9 @@ stalled() {
     }'
 }
 
+# getent has the status 2 for a key that it does not find, and timeout has 124.
+entry() { timeout 5 getent "$@" || case $?,$1 in 2,* | 124,ahosts) ;; *) exit 1 ;; esac; }
+
 echo "uid . $(id -u)"
 if [ -d /run/systemd/system ]; then
     echo 'init . systemd'
@@ -24,15 +27,16 @@ for query; do
     room=*)
         present=$what
         while [ ! -d "$present" ]; do present=$(dirname "$present"); done
-        echo "space $what $(df -Pm "$present" | awk 'NR == 2 { print $4 }')"
+        free=$(df -Pm "$present") || exit
+        echo "space $what $(echo "$free" | awk 'NR == 2 { print $4 }')"
         echo "mount $what $(findmnt -no OPTIONS -T "$present")" ;;
-    user=*) echo "user $what $(getent passwd "$what" | cut -d: -f1)" ;;
-    account=*) echo "account $what $(getent passwd "$what" | cut -d: -f6,7)" ;;
+    user=*) found=$(entry passwd "$what") || exit; echo "user $what ${found%%:*}" ;;
+    account=*) found=$(entry passwd "$what") || exit; echo "account $what $(echo "$found" | cut -d: -f6,7)" ;;
     name=*) {
-        found=$(timeout 5 getent ahosts "$what" | awk '{ print $1 }' | sort -u)
-        # shellcheck disable=SC2086 # words for one line
-        echo "name $what" $found
-    } & ;;
+        found=$(entry ahosts "$what") || exit
+        # shellcheck disable=SC2046 # words for one line
+        echo "name $what" $(echo "$found" | awk '{ print $1 }' | sort -u)
+    } & lookups="${lookups:-} $!" ;;
     reach=*) {
         said=$(timeout 3 bash -c ": <>/dev/tcp/$what" 2>&1) && said=open
         [ $? -ne 124 ] || said=silence
@@ -42,4 +46,5 @@ for query; do
     } & ;;
     esac
 done
+for lookup in ${lookups:-}; do wait "$lookup" || exit; done
 wait

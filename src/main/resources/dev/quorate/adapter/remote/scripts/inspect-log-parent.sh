@@ -14,5 +14,6 @@ else
         id -u -- "$user" >/dev/null 2>&1 || user=65534:65534
         set -- chroot --userspec="$user" / "$@"
     fi
-    if "$@"; then echo writable; else echo closed; fi
+    "$@"
+case $? in 0) echo writable ;; 1) echo closed ;; *) exit 1 ;; esac
 fi

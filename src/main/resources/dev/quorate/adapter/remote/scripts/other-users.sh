@@ -37,17 +37,19 @@ report() {
 
 # Only units that mention etcd or one of the file names are examined, and none of Quorate's own.
 names=$(for path; do echo "${path##*/}"; done; echo etcd)
+loaded=$(systemctl list-units --all --plain --no-legend --type=service '*etcd*') || exit
 units=$({
     grep -l -s -i -F -e "$names" /etc/systemd/system/*.service /etc/systemd/system/*.service.d/*.conf /usr/lib/systemd/system/*.service /lib/systemd/system/*.service |
         sed 's|\.d/[^/]*$||; s|.*/||'
-    systemctl list-units --all --plain --no-legend --type=service '*etcd*' | cut -d ' ' -f 1
+    printf '%s\n' "$loaded" | cut -d ' ' -f 1
 } | grep -v -e '@\.service$' -e '^quorate-' | sort -u)
 for unit in $units; do
     shown=$(systemctl show -p Id,Type,UnitFileState,ActiveState -- "$unit") || exit
     case $shown in *"Id=$own"* | *UnitFileState=masked*) continue ;; esac
     # A unit that is disabled and stopped is usually left from a package.
     case $shown in *ActiveState=inactive*) case $shown in *UnitFileState=disabled*) continue ;; esac ;; esac
-    used=$(systemctl show -p ExecStart,Environment,EnvironmentFiles,FragmentPath --value -- "$unit" | words | expanded | expanded)
+    named=$(systemctl show -p ExecStart,Environment,EnvironmentFiles,FragmentPath --value -- "$unit") || exit
+    used=$(printf '%s\n' "$named" | words | expanded | expanded)
     case $shown in *Type=oneshot*) type=job ;; *) type=daemon ;; esac
     report "$unit" "$used" "$type" "$@"
 done

@@ -3,9 +3,11 @@
 export LC_ALL=C
 folder=$(dirname "$2")
 while [ ! -d "$folder" ]; do folder=$(dirname "$folder"); done
-[ "$(stat -L -c %d "$1")" != "$(stat -L -c %d "$folder")" ] || exit 0
+from=$(stat -L -c %d "$1") && to=$(stat -L -c %d "$folder") || exit
+[ "$from" != "$to" ] || exit 0
 size=$(du -sm "$1" | cut -f1)
 free=$(df -Pm "$folder" | awk 'NR == 2 { print $4 }')
+[ -n "$size" ] && [ -n "$free" ] || exit 1
 # The copy of an interrupted attempt is deleted first.
 copied=$(du -sm "$2.copy" 2>/dev/null | cut -f1)
 free=$((free + ${copied:-0}))

@@ -6,7 +6,9 @@ import dev.quorate.cluster.node.Node;
 import dev.quorate.kernel.plan.CheckStep;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * Finds programs on a host that use the cluster, such as a Kubernetes API server. They remember revisions and watches of the
@@ -31,7 +33,11 @@ record FindClients(Node node, int port, boolean restartsApiServer) implements Ch
                 .lines()
                 .filter(name -> !(restartsApiServer && name.equals("kube-apiserver")))
                 .map(name -> name + " on this host uses the cluster; restart it afterwards")
-                .toList();
+                .collect(Collectors.toCollection(ArrayList::new));
+        if (!found.succeeded()) {
+            warnings.add(
+                    "the connections of this host could not be listed with ss; restart other programs that use the cluster afterwards");
+        }
         return StepState.done("", warnings);
     }
 }
