@@ -4,6 +4,7 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * How a command ended.
@@ -17,6 +18,16 @@ public record CommandResult(String host, ShellCommand command, int status, byte[
 
     public boolean succeeded() {
         return status == 0;
+    }
+
+    /**
+     * The answer of a command that asks a question: yes if it succeeded.
+     *
+     * @param no the exit statuses with which it says no
+     * @throws OperatorException for any other status, because a command that failed has not answered
+     */
+    public boolean isYes(int... no) {
+        return IntStream.of(no).noneMatch(each -> each == status) && orThrow().succeeded();
     }
 
     /** Standard output as text. */

@@ -1,5 +1,6 @@
 package dev.quorate.change.stages;
 
+import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.cluster.node.NodeLayout;
@@ -10,6 +11,7 @@ import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.spec.TlsMode;
 import java.nio.file.Path;
+import java.util.List;
 
 /**
  * Checks that a host trusts the CA of the peer certificates. With {@code server-only} peers etcd gets no CA file, because it would
@@ -19,7 +21,7 @@ public record CheckPeerTrust(NodeLayout member) implements CheckStep {
     private static final ShellScript VERIFY =
             new ShellScript("verify the peer certificate", "openssl verify -untrusted \"$1\" \"$1\"");
 
-    /** The exit status of OpenSSL for a certificate that it rejects. A host without OpenSSL is not checked. */
+    /** The exit status of OpenSSL for a certificate that it rejects. */
     private static final int REJECTED = 2;
 
     /** Only for members that begin to use this mode: those that have worked with it may get their CAs in another way. */
@@ -41,7 +43,13 @@ public record CheckPeerTrust(NodeLayout member) implements CheckStep {
         if (member.host().files().stat(certificate).isEmpty()) {
             return StepState.unknownUntil("distribute certificates");
         }
-        return member.host().run(VERIFY.reads(certificate)).status() == REJECTED
+        CommandResult verified = member.host().run(VERIFY.reads(certificate));
+        if (!verified.succeeded() && verified.status() != REJECTED) {
+            return StepState.done(
+                    "",
+                    List.of("could not check with openssl whether the system CAs of this host accept " + certificate));
+        }
+        return verified.status() == REJECTED
                 ? StepState.blocked(
                         "with server-only peer TLS, members trust only the system CAs of their host, and these CAs"
                                 + " do not accept " + certificate,

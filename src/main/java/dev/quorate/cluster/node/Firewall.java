@@ -13,6 +13,8 @@ import java.util.stream.Stream;
 /** The firewall of a host, configured with its own program. */
 public record Firewall(Host host, Kind kind) {
 
+    private static final int FIREWALLD_NOT_RUNNING = 252;
+
     /**
      * The rules kept in one place, each as the program lists it. firewalld has two such places: the active rules and those on
      * disk.
@@ -106,10 +108,11 @@ public record Firewall(Host host, Kind kind) {
         return switch (kind) {
             case UFW ->
                 host.run(ShellCommand.reads("env", "LC_ALL=C", "ufw", "status"))
+                        .orThrow()
                         .text()
                         .contains("Status: active");
             case FIREWALLD ->
-                host.run(ShellCommand.reads("firewall-cmd", "--state")).succeeded();
+                host.run(ShellCommand.reads("firewall-cmd", "--state")).isYes(FIREWALLD_NOT_RUNNING);
             case NONE -> true;
         };
     }

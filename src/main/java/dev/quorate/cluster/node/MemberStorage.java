@@ -4,6 +4,7 @@ import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.FileFacts;
 import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.HostQueries;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.kernel.plan.Change;
@@ -54,10 +55,7 @@ public record MemberStorage(Node node, Path path, Kind kind, String mark) {
                 directories.add(new MemberStorage(node, real, Kind.LINKED, mark));
                 continue;
             }
-            boolean mounted = node.runtime().isIsolated()
-                    || node.host()
-                            .run(ShellCommand.reads("mountpoint", "-q", real))
-                            .succeeded();
+            boolean mounted = node.runtime().isIsolated() || new HostQueries(node.host()).isMountPoint(real);
             Kind unmounted = real.equals(path) && needed(node).isEmpty() ? Kind.PLAIN : Kind.LINKED;
             directories.add(new MemberStorage(node, real, mounted ? Kind.MOUNTED : unmounted, mark));
         }

@@ -1,6 +1,6 @@
 package dev.quorate.change.runtime.systemd;
 
-import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.adapter.remote.HostQueries;
 import dev.quorate.adoption.AdoptedUnit;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.node.EditScope;
@@ -94,9 +94,6 @@ public final class EditUnit extends InformedStep<MemberSources> {
     }
 
     private boolean isSame(Path one, Path other) throws InterruptedException {
-        return one.equals(other)
-                || layout.host()
-                        .run(ShellCommand.reads("test", one, "-ef", other))
-                        .succeeded();
+        return one.equals(other) || new HostQueries(layout.host()).isSameFile(one, other);
     }
 }

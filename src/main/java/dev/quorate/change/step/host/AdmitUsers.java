@@ -2,6 +2,7 @@ package dev.quorate.change.step.host;
 
 import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.HostQueries;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
@@ -61,7 +62,7 @@ public record AdmitUsers(Host host, String group, List<String> users) implements
     }
 
     private boolean hasGroup() throws InterruptedException {
-        return host.run(ShellCommand.reads("getent", "group", group)).succeeded();
+        return new HostQueries(host).entry("group", group).isPresent();
     }
 
     private ShellCommand addGroup() {

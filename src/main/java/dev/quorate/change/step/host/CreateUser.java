@@ -20,7 +20,7 @@ public final class CreateUser extends InformedStep<Set<String>> {
 
     private static final ShellScript INSPECT = new ShellScript(
             "look up a user",
-            "getent passwd \"$1\" >/dev/null && echo passwd; getent group \"$2\" >/dev/null && echo group");
+            "has() { getent \"$@\" >/dev/null && echo \"$1\" || [ $? = 2 ]; }; has passwd \"$1\" && has group \"$2\"");
 
     private final Host host;
     private final Account account;
@@ -38,7 +38,7 @@ public final class CreateUser extends InformedStep<Set<String>> {
     /** The databases that have the account: {@code passwd}, {@code group}. */
     @Override
     protected Set<String> find() throws InterruptedException {
-        return host.run(inspectCommand()).text().lines().collect(Collectors.toSet());
+        return host.run(inspectCommand()).orThrow().text().lines().collect(Collectors.toSet());
     }
 
     @Override

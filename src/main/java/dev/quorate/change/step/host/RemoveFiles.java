@@ -2,7 +2,7 @@ package dev.quorate.change.step.host;
 
 import dev.quorate.adapter.remote.FileFacts;
 import dev.quorate.adapter.remote.Host;
-import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.adapter.remote.HostQueries;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
@@ -58,7 +58,7 @@ public record RemoveFiles(Host host, String what, List<Path> files, List<Path> d
     }
 
     private boolean isMountPoint(Path directory) throws InterruptedException {
-        return host.run(ShellCommand.reads("mountpoint", "-q", directory)).succeeded();
+        return new HostQueries(host).isMountPoint(directory);
     }
 
     private boolean isEmptyWithout(Path directory, List<Path> gone) throws InterruptedException {

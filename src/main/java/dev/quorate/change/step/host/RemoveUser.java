@@ -1,6 +1,6 @@
 package dev.quorate.change.step.host;
 
-import dev.quorate.adapter.remote.CommandResult;
+import dev.quorate.adapter.remote.HostQueries;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.cluster.node.Node;
@@ -12,6 +12,7 @@ import dev.quorate.model.spec.ServiceSpec.Account;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Removes the system user of a member and its group, if a plan created the user. Files that it still owns are given to root
@@ -38,11 +39,11 @@ public record RemoveUser(Node node, Account account, List<Path> places) implemen
 
     @Override
     public StepState inspect() throws InterruptedException {
-        CommandResult entry = node.host().run(ShellCommand.reads("getent", "passwd", account.user()));
-        if (!entry.succeeded()) {
+        Optional<String> entry = new HostQueries(node.host()).entry("passwd", account.user());
+        if (entry.isEmpty()) {
             return StepState.done("the user " + account.user() + " does not exist");
         }
-        if (!entry.text().contains(":" + CreateUser.MARK + ":")) {
+        if (!entry.get().contains(":" + CreateUser.MARK + ":")) {
             return StepState.done("the user " + account.user() + " is kept because Quorate did not create it");
         }
         List<String> others = OtherUsers.ofAccount(node, account.user());
@@ -65,9 +66,7 @@ public record RemoveUser(Node node, Account account, List<Path> places) implemen
     public void apply() throws InterruptedException {
         node.host().run(giving()).orThrow();
         node.host().run(removal()).orThrow();
-        if (node.host()
-                .run(ShellCommand.reads("getent", "group", account.group()))
-                .succeeded()) {
+        if (new HostQueries(node.host()).entry("group", account.group()).isPresent()) {
             node.host().run(ShellCommand.changes("groupdel", account.group())).orThrow();
         }
     }

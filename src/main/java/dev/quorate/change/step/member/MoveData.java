@@ -1,6 +1,7 @@
 package dev.quorate.change.step.member;
 
 import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.remote.HostQueries;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.cluster.node.MemberRuntime;
@@ -80,9 +81,7 @@ public record MoveData(Node former, Node node, RunningCluster cluster, boolean o
 
     /** Whether one path leads to the other by a link or a mount. */
     private boolean isSameDirectory() throws InterruptedException {
-        return node.host()
-                .run(ShellCommand.reads("test", former.data(), "-ef", node.data()))
-                .succeeded();
+        return new HostQueries(node.host()).isSameFile(former.data(), node.data());
     }
 
     /** Data in the new directory may be that of another etcd, or an old copy: the member must never start with it. */

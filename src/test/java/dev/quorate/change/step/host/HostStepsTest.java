@@ -58,7 +58,7 @@ class HostStepsTest {
     @Test
     void aUserThatIsMissingIsMadeWithoutHomeAndLogin() throws Exception {
         CreateUser step = new CreateUser(host, Account.DEFAULT);
-        host.answering(step.inspectCommand().line(), 2, "", "");
+        host.answering(step.inspectCommand().line(), "");
 
         assertThat(step.inspect())
                 .isEqualTo(StepState.needed(
