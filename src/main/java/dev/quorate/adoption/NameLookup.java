@@ -1,7 +1,8 @@
 package dev.quorate.adoption;
 
 import dev.quorate.adapter.remote.Host;
-import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.adapter.remote.HostQueries;
+import dev.quorate.adapter.x509.HostRules;
 import dev.quorate.model.spec.NodeSpec;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -17,16 +18,16 @@ record NameLookup(Host host) {
     /** {@code member} with its IP address, and its DNS name among its names; unchanged if it has an address or does not resolve. */
     NodeSpec resolved(NodeSpec member) throws InterruptedException {
         String name = member.address();
-        if (name.contains(":") || name.matches("[0-9.]+")) {
+        if (HostRules.isAddress(name)) {
             return member;
         }
-        Optional<String> address = host.run(ShellCommand.reads("getent", "ahosts", "--", name))
-                .text()
-                .lines()
-                .map(line -> line.split("\\s", 2)[0])
-                .filter(found ->
-                        found.matches("[0-9a-f]*[.:][0-9a-f.:]+") && !found.startsWith("127.") && !found.equals("::1"))
-                .findFirst();
+        Optional<String> address = new HostQueries(host)
+                .entry("ahosts", "--", name).stream()
+                        .flatMap(String::lines)
+                        .map(line -> line.split("\\s", 2)[0])
+                        .filter(found -> HostRules.isAddress(found)
+                                && !InetAddress.ofLiteral(found).isLoopbackAddress())
+                        .findFirst();
         if (address.isEmpty()) {
             return member;
         }

@@ -1,6 +1,7 @@
 package dev.quorate.adoption;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.testing.FakeHost;
@@ -38,5 +39,13 @@ class NameLookupTest {
             assertThat(new NameLookup(host).resolved(NodeSpec.of("etcd2", address)))
                     .isEqualTo(NodeSpec.of("etcd2", address));
         }
+    }
+
+    @Test
+    void aLookupThatFailsIsNotANameThatDoesNotResolve() {
+        host.answering("getent ahosts -- etcd2.invalid", 127, "", "getent: not found");
+
+        assertThatThrownBy(() -> new NameLookup(host).resolved(NodeSpec.of("etcd2", "etcd2.invalid")))
+                .hasMessageContaining("getent: not found");
     }
 }
