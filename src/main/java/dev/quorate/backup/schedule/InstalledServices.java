@@ -84,7 +84,8 @@ public record InstalledServices(ClusterDirectory cluster) {
     }
 
     private static boolean isOf(Set<String> members, Object name) {
-        return members.stream().anyMatch(member -> name.toString().contains("/" + member + "/"));
+        String[] kindMemberSetting = name.toString().split("/", 3);
+        return kindMemberSetting.length == 3 && members.contains(kindMemberSetting[1]);
     }
 
     private Properties read() {
