@@ -3,6 +3,8 @@ package dev.quorate.change.stages;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.backup.snapshot.HostRestoreTools;
 import dev.quorate.backup.snapshot.RestoreTool;
+import dev.quorate.base.failure.FailureException;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.step.host.PrepareLogDirectory;
 import dev.quorate.change.step.member.MoveDataAside;
@@ -16,6 +18,7 @@ import dev.quorate.kernel.plan.StepOutcome;
 import dev.quorate.kernel.plan.StepState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -43,13 +46,20 @@ public final class CheckRepairable implements CheckStep {
         return Stage.parallel(cluster.current(), layout -> new CheckRepairable(layout, cluster, definitionKnown));
     }
 
-    /** What the steps of this kind in {@code outcomes} have found. */
+    /** What the steps of this kind in {@code outcomes} have found. A rehearsal that failed is a problem too. */
     public static List<Problem> problems(List<StepOutcome> outcomes) {
         List<Problem> problems = new ArrayList<>();
         for (StepOutcome outcome : outcomes) {
             if (outcome.step() instanceof CheckRepairable step) {
                 step.found.ifPresent(
                         blocked -> problems.add(new Problem(step.target(), blocked.reason(), blocked.remedy())));
+                outcome.failure()
+                        .filter(OperatorException.class::isInstance)
+                        .map(FailureException::failure)
+                        .ifPresent(failure -> problems.add(new Problem(
+                                step.target(),
+                                "a repair could not be rehearsed: " + failure.what(),
+                                Objects.requireNonNullElse(failure.hint(), "fix that error, then run doctor"))));
             }
         }
         return problems;

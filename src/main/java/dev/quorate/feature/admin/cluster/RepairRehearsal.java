@@ -11,25 +11,16 @@ import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** The dry run with which an adoption ends: see {@link CheckRepairable}. */
 record RepairRehearsal() implements ClusterOperation {
 
     /** What to tell the operator about {@code cluster}. */
     static List<String> warnings(OperationRunner operations, KnownCluster cluster) {
-        PlanReport report = operations.preview(cluster, new RepairRehearsal());
-        Stream<String> unchecked = report.outcomes().stream()
-                .flatMap(outcome -> outcome.failure().stream()
-                        .map(failure -> "warning: %s: a repair could not be rehearsed: %s"
-                                .formatted(
-                                        outcome.step().target(),
-                                        failure.failure().what())));
-        return Stream.concat(
-                        CheckRepairable.problems(report.outcomes()).stream()
-                                .map(problem -> "warning: %s: %s; %s"
-                                        .formatted(problem.member(), problem.what(), problem.remedy())),
-                        unchecked)
+        return CheckRepairable.problems(
+                        operations.preview(cluster, new RepairRehearsal()).outcomes())
+                .stream()
+                .map(problem -> "warning: %s: %s; %s".formatted(problem.member(), problem.what(), problem.remedy()))
                 .toList();
     }
 

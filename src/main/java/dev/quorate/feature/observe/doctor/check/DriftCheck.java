@@ -1,5 +1,6 @@
 package dev.quorate.feature.observe.doctor.check;
 
+import dev.quorate.change.stages.CheckRepairable;
 import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
 import dev.quorate.kernel.finding.Finding;
 import dev.quorate.kernel.finding.Findings;
@@ -15,7 +16,7 @@ final class DriftCheck implements DoctorCheck {
     public void check(ExaminedCluster cluster, Findings findings) {
         for (StepOutcome outcome : cluster.hosts().drift()) {
             String member = outcome.step().target();
-            if (outcome.failure().isPresent()) {
+            if (outcome.failure().isPresent() && !(outcome.step() instanceof CheckRepairable)) {
                 findings.warning(member, outcome.failure().get().failure().what(), "run cluster drift");
             } else if (outcome.before() instanceof StepState.Needed needed && !EmptyStartCheck.isGuard(outcome)) {
                 Severity severity = outcome.step().exposesSecrets() ? Severity.BLOCKER : Severity.WARNING;
