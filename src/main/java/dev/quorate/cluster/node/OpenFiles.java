@@ -66,7 +66,7 @@ public record OpenFiles(Node node, List<String> report) {
         }
         if (report.contains("unreadable")) {
             return Optional.of(new StepState.Blocked(
-                    "Quorate may not see which files etcd on %s has open, so it cannot check where the data is"
+                    "Quorate has no permission to list the open files of etcd on %s, so it cannot check where the data is"
                             .formatted(node.name()),
                     "log in as root or as a user with sudo, or stop that member first"));
         }

@@ -168,7 +168,7 @@ status)
     ;;
 files)
     found=$(locate)
-    [ -z "$found" ] || [ -r "$found" ] || fail "$(id -un) may not read $found"
+    [ -z "$found" ] || [ -r "$found" ] || fail "$(id -un) has no permission to read $found"
     [ -z "$found" ] || printf '%s\n' "$found" "$(next_of "$found")" "$(twins)"
     ;;
 changed)

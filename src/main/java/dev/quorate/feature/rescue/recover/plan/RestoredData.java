@@ -92,7 +92,7 @@ record RestoredData(Path snapshot, RevisionBump bump) {
                     .findFirst()
                     .equals(isLarge(state) ? state.map(RestoredData::withoutValue) : state)) {
                 throw mismatch(
-                        "%s serves the key %s otherwise than the snapshot has it".formatted(endpoint.text(), name));
+                        "the key %s on %s differs from the snapshot".formatted(name, endpoint.text()));
             }
         });
         long count = served.next().count();

@@ -35,7 +35,7 @@ class RestoredDataIT {
                 assertThat(ofFirst.compareKeys(client)).isEmpty();
                 assertThat(ofFirst.compareFiles(List.of(node))).isEmpty();
                 assertThatThrownBy(() -> ofSecond.compareKeys(client))
-                        .hasMessageContaining("serves the key small otherwise than the snapshot has it");
+                        .hasMessageContainingAll("the key small on ", " differs from the snapshot");
                 assertThatThrownBy(() -> new RestoredData(ofFirst.snapshot(), bump(1000)).compareKeys(client))
                         .hasMessageContaining("but the restored data ends at");
                 assertThatThrownBy(() -> ofFirst.compareFiles(List.of(elsewhere)))
