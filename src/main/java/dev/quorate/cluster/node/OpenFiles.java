@@ -4,6 +4,7 @@ import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.kernel.plan.StepState;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,11 +12,16 @@ import java.util.Optional;
  * Compares the directories that the cluster file has for a member with the database and the write-ahead log that its process has open.
  * If they differ, a repair would move other files than etcd uses.
  *
- * @param report the lines of the script {@code open-files}; none if the member is not running, or has not opened its files yet
+ * @param report the lines of the script {@code open-files}; none if the member is not running
  */
 public record OpenFiles(Node node, List<String> report) {
 
-    private static final ShellScript COMPARE = ShellScript.file("open-files", "list the files that etcd has open");
+    private static final ShellScript COMPARE =
+            ShellScript.file("open-files", "list the files that etcd has open").withProcessFunctions();
+
+    /** A younger process may not have opened its files yet, as when etcd exits at every start. */
+    private static final Duration MAX_START_TIME = Duration.ofSeconds(30);
+
     private static final String OTHER_DATABASE = "other database ";
     private static final String OTHER_LOG = "other log ";
 
@@ -69,6 +75,14 @@ public record OpenFiles(Node node, List<String> report) {
                     "Quorate has no permission to list the open files of etcd on %s, so it cannot check where the data is"
                             .formatted(node.name()),
                     "log in as root or as a user with sudo, or stop that member first"));
+        }
+        if (other("none ")
+                .filter(age -> Long.parseLong(age) >= MAX_START_TIME.toSeconds())
+                .isPresent()) {
+            return Optional.of(new StepState.Blocked(
+                    "the process of %s has no database and no write-ahead log open, so Quorate cannot check where the data is"
+                            .formatted(node.name()),
+                    "check that its service runs etcd itself; if it does, stop that member first"));
         }
         Optional<String> difference = difference();
         if (difference.isEmpty() || node.runtime().hasOtherDataDirectory(node)) {

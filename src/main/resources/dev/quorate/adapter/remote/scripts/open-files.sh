@@ -1,14 +1,16 @@
 #!/bin/sh
 # open-files PID DATABASE LOG_DIRECTORY: compares the database and the write-ahead log that the process PID, or a descendant, has open
 # with those files. Prints "same KIND" or "other KIND PATH" for each, or "unreadable". A deleted file says nothing about the layout.
+# Prints "none SECONDS", with the age of the process, if it has no such file open, not even a deleted one.
 export LC_ALL=C
-database=$2 log=$3 found=
+database=$2 log=$3 found='' deleted=''
 
 compare() {
     if [ -d "/proc/$1/fd" ] && ! readlink "/proc/$1/root" >/dev/null 2>&1 && grep -q -s . "/proc/$1/cmdline"; then
         echo unreadable
         return
     fi
+    [ -z "$(find "/proc/$1/fd" -type l '(' -lname '*/db (deleted)' -o -lname '*.wal (deleted)' ')' 2>/dev/null)" ] || deleted=yes
     # The numbers have no spaces.
     # shellcheck disable=SC2044
     for descriptor in $(find "/proc/$1/fd" -type l '(' -lname '*/member/snap/db' -o -lname '*.wal' ')' ! -lname '*.tmp/*' 2>/dev/null); do
@@ -49,3 +51,4 @@ while [ -n "$processes" ]; do
     done
     processes=$children
 done
+[ -n "$found$deleted" ] || state_and_age "$1" | sed -n 's/^[^ZX] /none /p'

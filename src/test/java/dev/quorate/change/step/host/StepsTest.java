@@ -315,7 +315,7 @@ class StepsTest {
                 Change.of("chown -R root:root /var/lib/etcd.parked-20261120T101112Z, so that only root can read it"));
         String giving = MemberStorage.giving(Path.of("/var/lib/etcd.parked-20261120T101112Z"))
                 .line();
-        host.answering(giving, "").answeringBeginning("sh -c 'export LC_ALL=C\ndatabase=", "same database\nsame log\n");
+        host.answering(giving, "").answeringBeginning("sh -c 'processes_named() {", "same database\nsame log\n");
 
         assertThat(step.inspect()).isEqualTo(new StepState.UnknownUntil("stop member", "", changes));
         host.withService("etcd", State.STOPPED);

@@ -91,8 +91,7 @@ record RestoredData(Path snapshot, RevisionBump bump) {
             if (!served.next().keyValues().stream()
                     .findFirst()
                     .equals(isLarge(state) ? state.map(RestoredData::withoutValue) : state)) {
-                throw mismatch(
-                        "the key %s on %s differs from the snapshot".formatted(name, endpoint.text()));
+                throw mismatch("the key %s on %s differs from the snapshot".formatted(name, endpoint.text()));
             }
         });
         long count = served.next().count();
