@@ -1,8 +1,9 @@
-replicas: 3
+replicaCount: 3
 image: localhost/etcd:3.6.16-0
-# The certificates contain the names of the pods, and neither localhost nor an address.
+# The certificates contain the names of the pods and clientAddresses, but neither localhost nor 127.0.0.1.
 tls: false
-extraArgs: []
+clientAddresses: []
+extraEnvVars: []
 podAnnotations: {}
 # For example {runAsUser: 1000, fsGroup: 1000}. The guide runs etcd as root.
 securityContext: {}

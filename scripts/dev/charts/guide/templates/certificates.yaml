@@ -1,14 +1,14 @@
 {{- if .Values.tls }}
 {{- $name := .Release.Name }}
 {{- $hosts := list $name }}
-{{- range until (int .Values.replicas) }}
+{{- range until (int .Values.replicaCount) }}
 {{- $pod := printf "%s-%d.%s" $name . $name }}
 {{- $hosts = concat $hosts (list $pod (printf "%s.%s.svc.cluster.local" $pod $.Release.Namespace)) }}
 {{- end }}
 {{- $ca := genCAWithKey "etcd CA" 365 (genPrivateKey "ecdsa") }}
 {{- range list "client" "server" }}
 {{- $secret := printf "%s-%s-tls" $name . }}
-{{- $certificate := genSignedCertWithKey $secret nil $hosts 365 $ca (genPrivateKey "ecdsa") }}
+{{- $certificate := genSignedCertWithKey $secret $.Values.clientAddresses $hosts 365 $ca (genPrivateKey "ecdsa") }}
 {{- $new := dict "ca.crt" (b64enc $ca.Cert) "tls.crt" (b64enc $certificate.Cert) "tls.key" (b64enc $certificate.Key) }}
 ---
 apiVersion: v1

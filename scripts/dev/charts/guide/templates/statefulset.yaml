@@ -1,6 +1,6 @@
 {{- $name := .Release.Name }}
 {{- $members := list }}
-{{- range until (int .Values.replicas) }}
+{{- range until (int .Values.replicaCount) }}
 {{- $members = append $members (printf "%s-%d=$(URI_SCHEME)://%s-%d.$(SERVICE_NAME):2380" $name . $name .) }}
 {{- end }}
 apiVersion: apps/v1
@@ -9,7 +9,7 @@ metadata:
   name: {{ $name }}
 spec:
   serviceName: {{ $name }}
-  replicas: {{ .Values.replicas }}
+  replicas: {{ .Values.replicaCount }}
   podManagementPolicy: Parallel
   selector:
     matchLabels: {app: {{ $name }}}
@@ -45,9 +45,6 @@ spec:
             - --peer-cert-file=/etc/etcd/certs/server/tls.crt
             - --peer-key-file=/etc/etcd/certs/server/tls.key
             {{- end }}
-            {{- range .Values.extraArgs }}
-            - {{ . }}
-            {{- end }}
           env:
             - {name: K8S_NAMESPACE, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}
             - {name: HOSTNAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
@@ -55,6 +52,9 @@ spec:
             - {name: URI_SCHEME, value: {{ ternary "https" "http" .Values.tls }}}
             - {name: ETCDCTL_ENDPOINTS, value: "$(HOSTNAME).$(SERVICE_NAME):2379"}
             - {name: GOMAXPROCS, value: "1"}
+            {{- range .Values.extraEnvVars }}
+            - {{ toJson . }}
+            {{- end }}
             {{- if .Values.tls }}
             - {name: ETCDCTL_CACERT, value: /etc/etcd/certs/client/ca.crt}
             - {name: ETCDCTL_CERT, value: /etc/etcd/certs/client/tls.crt}
