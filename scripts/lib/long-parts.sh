@@ -5,6 +5,8 @@
 readonly long_parts='disasters GeneratedDisastersIT
 backups GeneratedBackupsIT
 container-disasters GeneratedDisastersInContainersIT
+statefulset-disasters GeneratedDisastersInStatefulSetsIT
+statefulsets StatefulSet*
 host-disasters **/disasters/*
 host-drills DrillsOnHostsE2E#arePassed*
 drills **/practice/**/*

@@ -3,7 +3,7 @@
 
 # Raised when the layer that is made here changes, so that an older one is not used.
 readonly workloads_edition=1
-readonly workloads_layer=${kubernetes_cache:?}/workloads-$workloads_edition
+readonly workloads_layer=${kubernetes_cache:?}/workloads-$workloads_edition kubernetes_clients=$kubernetes_cache/clients
 readonly pod_network=10.244.0 spare_volumes=60
 
 runs_workloads() { [[ -d ${set:?}/$1/workloads ]]; }
@@ -18,6 +18,7 @@ statefulsets() {
     make_ready 1
     prepare_for_nodes
     need_workloads_layer
+    offer_clients
     make_node_disk etcd1 workloads
     exec 9>&-
     register_kubelet "$set/etcd1/system"
@@ -27,13 +28,13 @@ statefulsets() {
     load_image etcd1 busybox
     eventually "the API server is not ready" api_server_ready etcd1
     run_on etcd1 systemctl start coredns kube-proxy
-    offer_clients
+    install -m 600 "$set/etcd1/system/etc/kubernetes/super-admin.conf" "$set/kubeconfig"
     add_volumes
     eventually "the node is not ready" node_takes_pods
     list
 }
 
-node_kubectl() { "$set/bin/kubectl" --kubeconfig "$set/kubeconfig" --cache-dir "$set/kubectl-cache" "$@"; }
+node_kubectl() { "$kubernetes_clients/kubectl" --kubeconfig "$set/kubeconfig" --cache-dir "$set/kubectl-cache" "$@"; }
 
 node_takes_pods() {
     [[ $(node_kubectl get node etcd1 -o 'jsonpath={.spec.taints}{.status.conditions[?(@.type=="Ready")].status}') == True ]] &&
@@ -41,9 +42,8 @@ node_takes_pods() {
 }
 
 offer_clients() {
-    mkdir -p "$set/bin"
-    ln -sf "${kubernetes_layer:?}/usr/bin/kubectl" "$workloads_layer/usr/bin/helm" "$set/bin/"
-    install -m 600 "$set/etcd1/system/etc/kubernetes/super-admin.conf" "$set/kubeconfig"
+    mkdir -p "$kubernetes_clients"
+    ln -sf "${kubernetes_layer:?}/usr/bin/kubectl" "$workloads_layer/usr/bin/helm" "$kubernetes_clients/"
 }
 
 need_workloads_layer() {
@@ -158,7 +158,7 @@ END
     run_on etcd1 systemctl start kubelet
 }
 
-# Nothing makes volumes on demand, so a claim gets one of these. The volume of a deleted claim keeps its data, and is not used again.
+# Nothing makes volumes on demand, so a claim gets one of these. The volume of a deleted claim keeps its data until its namespace is cleared.
 add_volumes() {
     local index
     {
@@ -185,4 +185,20 @@ spec:
 END
         done
     } | node_kubectl create --validate=false -f - >/dev/null
+}
+
+clear_namespace() {
+    local pod volume
+    node_kubectl -n "$1" delete statefulsets --all --wait=false
+    for pod in $(node_kubectl -n "$1" get pods -o 'jsonpath={.items[?(@.metadata.finalizers)].metadata.name}'); do
+        node_kubectl -n "$1" patch pod "$pod" -p '{"metadata": {"finalizers": null}}'
+    done
+    node_kubectl -n "$1" delete pods --all --grace-period=1 --timeout=2m
+    node_kubectl -n "$1" delete persistentvolumeclaims,services --all --timeout=2m
+    node_kubectl delete namespace "$1" --wait=false --ignore-not-found
+    for volume in $(node_kubectl get persistentvolumes -o "jsonpath={.items[?(@.spec.claimRef.namespace=='$1')].metadata.name}"); do
+        run_on etcd1 rm -rf "/var/lib/volumes/$volume"
+        run_on etcd1 mkdir "/var/lib/volumes/$volume"
+        node_kubectl patch persistentvolume "$volume" -p '{"spec": {"claimRef": null}}'
+    done
 }

@@ -3,5 +3,5 @@ chart: 12
 replicaCount: 3
 # Empty turns authentication off.
 rootPassword: root-password
-extraEnvVars: []
+extraEnvVars: [{name: GOMAXPROCS, value: "1"}, {name: ETCD_BCRYPT_COST, value: "4"}]
 podAnnotations: {}

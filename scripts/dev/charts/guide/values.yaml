@@ -3,7 +3,7 @@ image: localhost/etcd:3.6.16-0
 # The certificates contain the names of the pods and clientAddresses, but neither localhost nor 127.0.0.1.
 tls: false
 clientAddresses: []
-extraEnvVars: []
+extraEnvVars: [{name: GOMAXPROCS, value: "1"}]
 podAnnotations: {}
 # For example {runAsUser: 1000, fsGroup: 1000}. The guide runs etcd as root.
 securityContext: {}

@@ -38,14 +38,12 @@ spec:
           env:
             - {name: MY_POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
             - {name: MY_STS_NAME, value: {{ $name }}}
-            - {name: GOMAXPROCS, value: "1"}
             - {name: ALLOW_NONE_AUTHENTICATION, value: {{ empty .Values.rootPassword | ternary "yes" "no" | quote }}}
             - {name: ETCD_ON_K8S, value: "yes"}
             - {name: ETCD_CLUSTER_DOMAIN, value: {{ $domain }}}
             - {name: ETCD_NAME, value: $(MY_POD_NAME)}
             - {name: ETCD_DATA_DIR, value: /bitnami/etcd/data}
             - {name: ETCD_AUTH_TOKEN, value: "jwt,priv-key=/opt/bitnami/etcd/certs/token/jwt-token.pem,sign-method=ES256,ttl=10m"}
-            - {name: ETCD_BCRYPT_COST, value: "4"}
             - {name: ETCD_LISTEN_CLIENT_URLS, value: "http://0.0.0.0:2379"}
             - {name: ETCD_LISTEN_PEER_URLS, value: "http://0.0.0.0:2380"}
             - {name: ETCD_ADVERTISE_CLIENT_URLS, value: "http://$(MY_POD_NAME).{{ $domain }}:2379,http://{{ $name }}.{{ .Release.Namespace }}.svc.cluster.local:2379"}

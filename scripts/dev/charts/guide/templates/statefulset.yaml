@@ -51,7 +51,6 @@ spec:
             - {name: SERVICE_NAME, valueFrom: {fieldRef: {fieldPath: "metadata.annotations['serviceName']"}}}
             - {name: URI_SCHEME, value: {{ ternary "https" "http" .Values.tls }}}
             - {name: ETCDCTL_ENDPOINTS, value: "$(HOSTNAME).$(SERVICE_NAME):2379"}
-            - {name: GOMAXPROCS, value: "1"}
             {{- range .Values.extraEnvVars }}
             - {{ toJson . }}
             {{- end }}

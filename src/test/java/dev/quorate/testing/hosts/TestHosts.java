@@ -80,6 +80,19 @@ public final class TestHosts {
         return new TestHosts("kubernetes", apiServers);
     }
 
+    /** See {@link StatefulSetNode}. */
+    static TestHosts statefulSets() {
+        requireTag();
+        skipUnless("able", "statefulsets");
+        return new TestHosts("statefulsets", 1);
+    }
+
+    /** The hosts that already run in the set at {@code directory}. */
+    static TestHosts running(Path directory) {
+        requireTag();
+        return new TestHosts("list", 0, directory);
+    }
+
     /** Without the tag, a suite would be run by plain {@code scripts/test}, which must not need root. */
     private static void requireTag() {
         boolean tagged = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
@@ -192,7 +205,7 @@ public final class TestHosts {
         testhosts(words.toArray(String[]::new));
     }
 
-    private String testhosts(String... words) {
+    String testhosts(String... words) {
         return testhosts(directory, words);
     }
 

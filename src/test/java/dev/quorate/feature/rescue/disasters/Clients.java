@@ -63,7 +63,7 @@ final class Clients implements AutoCloseable {
     }
 
     void start() throws IOException, InterruptedException {
-        if (lab.scenario().login() != Scenario.Login.NONE) {
+        if (lab.scenario().login() != Scenario.Login.NONE && !lab.site().keepsPassword()) {
             enableAuthentication();
         }
         for (int first : List.of(0, 1)) {
@@ -76,7 +76,7 @@ final class Clients implements AutoCloseable {
 
     private void enableAuthentication() throws IOException, InterruptedException {
         ByteSequence root = bytes("root");
-        try (var client = new IndependentClient(longTimeoutSettings(lab.anonymous("etcd1")))) {
+        try (var client = new IndependentClient(longTimeoutSettings(lab.anonymous(firstMember())))) {
             client.call(etcd -> etcd.getAuthClient().roleAdd(root));
             for (String user :
                     lab.scenario().login() == Scenario.Login.PASSWORD ? List.of("root") : List.of("root", "client")) {
@@ -87,6 +87,10 @@ final class Clients implements AutoCloseable {
         }
     }
 
+    private String firstMember() {
+        return lab.scenario().members().getFirst();
+    }
+
     private static EtcdSettings longTimeoutSettings(EtcdSettings settings) {
         return settings.withTimeouts(new EtcdSettings.Timeouts(Duration.ofSeconds(10), Duration.ofSeconds(30)));
     }
@@ -95,7 +99,7 @@ final class Clients implements AutoCloseable {
     void lengthenLog() throws IOException, InterruptedException {
         ByteSequence key = bytes("filler");
         Op put = Op.put(key, bytes("f".repeat(1_000_000)), PutOption.DEFAULT);
-        try (var client = new IndependentClient(longTimeoutSettings(lab.client("etcd1")))) {
+        try (var client = new IndependentClient(longTimeoutSettings(lab.client(firstMember())))) {
             for (int megabytes = 0; megabytes < 65; megabytes++) {
                 client.call(etcd -> etcd.getKVClient()
                         .txn()
@@ -109,8 +113,8 @@ final class Clients implements AutoCloseable {
     /** Adds a learner that nobody starts. etcd refuses this until the members have been connected for five seconds. */
     void addLearner() {
         String scheme = lab.scenario().layout().tls() ? "https" : "http";
-        URI peer = URI.create("%s://%s:2390".formatted(scheme, lab.site().address("etcd1")));
-        try (var client = new IndependentClient(longTimeoutSettings(lab.client("etcd1")))) {
+        URI peer = URI.create("%s://%s:2390".formatted(scheme, lab.site().address(firstMember())));
+        try (var client = new IndependentClient(longTimeoutSettings(lab.client(firstMember())))) {
             Waits.await("etcd accepts a learner")
                     .ignoreExceptions()
                     .until(() -> client.call(etcd -> etcd.getClusterClient().addMember(List.of(peer), true))

@@ -50,7 +50,7 @@ record Lab(Scenario scenario, Site site, Path home, Transcript transcript) {
             }
         }
         if (site.createMembers(scenario)) {
-            if (run("cluster adopt lab --hosts " + site.address("etcd1")).status() != 0) {
+            if (run("cluster adopt lab " + site.adoptionFlags()).status() != 0) {
                 throw new AssertionError("the cluster was not adopted");
             }
             return;
@@ -68,7 +68,7 @@ record Lab(Scenario scenario, Site site, Path home, Transcript transcript) {
     }
 
     String loggedIn(String line) {
-        return scenario.login() == Scenario.Login.PASSWORD
+        return scenario.login() == Scenario.Login.PASSWORD && !site.keepsPassword()
                 ? withFlag(line.replace(" --user root", ""), "--user root:" + PASSWORD)
                 : line;
     }
@@ -118,7 +118,7 @@ record Lab(Scenario scenario, Site site, Path home, Transcript transcript) {
 
     /** How a client reaches one member, without a login. */
     EtcdSettings anonymous(String member) {
-        Path pki = clusterIn(home).directory().resolve("pki");
+        Path pki = site.clientCertificates().orElse(clusterIn(home).directory().resolve("pki"));
         boolean tls = scenario.layout().tls();
         return new EtcdSettings(
                 List.of(new Endpoint((tls ? "https://" : "http://") + site.address(member) + ":2379")),

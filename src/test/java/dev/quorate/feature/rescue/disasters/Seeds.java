@@ -30,7 +30,7 @@ import org.opentest4j.TestAbortedException;
 /** Runs seeds, several at a time as they mostly wait, and prints one line for each. */
 final class Seeds implements AutoCloseable {
 
-    private static final Path TRANSCRIPTS = Path.of("target", "disasters");
+    static final Path TRANSCRIPTS = Path.of("target", "disasters");
     private static final Duration MAX_DURATION = Duration.ofMinutes(15);
 
     /** Makes the site for a scenario. */
@@ -131,6 +131,7 @@ final class Seeds implements AutoCloseable {
             var operator = new Operator(lab, incident, rules);
             Instant start = Instant.now();
             boolean rescued = operator.rescue();
+            lab.site().requireNoTraces();
             String outcome = operator.typed() + count(incident.injected(), rules.named());
             if (!rescued) {
                 return outcome + ", then a person is needed";

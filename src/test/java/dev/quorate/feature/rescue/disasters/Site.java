@@ -2,6 +2,7 @@ package dev.quorate.feature.rescue.disasters;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** Where the members of a scenario run. What happens there is done without the console. */
 interface Site extends AutoCloseable {
@@ -13,6 +14,24 @@ interface Site extends AutoCloseable {
     default boolean createMembers(Scenario scenario) {
         return false;
     }
+
+    /** The flags with which {@code cluster adopt} finds the members that {@link #createMembers} has started. */
+    default String adoptionFlags() {
+        return "--hosts " + address("etcd1");
+    }
+
+    /** Whether it enables authentication itself, and keeps the password where the console finds it. */
+    default boolean keepsPassword() {
+        return false;
+    }
+
+    /** The directory with ca.crt, client.crt and client.key, if the console has not issued them. */
+    default Optional<Path> clientCertificates() {
+        return Optional.empty();
+    }
+
+    /** Fails if a repair has changed what belongs to the owner of the members, or has left something behind. */
+    default void requireNoTraces() {}
 
     /** The address that the host of {@code member} has now. */
     String address(String member);
