@@ -74,7 +74,7 @@ final class Clients implements AutoCloseable {
         }
     }
 
-    private void enableAuthentication() throws IOException, InterruptedException {
+    void enableAuthentication() throws IOException, InterruptedException {
         ByteSequence root = bytes("root");
         try (var client = new IndependentClient(longTimeoutSettings(lab.anonymous(firstMember())))) {
             client.call(etcd -> etcd.getAuthClient().roleAdd(root));
