@@ -14,8 +14,16 @@ public final class LogReason {
             Pattern.compile("^flag provided but not defined: |^invalid (boolean )?value \".*\" for (flag )?-"
                     + "|error verifying flags|failed to verify flags");
 
-    private static final Pattern GRAVE =
-            Pattern.compile("\"level\":\"(fatal|panic)\"| [CF] \\| |^panic: |" + REFUSED_SETTING.pattern());
+    /** What etcd says last, or what systemd says if it could not run etcd. */
+    private static final Pattern FATAL = Pattern.compile(
+            "\"level\":\"(fatal|panic)\"| [CF] \\| |: Failed at step |: Failed to load environment files|"
+                    + REFUSED_SETTING.pattern());
+
+    /** What Go writes before a stack trace. After a fatal line, it repeats the message without the error. */
+    private static final Pattern PANIC =
+            Pattern.compile("^(panic|fatal error|runtime/cgo): |^runtime: failed to create");
+
+    private static final Pattern GRAVE = Pattern.compile(FATAL.pattern() + "|" + PANIC.pattern());
 
     /** What systemd or etcd writes early in a run. */
     private static final Pattern START =
@@ -23,8 +31,7 @@ public final class LogReason {
 
     private static final Pattern CLEAN_EXIT = Pattern.compile("\\.service: (Deactivated successfully|Succeeded)");
 
-    /** systemd reports the step at which it could not run the program. */
-    private static final Pattern ERROR = Pattern.compile("\"error\":\"|: Failed at step |: Control process exited");
+    private static final Pattern ERROR = Pattern.compile("\"error\":\"|: Control process exited");
 
     private static final Pattern FIELD = Pattern.compile("\"(msg|error)\":\"((?:[^\"\\\\]++|\\\\.)*+)\"");
 
@@ -33,25 +40,35 @@ public final class LogReason {
 
     private static final String CRASH = "etcd crashed with a stack trace";
 
-    private static final Pattern ABOUT_DATA = Pattern.compile("(?i)panic|" + CRASH
+    private static final Pattern ABOUT_DATA = Pattern.compile("(?i)panic|fatal error: fault"
             + "|\\bwal|snap|backend|database|\\bdb\\b|bolt|mvcc|raft|corrupt|checksum|crc|unmarshal|unexpected EOF");
 
     /** Errors of the operating system and of TLS, which new data would meet too. */
     private static final Pattern ABOUT_HOST = Pattern.compile(
-            "(?i)permission denied|not permitted|read-only file system|no space left|quota exceeded|too many open files|file too large|allocate memory|out of memory|already locked|temporarily unavailable|\\bbind: |\\btls: |x509: ");
+            "(?i)permission denied|not permitted|read-only file system|no space left|quota exceeded|too many open files|file too large|allocate memory|OS thread|Failed at step|out of memory|already locked|temporarily unavailable|\\bbind: |\\btls: |x509: ");
 
     private static final int LAST_LINES = 50;
+
+    /** Go writes the stack of every goroutine after some errors. */
+    private static final int MAX_TRACE_LINES = 5000;
 
     private LogReason() {}
 
     /** The reason why the member of {@code node} ended, from the end of its log. */
     public static String of(Node node) throws InterruptedException {
-        return of(node.services().logTail(node.service(), LAST_LINES));
+        return of(tail(node));
+    }
+
+    private static List<String> tail(Node node) throws InterruptedException {
+        List<String> lines = node.services().logTail(node.service(), LAST_LINES);
+        List<String> run = lastRun(lines);
+        boolean cut = last(run, FRAME).isPresent() && last(run, FATAL).isEmpty();
+        return cut ? node.services().logTail(node.service(), MAX_TRACE_LINES) : lines;
     }
 
     /** The last fatal line or panic, shortened to its message; empty if there is none, as after a kill. */
     public static Optional<String> fatal(Node node) throws InterruptedException {
-        return fatal(node.services().logTail(node.service(), LAST_LINES));
+        return fatal(tail(node));
     }
 
     static Optional<String> fatal(List<String> lines) {
@@ -59,7 +76,9 @@ public final class LogReason {
     }
 
     private static Optional<String> grave(List<String> run) {
-        return last(run, GRAVE).or(() -> last(run, FRAME).map(_ -> CRASH));
+        return last(run, FATAL)
+                .or(() -> last(run.reversed(), PANIC))
+                .or(() -> last(run, FRAME).map(_ -> CRASH));
     }
 
     /** Whether {@code reason}, which etcd gave when it exited, points to its data and not to its host or its settings. */

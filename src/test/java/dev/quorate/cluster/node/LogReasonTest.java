@@ -106,4 +106,33 @@ class LogReasonTest {
                 .isEqualTo("failed to verify flags: --election-timeout[1000ms] should be at least as 5 times as"
                         + " --heartbeat-interval[900ms]");
     }
+
+    @Test
+    void theFatalLineCountsMoreThanThePanicThatRepeatsItWithoutItsError() {
+        String fatal = "{\"level\":\"panic\",\"msg\":\"failed to open database\",\"error\":\"cannot allocate memory\"}";
+
+        String reason =
+                LogReason.of(List.of(START, fatal, "panic: failed to open database", "\tbackend.go:216 +0x4a5"));
+
+        assertThat(reason).isEqualTo("failed to open database: cannot allocate memory");
+        assertThat(LogReason.blamesData(reason)).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "fatal error: runtime: out of memory",
+                "runtime: failed to create new OS thread (have 4 already; errno=11)",
+                "etcd.service: Failed at step USER spawning /usr/local/bin/etcd: No such process"
+            })
+    void errorsOfGoAndOfSystemdAreQuotedAndAreNotAboutTheData(String line) {
+        assertThat(LogReason.fatal(List.of(line, "\tproc.go:216 +0x4a5"))).contains(line);
+        assertThat(LogReason.blamesData(line)).isFalse();
+    }
+
+    @Test
+    void aStackTraceWithoutItsErrorIsNoEvidenceAgainstTheData() {
+        assertThat(LogReason.blamesData(LogReason.of(List.of("\tproc.go:216 +0x4a5"))))
+                .isFalse();
+    }
 }
