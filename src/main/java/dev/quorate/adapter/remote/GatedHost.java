@@ -203,6 +203,16 @@ abstract sealed class GatedHost implements Host permits AuditedHost, ReadOnlyHos
         }
 
         @Override
+        public Optional<ProcessExit> lastExit(String service) throws InterruptedException {
+            return services.lastExit(service);
+        }
+
+        @Override
+        public Map<String, Long> limits(String service) throws InterruptedException {
+            return services.limits(service);
+        }
+
+        @Override
         public List<String> logTail(String service, int lines) throws InterruptedException {
             return services.logTail(service, lines);
         }

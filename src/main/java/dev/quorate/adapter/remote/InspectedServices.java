@@ -6,6 +6,7 @@ import dev.quorate.base.time.Sleeper;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -85,6 +86,16 @@ public record InspectedServices(Services services, Sleeper pause) implements Ser
     @Override
     public List<Path> changedSinceStart(String service, Path program, List<Path> files) throws InterruptedException {
         return services.changedSinceStart(service, program, files);
+    }
+
+    @Override
+    public Optional<ProcessExit> lastExit(String service) throws InterruptedException {
+        return services.lastExit(service);
+    }
+
+    @Override
+    public Map<String, Long> limits(String service) throws InterruptedException {
+        return services.limits(service);
     }
 
     @Override

@@ -2,6 +2,8 @@ package dev.quorate.adapter.remote;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * The services of a host: processes that outlive the console. They are systemd units, {@link StaticPods} or {@link Containers}; on the
@@ -46,4 +48,14 @@ public interface Services {
 
     /** The last lines of its log. */
     List<String> logTail(String service, int lines) throws InterruptedException;
+
+    /** Empty if no process of the service has failed since a person started it, or if that is not recorded. */
+    default Optional<ProcessExit> lastExit(String service) throws InterruptedException {
+        return Optional.empty();
+    }
+
+    /** The limits that its next process gets, by their names in systemd, such as {@code LimitNOFILE}. Unlimited ones are omitted. */
+    default Map<String, Long> limits(String service) throws InterruptedException {
+        return Map.of();
+    }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.cluster.node;
 
+import dev.quorate.adapter.x509.Certificate;
 import dev.quorate.adapter.x509.CertificateChain;
 import dev.quorate.adapter.x509.HostRules;
 import dev.quorate.adapter.x509.PemFiles;
@@ -14,76 +15,112 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Compares the certificates on a member's host with its peer URL and with the CA on the hosts of its peers. It reads no key. */
+/** Compares the certificates on a member's host with its peer URL and with those on the hosts of its peers. It reads no key. */
 public record CertificatesInUse(NodeLayout layout) {
 
-    /** The certificates and keys that etcd opens at its start. Empty if it has files apart from those of its host. */
-    public List<Path> files() {
-        if (layout.node().runtime().isIsolated()) {
-            return List.of();
-        }
-        return Stream.of(PortSettings.CLIENTS, PortSettings.PEERS)
-                .flatMap(port -> Stream.of(port.certificate(), port.key(), port.authority()))
-                .flatMap(setting -> layout.node().settings().path(setting).stream())
-                .distinct()
-                .toList();
+    /** The certificates and keys that etcd opens at its start. Those in the image of a container are not included. */
+    static List<Path> files(Node node) throws InterruptedException {
+        return node.runtime()
+                .filesOnHost(
+                        node,
+                        Stream.of(PortSettings.CLIENTS, PortSettings.PEERS)
+                                .flatMap(port -> Stream.of(port.certificate(), port.key(), port.authority()))
+                                .flatMap(setting -> node.settings().path(setting).stream())
+                                .distinct()
+                                .toList());
     }
 
-    /** Why its peers refuse it. A peer without a CA file verifies nothing. */
-    public List<StartObstacle> obstacles(List<NodeLayout> peers) throws InterruptedException {
-        Optional<Path> file =
-                layout.node().settings().path(PortSettings.PEERS.certificate()).filter(files()::contains);
-        Optional<CertificateChain> own = read(layout, PortSettings.PEERS.certificate());
+    /** Why it and its peers refuse each other. A peer without a CA file verifies nothing. */
+    public List<StartObstacle> obstacles(List<NodeLayout> members) throws InterruptedException {
+        Optional<Path> file = layout.node().settings().path(PortSettings.PEERS.certificate());
+        Optional<CertificateChain> own = chain(PortSettings.PEERS.certificate());
         if (file.isEmpty() || own.isEmpty()) {
             return List.of();
         }
+        List<CertificatesInUse> peers = members.stream()
+                .filter(peer -> !peer.member().equals(layout.member()))
+                .map(CertificatesInUse::new)
+                .toList();
         List<String> refusing = new ArrayList<>();
-        boolean accepted = false;
-        for (NodeLayout peer : peers) {
-            Optional<CertificateChain> trusted = peer.member().equals(layout.member())
-                    ? Optional.empty()
-                    : read(peer, PortSettings.PEERS.authority());
+        for (CertificatesInUse peer : peers) {
+            Optional<CertificateChain> trusted = peer.chain(PortSettings.PEERS.authority());
             if (trusted.isPresent()
-                    && own.get().anchor(trusted.get().certificates()).isEmpty()) {
-                refusing.add(peer.member().name());
-            } else {
-                accepted |= trusted.isPresent();
+                    && own.get().anchor(trusted.get().certificates()).isPresent()) {
+                return Stream.concat(unfit(file.get(), own.get().leaf()).stream(), distrusted(peers).stream())
+                        .toList();
             }
+            trusted.ifPresent(_ -> refusing.add(peer.layout.member().name()));
         }
-        if (!accepted && !refusing.isEmpty()) {
-            return List.of(obstacle(
-                    "%s is not signed by a CA that %s trust"
-                            .formatted(file.get(), "the other members (" + String.join(", ", refusing) + ")"),
-                    file.get(),
-                    "from the CA of the other members"));
-        }
-        String host = URI.create(new MemberUrls(layout.spec()).advertisePeers(layout.member()))
-                .getHost();
-        boolean covered =
-                host == null || own.get().leaf().names().stream().anyMatch(name -> HostRules.covers(name, host));
-        return !accepted || covered
+        return refusing.isEmpty()
                 ? List.of()
-                : List.of(obstacle(
-                        "%s is not valid for %s, the host in its peer URL".formatted(file.get(), host),
+                : List.of(replace(
                         file.get(),
-                        "for " + host));
+                        "is not signed by a CA that the other members (%s) trust"
+                                .formatted(String.join(", ", refusing)),
+                        "from the CA of the other members"));
     }
 
-    private static StartObstacle obstacle(String what, Path file, String wanted) {
+    /** etcd shows the same certificate as a server and as a client of its peers, unless it has a second one for that. */
+    private Optional<StartObstacle> unfit(Path file, Certificate certificate) {
+        String host = URI.create(new MemberUrls(layout.spec()).advertisePeers(layout.member()))
+                .getHost();
+        if (host != null && certificate.names().stream().noneMatch(name -> HostRules.covers(name, host))) {
+            return Optional.of(
+                    replace(file, "is not valid for %s, the host in its peer URL".formatted(host), "for " + host));
+        }
+        boolean second = Setting.ofFlag("peer-client-cert-file")
+                .flatMap(layout.node().settings()::path)
+                .isPresent();
+        if (certificate.usages().serves() && (second || certificate.usages().authenticatesClients())) {
+            return Optional.empty();
+        }
+        String usage = certificate.usages().serves() ? "clientAuth" : "serverAuth";
+        return Optional.of(replace(
+                file,
+                "does not have the usage " + usage + ", which peers require",
+                "that has the usages serverAuth and clientAuth"));
+    }
+
+    /** Its own CA file is at fault if it accepts none of the peers. */
+    private Optional<StartObstacle> distrusted(List<CertificatesInUse> peers) throws InterruptedException {
+        Optional<CertificateChain> trusted = chain(PortSettings.PEERS.authority());
+        List<String> refused = new ArrayList<>();
+        for (CertificatesInUse peer : trusted.isPresent() ? peers : List.<CertificatesInUse>of()) {
+            Optional<CertificateChain> shown = peer.chain(PortSettings.PEERS.certificate());
+            if (shown.isPresent()
+                    && shown.get().anchor(trusted.get().certificates()).isPresent()) {
+                return Optional.empty();
+            }
+            shown.ifPresent(_ -> refused.add(peer.layout.member().name()));
+        }
+        return refused.isEmpty()
+                ? Optional.empty()
+                : layout.node()
+                        .settings()
+                        .path(PortSettings.PEERS.authority())
+                        .map(file -> new StartObstacle(
+                                StartObstacle.Kind.CERTIFICATE,
+                                "%s does not have the CA of the other members (%s)"
+                                        .formatted(file, String.join(", ", refused)),
+                                "add the CA of the other members to " + file));
+    }
+
+    private static StartObstacle replace(Path file, String problem, String wanted) {
         return new StartObstacle(
                 StartObstacle.Kind.CERTIFICATE,
-                what,
+                file + " " + problem,
                 "replace %s and its key with a certificate %s".formatted(file, wanted));
     }
 
-    private static Optional<CertificateChain> read(NodeLayout member, Setting setting) throws InterruptedException {
-        Optional<Path> file = member.node().settings().path(setting);
+    /** The certificates in the file that {@code setting} names. Empty if they cannot be read, which {@link StartRequirements} reports. */
+    public Optional<CertificateChain> chain(Setting setting) throws InterruptedException {
+        Optional<Path> file = layout.node().settings().path(setting);
         try {
-            return file.isEmpty()
+            return file.isEmpty() || !files(layout.node()).contains(file.get())
                     ? Optional.empty()
-                    : member.host().files().present(file.get()).flatMap(found -> PemFiles.chain(found.content()));
+                    : layout.host().files().present(file.get()).flatMap(found -> PemFiles.chain(found.content()));
         } catch (OperatorException _) {
-            return Optional.empty(); // a file that cannot be read proves nothing
+            return Optional.empty();
         }
     }
 }

@@ -11,6 +11,7 @@ import dev.quorate.model.nodeconfig.RenderedFile;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.ServiceSpec;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -237,5 +238,15 @@ public interface MemberRuntime {
     /** An edit that takes effect when the member is restarted. */
     interface GuardStep extends Step {
         RestartCause awaited();
+    }
+
+    /** The addresses of its host that must be free for {@code node}, which is down and is to listen at {@code urls}. */
+    default List<URI> portsOnHost(Node node, List<URI> urls) throws InterruptedException {
+        return isIsolated() ? List.of() : urls;
+    }
+
+    /** Those of {@code files}, paths in the settings of {@code node}, that commands on its host see as etcd does. */
+    default List<Path> filesOnHost(Node node, List<Path> files) throws InterruptedException {
+        return isIsolated() ? List.of() : files;
     }
 }

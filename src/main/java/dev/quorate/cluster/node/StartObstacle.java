@@ -19,6 +19,8 @@ public record StartObstacle(Kind kind, String what, String remedy, List<ShellCom
         PERMISSION,
         LOCK,
         PORT,
+        ADDRESS,
+        LIMIT,
         CERTIFICATE,
         /** The same, in a cluster whose certificates {@code cluster up} issues and installs. */
         OWN_CERTIFICATE

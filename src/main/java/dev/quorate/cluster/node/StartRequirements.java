@@ -3,10 +3,15 @@ package dev.quorate.cluster.node;
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.adapter.x509.HostRules;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.node.StartObstacle.Kind;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.nodeconfig.ConfigurationForm;
 import dev.quorate.model.nodeconfig.Setting;
+import dev.quorate.model.spec.PortSettings;
+import java.net.InetAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,39 +35,66 @@ public record StartRequirements(Node node) {
             StorageProblem.Kind.READ_ONLY,
             StorageProblem.Kind.NO_INODES);
 
-    /** @param files the certificates and keys that it must be able to read */
-    public List<StartObstacle> obstacles(List<Path> files) throws InterruptedException {
+    /** No step of a plan removes these, so a plan can be refused for them before its first step. */
+    private static final Set<Kind> LASTING = Set.of(Kind.STORAGE, Kind.LOCK, Kind.PORT, Kind.ADDRESS);
+
+    /** @param unchecked what could not be tested, each with the reason */
+    public record Result(List<StartObstacle> obstacles, List<String> unchecked) {}
+
+    /** @param installed whether its configuration and its certificates are supposed to be on its host */
+    public Result check(boolean installed) throws InterruptedException {
         ServiceStatus before = node.status();
         List<StartObstacle> obstacles = new ArrayList<>(storage());
-        if (obstacles.isEmpty()) { // permissions say nothing on a disk that is missing or read-only
-            obstacles.addAll(files(before, files));
-        }
-        if (!before.alive() && !node.runtime().isIsolated()) {
+        // Permissions say nothing on a disk that is missing or read-only.
+        Result files = obstacles.isEmpty()
+                ? test(pid(before), node.dataDirectory(), node.logDirectory(), queries(installed))
+                : new Result(List.of(), List.of());
+        obstacles.addAll(files.obstacles());
+        if (!before.alive()) {
             obstacles.addAll(ports());
         }
+        obstacles.addAll(ProcessLimit.tooLow(node));
         if (obstacles.stream().anyMatch(each -> each.kind() == Kind.LOCK) && pid(node.status()) != pid(before)) {
             obstacles.removeIf(each -> each.kind() == Kind.LOCK); // the member itself was started meanwhile
         }
-        return obstacles;
+        return new Result(obstacles, files.unchecked());
+    }
+
+    /** The refusal to start a member that is down. Empty if the check fails, because a start that fails does no harm. */
+    public Optional<StepState.Blocked> refusal() throws InterruptedException {
+        List<StartObstacle> found = node.runtime().isIsolated()
+                ? List.of()
+                : obstaclesIfKnown(false).stream()
+                        .filter(each -> LASTING.contains(each.kind()))
+                        .toList();
+        return found.isEmpty() ? Optional.empty() : Optional.of(new StepState.Blocked(whats(found), remedies(found)));
     }
 
     /** {@code failure} of a start, with the obstacles that explain it. Unchanged if there are none, or if the check fails. */
     public OperatorException explain(OperatorException failure) throws InterruptedException {
-        List<StartObstacle> found;
-        try {
-            found = obstacles(List.of());
-        } catch (OperatorException _) {
-            return failure;
-        }
+        List<StartObstacle> found = obstaclesIfKnown(true);
         if (found.isEmpty()) {
             return failure;
         }
         Failure plain = failure.failure();
-        return failure.describedAs(new Failure(
-                plain.what() + found.stream().map(each -> "; " + each.what()).collect(Collectors.joining()),
-                found.stream().map(StartObstacle::remedy).distinct().collect(Collectors.joining("; ")),
-                plain.exitCode(),
-                plain.refusal()));
+        return failure.describedAs(
+                new Failure(plain.what() + "; " + whats(found), remedies(found), plain.exitCode(), plain.refusal()));
+    }
+
+    private List<StartObstacle> obstaclesIfKnown(boolean installed) throws InterruptedException {
+        try {
+            return check(installed).obstacles();
+        } catch (OperatorException _) {
+            return List.of();
+        }
+    }
+
+    private static String whats(List<StartObstacle> found) {
+        return found.stream().map(StartObstacle::what).collect(Collectors.joining("; "));
+    }
+
+    private static String remedies(List<StartObstacle> found) {
+        return found.stream().map(StartObstacle::remedy).distinct().collect(Collectors.joining("; "));
     }
 
     private List<StartObstacle> storage() throws InterruptedException {
@@ -76,18 +108,17 @@ public record StartRequirements(Node node) {
         return status.process().map(ServiceStatus.Running::pid).orElse(0L);
     }
 
-    private List<StartObstacle> files(ServiceStatus status, List<Path> files) throws InterruptedException {
-        Object[] arguments = Stream.concat(
-                        Stream.of(
-                                owner(),
-                                node.runtime().isIsolated(),
-                                pid(status),
-                                node.dataDirectory(),
-                                node.logDirectory()),
-                        files.stream())
-                .toArray();
+    /** Only the part of {@link #check} about the files with its certificates and keys. */
+    public Result ofCertificates() throws InterruptedException {
+        return test(0, "", "", certificates());
+    }
+
+    /** @param data empty if the data is not to be tested */
+    private Result test(long pid, Object data, Object log, List<Object> queries) throws InterruptedException {
+        List<Object> arguments = new ArrayList<>(List.of(owner(), node.runtime().isIsolated(), pid, data, log));
+        arguments.addAll(queries);
         Map<String, List<String>> found = node.host()
-                .run(CHECK.reads(arguments))
+                .run(CHECK.reads(arguments.toArray()))
                 .orThrow()
                 .text()
                 .lines()
@@ -98,15 +129,53 @@ public record StartRequirements(Node node) {
                         words -> words[0],
                         LinkedHashMap::new,
                         Collectors.mapping(words -> words[1], Collectors.toList())));
+        if (found.containsKey("no-user") && DataOwner.of(node).allocated()) {
+            found.remove("no-user");
+        }
         List<StartObstacle> obstacles =
-                new ArrayList<>(ownership(found.containsKey("top"), found.containsKey("owner")));
+                new ArrayList<>(ownership(found.containsKey("top"), found.getOrDefault("owner", List.of())));
         found.forEach((problem, details) ->
                 details.forEach(detail -> obstacle(problem, detail).ifPresent(obstacles::add)));
-        return obstacles;
+        return new Result(obstacles, found.getOrDefault("unchecked", List.of()));
+    }
+
+    /** What the script tests besides the data. */
+    private List<Object> queries(boolean installed) throws InterruptedException {
+        List<Object> queries = installed ? certificates() : new ArrayList<>();
+        if (node.runtime().isIsolated()) {
+            return queries;
+        }
+        queries.addAll(List.of("program", node.program().etcd()));
+        listening()
+                .map(url -> InetAddress.ofLiteral(url.getHost()))
+                .filter(address -> !address.isAnyLocalAddress() && !address.isLoopbackAddress())
+                .distinct()
+                .forEach(address -> queries.addAll(List.of("address", address.getHostAddress())));
+        if (installed && node.configuration().form() == ConfigurationForm.YAML_FILE) {
+            queries.addAll(List.of("settings", node.configuration().file()));
+        }
+        return queries;
+    }
+
+    /** Each key follows its certificate. */
+    private List<Object> certificates() throws InterruptedException {
+        List<Path> onHost = CertificatesInUse.files(node);
+        List<Object> queries = new ArrayList<>();
+        for (PortSettings port : List.of(PortSettings.CLIENTS, PortSettings.PEERS)) {
+            for (Setting setting : List.of(port.authority(), port.certificate(), port.key())) {
+                node.settings()
+                        .path(setting)
+                        .filter(onHost::contains)
+                        .ifPresent(file ->
+                                queries.addAll(List.of(setting.equals(port.key()) ? "key" : "certificate", file)));
+            }
+        }
+        return queries;
     }
 
     private Optional<StartObstacle> obstacle(String problem, String detail) {
         String user = "the user that runs etcd";
+        String named = owner().isEmpty() ? user : owner();
         return Optional.ofNullable(
                 switch (problem) {
                     case "closed" ->
@@ -123,9 +192,36 @@ public record StartRequirements(Node node) {
                         new StartObstacle(
                                 Kind.PERMISSION,
                                 user + " has no permission to read " + detail,
-                                "give %s read access to %s".formatted(owner().isEmpty() ? user : owner(), detail));
-                    case "missing" -> new StartObstacle(Kind.CERTIFICATE, detail + " is missing", "restore " + detail);
-                    case "empty" -> new StartObstacle(Kind.CERTIFICATE, detail + " is empty", "restore " + detail);
+                                "give %s read access to %s".formatted(named, detail));
+                    case "no-run" ->
+                        new StartObstacle(
+                                Kind.PERMISSION,
+                                user + " has no permission to run " + detail,
+                                "let %s run %s".formatted(named, detail));
+                    case "no-user" ->
+                        new StartObstacle(
+                                Kind.PERMISSION,
+                                "the user %s, which runs etcd, does not exist".formatted(detail),
+                                "create the user %s again, with the ID that owns %s"
+                                        .formatted(detail, node.dataDirectory()));
+                    case "unwritable" ->
+                        new StartObstacle(
+                                Kind.STORAGE,
+                                detail + " cannot be written, although its owner and mode allow that",
+                                "make " + detail
+                                        + " writable: check for a read-only mount (findmnt -T) and the immutable attribute (lsattr -d)");
+                    case "missing" -> restore(detail, " is missing");
+                    case "empty" -> restore(detail, " is empty");
+                    case "no-certificate" -> restore(detail, " is not a certificate in PEM format");
+                    case "no-key" -> restore(detail, " is not a key in PEM format without a passphrase");
+                    case "other-key" ->
+                        new StartObstacle(Kind.CERTIFICATE, detail, "install a certificate together with its own key");
+                    case "address" ->
+                        new StartObstacle(
+                                Kind.ADDRESS,
+                                "it must listen on " + detail + ", but its host does not have that address",
+                                "give the host the address " + detail
+                                        + " again, or write its new address into the cluster file");
                     case "locked" ->
                         new StartObstacle(
                                 Kind.LOCK,
@@ -135,6 +231,10 @@ public record StartRequirements(Node node) {
                 });
     }
 
+    private static StartObstacle restore(String file, String problem) {
+        return new StartObstacle(Kind.CERTIFICATE, file + problem, "restore " + file);
+    }
+
     private String owner() {
         return node.owner().map(String::valueOf).orElse("");
     }
@@ -142,13 +242,15 @@ public record StartRequirements(Node node) {
     /**
      * Data that was restored, copied or defragmented by hand often belongs to root. The data directory is not changed recursively,
      * because data that was moved aside in it belongs to root on purpose.
+     *
+     * @param content the first file of the data that has another owner, if any
      */
-    private List<StartObstacle> ownership(boolean directory, boolean content) {
+    private List<StartObstacle> ownership(boolean directory, List<String> content) {
         List<ShellCommand> commands = new ArrayList<>();
         if (directory) {
             commands.add(ShellCommand.changes("chown", owner(), node.dataDirectory()));
         }
-        if (content) {
+        if (!content.isEmpty()) {
             commands.add(ShellCommand.changes(
                     "chown",
                     Stream.concat(
@@ -156,26 +258,41 @@ public record StartRequirements(Node node) {
                                     node.stateDirectories().stream().skip(1))
                             .toArray()));
         }
-        String what = directory ? node.dataDirectory() + " is" : "some of its data files are";
-        return commands.isEmpty()
-                ? List.of()
-                : List.of(
-                        StartObstacle.repairedBy(Kind.OWNER, what + " not owned by the user that runs etcd", commands));
+        if (commands.isEmpty()) {
+            return List.of();
+        }
+        Object path = directory ? node.dataDirectory() : content.getFirst();
+        return List.of(
+                StartObstacle.repairedBy(Kind.OWNER, path + " is not owned by the user that runs etcd", commands));
+    }
+
+    private Stream<URI> listening() {
+        return Stream.of(Setting.LISTEN_CLIENT_URLS, Setting.LISTEN_PEER_URLS, Setting.LISTEN_METRICS_URLS)
+                .flatMap(setting -> node.settings().list(setting).stream())
+                .map(url -> URI.create(url.replace("//localhost:", "//127.0.0.1:")))
+                .filter(url -> HostRules.isAddress(String.valueOf(url.getHost())));
     }
 
     /** Not the member itself, which systemd or the kubelet may just have started again. */
     private List<StartObstacle> ports() throws InterruptedException {
-        List<URI> urls = Stream.of(Setting.LISTEN_CLIENT_URLS, Setting.LISTEN_PEER_URLS, Setting.LISTEN_METRICS_URLS)
-                .flatMap(setting -> node.settings().list(setting).stream())
-                .map(URI::create)
-                .filter(url -> String.valueOf(url.getHost()).matches("[0-9.]+|\\[.*]"))
-                .toList();
-        Listeners listeners = Listeners.of(node.host());
-        if (urls.stream().noneMatch(listeners::taken)) {
+        List<URI> urls = node.runtime().portsOnHost(node, listening().toList());
+        if (urls.isEmpty()) {
             return List.of();
         }
-        Set<Listeners.Holder> holders = listeners.holders(urls);
+        Listeners listeners = Listeners.of(node.host());
+        List<URI> taken = urls.stream().filter(listeners::taken).toList();
+        if (taken.isEmpty()) {
+            return List.of();
+        }
+        Set<Listeners.Holder> holders = listeners.holders(taken);
         String own = Long.toString(pid(node.status()));
+        if (holders.isEmpty() && own.equals("0") && Listeners.of(node.host()).taken(taken.getFirst())) {
+            int port = taken.getFirst().getPort(); // only root sees the processes of other users
+            return List.of(new StartObstacle(
+                    Kind.PORT,
+                    "its port " + port + " is in use by another process",
+                    "stop the process that listens on port " + port));
+        }
         return holders.stream()
                 .filter(holder -> !own.equals(holder.pid()) && !holder.unit().equals(Optional.of(node.service())))
                 .map(holder -> new StartObstacle(

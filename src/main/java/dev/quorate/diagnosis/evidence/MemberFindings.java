@@ -43,12 +43,16 @@ public record MemberFindings(
         Node node = layout.node();
         Optional<DataDirectory> data = MemberData.of(node);
         List<String> differences = cluster.isNew() ? List.of() : differences(layout);
+        MemberInstallation installation =
+                MemberInstallation.of(layout, data.isPresent() && differences.isEmpty(), cluster.pki(clock), peers);
+        // A member that fails at every start has a process for a moment.
+        boolean failed = service == State.DEAD || installation.lastExit().isPresent();
         return new MemberFindings(
                 data,
-                service == State.DEAD ? LogReason.fatal(node).orElse("") : "",
+                failed ? LogReason.fatal(node).orElse("") : "",
                 differences,
                 CertificateFindings.of(layout, cluster.pki(clock), clock.instant()),
-                MemberInstallation.of(layout, data.isPresent() && differences.isEmpty(), cluster.pki(clock), peers),
+                installation,
                 ScheduleStatus.of(layout).flatMap(ScheduleStatus::age).map(clock.instant()::minus),
                 ExternalManagement.of(layout, data));
     }

@@ -1,6 +1,7 @@
 package dev.quorate.diagnosis.evidence;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.adapter.remote.ProcessExit;
 import dev.quorate.cluster.node.CertificatesInUse;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
@@ -18,8 +19,18 @@ import java.util.Optional;
  *
  * @param version of its program; empty if that is missing or does not run
  * @param snapshotIndex the log index of its newest raft snapshot; 0 if it has none
+ * @param unchecked what it needs in order to start, but could not be tested
  */
-public record MemberInstallation(Optional<EtcdVersion> version, long snapshotIndex, List<StartObstacle> obstacles) {
+public record MemberInstallation(
+        Optional<EtcdVersion> version,
+        long snapshotIndex,
+        List<StartObstacle> obstacles,
+        List<String> unchecked,
+        Optional<ProcessExit> lastExit) {
+
+    public MemberInstallation(Optional<EtcdVersion> version, long snapshotIndex, List<StartObstacle> obstacles) {
+        this(version, snapshotIndex, obstacles, List.of(), Optional.empty());
+    }
 
     /**
      * @param configured whether it has its data and the settings of the cluster file; if not, its repair installs certificates too
@@ -30,22 +41,29 @@ public record MemberInstallation(Optional<EtcdVersion> version, long snapshotInd
         Node node = layout.node();
         long index =
                 new RaftSnapshots(node.host().files().list(node.data().resolve("snap"))).newestIndex(Long.MAX_VALUE);
-        var certificates = new CertificatesInUse(layout);
         boolean complete = configured && node.joined();
-        List<StartObstacle> obstacles =
-                new ArrayList<>(new StartRequirements(node).obstacles(complete ? certificates.files() : List.of()));
+        StartRequirements.Result start = new StartRequirements(node).check(complete);
+        List<StartObstacle> obstacles = new ArrayList<>(start.obstacles());
         if (complete) {
-            obstacles.addAll(certificates.obstacles(peers));
+            obstacles.addAll(new CertificatesInUse(layout).obstacles(peers));
         }
         if (ClusterAuthority.of(layout.spec()).stream().allMatch(authority -> authority.signsHere(pki))) {
             obstacles.replaceAll(StartObstacle::withOwnAuthority);
         }
-        return new MemberInstallation(node.programs().version(), index, List.copyOf(obstacles));
+        return new MemberInstallation(
+                node.programs().version(),
+                index,
+                List.copyOf(obstacles),
+                start.unchecked(),
+                node.services().lastExit(node.service()));
     }
 
-    /** Whether nothing on its host keeps etcd from starting. */
+    /** Whether nothing on its host was found to keep etcd from starting. */
     public boolean canRun() {
-        return version.isPresent() && obstacles.isEmpty();
+        return version.isPresent()
+                && obstacles.isEmpty()
+                && unchecked.isEmpty()
+                && lastExit.stream().noneMatch(exit -> exit.kind() == ProcessExit.Kind.OUT_OF_MEMORY);
     }
 
     public boolean has(StartObstacle.Kind kind) {

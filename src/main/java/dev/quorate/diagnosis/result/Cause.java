@@ -36,6 +36,8 @@ public record Cause(Kind kind, String member, boolean observed, String text) {
         CONFIGURATION_DIFFERS,
         MANIFEST_MOVED,
         HOST_OBSTACLE,
+        START_UNCHECKED,
+        PROCESS_EXIT,
         LEARNER,
         REMOVED_MEMBER,
         STARTED_ALONE,

@@ -1,6 +1,7 @@
 package dev.quorate.diagnosis.rules;
 
 import dev.quorate.adapter.etcd.KnownLogLine;
+import dev.quorate.cluster.node.StartObstacle;
 import dev.quorate.diagnosis.advice.Action;
 import dev.quorate.diagnosis.advice.Advice;
 import dev.quorate.diagnosis.advice.Loss;
@@ -20,8 +21,7 @@ record MemberAdvice(ClusterEvidence evidence) {
         List<String> name = List.of(member.name());
         return switch (evidence.conditionOf(member)) {
             case SERVES, REFUSES, UNSEEN, STOPPED -> start(member);
-            case NO_LEADER, RUNS ->
-                member.misconfigured() ? evidence.advise(Action.CONFIGURE_MEMBERS, name) : readLog(member);
+            case NO_LEADER, RUNS -> notTakingPart(member);
             case DAMAGED, FOREIGN, NOT_LISTED ->
                 rebuild(member.name()).onlyIf(Precondition.Kind.LOG_GONE, lackingLog(List.of(member)));
             case EMPTY -> evidence.advise(Action.REPLACE_MEMBER, name);
@@ -29,6 +29,16 @@ record MemberAdvice(ClusterEvidence evidence) {
             case HOST_SILENT -> evidence.advise(Action.REPLACE_HOST, name).onlyIf(Precondition.Kind.HOSTS_GONE, name);
             case SILENT -> silent(member);
         };
+    }
+
+    private Advice notTakingPart(MemberEvidence member) {
+        List<String> name = List.of(member.name());
+        if (member.misconfigured()) {
+            return evidence.advise(Action.CONFIGURE_MEMBERS, name);
+        }
+        boolean reissued =
+                member.obstacles().stream().anyMatch(each -> each.kind() == StartObstacle.Kind.OWN_CERTIFICATE);
+        return reissued ? evidence.advise(Action.INSTALL_CERTIFICATES, name, "") : readLog(member);
     }
 
     Advice readLog(MemberEvidence member) {

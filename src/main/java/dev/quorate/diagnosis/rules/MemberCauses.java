@@ -106,6 +106,10 @@ final class MemberCauses {
         found.installation()
                 .obstacles()
                 .forEach(obstacle -> causes.add(Cause.fact(kindOf(obstacle), name, obstacle.what())));
+        found.installation()
+                .unchecked()
+                .forEach(what -> causes.add(Cause.fact(Kind.START_UNCHECKED, name, "Quorate could not check " + what)));
+        found.installation().lastExit().ifPresent(exit -> causes.add(Cause.fact(Kind.PROCESS_EXIT, name, exit.text())));
         if (found.installation().version().isEmpty()) {
             causes.add(Cause.fact(Kind.PROGRAM_MISSING, name, "its etcd binary is missing or cannot be run"));
         }
@@ -124,7 +128,7 @@ final class MemberCauses {
             case OWNER -> Kind.WRONG_OWNER;
             case PORT -> Kind.PORT_IN_USE;
             case CERTIFICATE, OWN_CERTIFICATE -> Kind.CERTIFICATE_REJECTED;
-            case STORAGE, PERMISSION, LOCK -> Kind.HOST_OBSTACLE;
+            case STORAGE, PERMISSION, LOCK, ADDRESS, LIMIT -> Kind.HOST_OBSTACLE;
         };
     }
 }

@@ -84,6 +84,7 @@ final class StartRules {
                     case OWN_CERTIFICATE -> false;
                     case OWNER -> !rebuilt;
                     case PERMISSION -> !rebuilt || obstacle.commands().isEmpty();
+                    case ADDRESS, LIMIT -> true;
                     case LOCK, PORT -> evidence.site().recovery().isEmpty();
                 })
                 .toList();

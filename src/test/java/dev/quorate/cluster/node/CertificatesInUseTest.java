@@ -47,6 +47,24 @@ class CertificatesInUseTest {
                 .contains("is not valid for 127.0.0.1");
     }
 
+    @Test
+    void findsAPeerCertificateThatIsOnlyForServers() throws Exception {
+        assertThat(obstacles(certificates.serverOnly()))
+                .singleElement()
+                .asString()
+                .contains("does not have the usage clientAuth");
+    }
+
+    @Test
+    void findsACaFileThatAcceptsNoPeer() throws Exception {
+        TestCertificates.Pair own = certificates.peer();
+
+        assertThat(obstacles(new TestCertificates.Pair(own.certificate(), own.key(), certificates.foreignAuthority())))
+                .singleElement()
+                .asString()
+                .contains("does not have the CA of the other members (etcd2)");
+    }
+
     private List<String> obstacles(TestCertificates.Pair own) throws Exception {
         NodeLayout first = member(0, own);
         return new CertificatesInUse(first)

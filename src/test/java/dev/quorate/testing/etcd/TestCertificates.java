@@ -13,6 +13,7 @@ import java.util.List;
  */
 public final class TestCertificates {
 
+    private static final String SERVER_ONLY = "server-only";
     private static final String GOOD_NAMES = "IP:127.0.0.1,IP:127.0.0.2,IP:127.0.0.3,DNS:localhost";
     private static final int VALID_DAYS = 30;
     private static final int EXPIRED_DAYS = -1;
@@ -38,6 +39,11 @@ public final class TestCertificates {
 
     public Pair server() {
         return issue("server", "ca", GOOD_NAMES, VALID_DAYS);
+    }
+
+    /** Without the usage clientAuth. */
+    public Pair serverOnly() {
+        return issue(SERVER_ONLY, "ca", GOOD_NAMES, VALID_DAYS);
     }
 
     public Pair peer() {
@@ -155,7 +161,10 @@ public final class TestCertificates {
         if (!Files.exists(pair.key())) {
             key(name);
         }
-        write(name + ".ext", "subjectAltName=" + names + "\nextendedKeyUsage=serverAuth,clientAuth\n");
+        write(
+                name + ".ext",
+                "subjectAltName=" + names + "\nextendedKeyUsage=serverAuth"
+                        + (name.equals(SERVER_ONLY) ? "\n" : ",clientAuth\n"));
         openssl("req", "-new", "-key", name + ".key", "-subj", "/CN=" + commonName, "-out", name + ".csr");
         openssl(
                 "x509",

@@ -1,6 +1,7 @@
 package dev.quorate.adapter.remote.ssh;
 
 import dev.quorate.adapter.remote.CommandResult;
+import dev.quorate.adapter.remote.ProcessExit;
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.adapter.remote.ServiceStatus.State;
 import dev.quorate.adapter.remote.Services;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * systemd units. Starting does not wait until a unit of {@code Type=notify} is ready: an etcd member is ready only when there
@@ -103,6 +105,45 @@ record SystemdServices(SshHost host) implements Services {
                 .lines()
                 .map(Path::of)
                 .toList();
+    }
+
+    @Override
+    public Optional<ProcessExit> lastExit(String service) throws InterruptedException {
+        return exit(show(service, "Result,ExecMainCode,ExecMainStatus,NRestarts"));
+    }
+
+    /** {@code ExecMainCode} is the {@code si_code} of {@code waitid(2)}. */
+    static Optional<ProcessExit> exit(Map<String, String> facts) {
+        int code = Integer.parseInt(facts.getOrDefault("ExecMainStatus", "0"));
+        int restarts = Integer.parseInt(facts.getOrDefault("NRestarts", "0"));
+        ProcessExit.Kind kind = switch (facts.getOrDefault("Result", "success")) {
+            case "oom-kill" -> ProcessExit.Kind.OUT_OF_MEMORY;
+            case "timeout" -> ProcessExit.Kind.START_TIMEOUT;
+            case "exit-code", "signal", "core-dump", "start-limit-hit" -> {
+                boolean exited = facts.getOrDefault("ExecMainCode", "1").equals("1");
+                yield code == 0 ? ProcessExit.Kind.UNKNOWN : exited ? ProcessExit.Kind.STATUS : ProcessExit.Kind.SIGNAL;
+            }
+            default -> ProcessExit.Kind.UNKNOWN;
+        };
+        return kind == ProcessExit.Kind.UNKNOWN && restarts == 0
+                ? Optional.empty()
+                : Optional.of(new ProcessExit(kind, code, restarts));
+    }
+
+    @Override
+    public Map<String, Long> limits(String service) throws InterruptedException {
+        return show(service, "LimitNOFILE,LimitFSIZE,LimitAS,LimitDATA,LimitNPROC,TasksMax,MemoryMax")
+                .entrySet()
+                .stream()
+                .filter(limit -> limit.getValue().matches("\\d{1,18}"))
+                .collect(Collectors.toMap(Map.Entry::getKey, limit -> Long.parseLong(limit.getValue())));
+    }
+
+    private Map<String, String> show(String service, String properties) throws InterruptedException {
+        return ServiceStatus.facts(host.run(ShellCommand.reads("systemctl", "show", "-p", properties, "--", service))
+                .orThrow()
+                .text()
+                .lines());
     }
 
     @Override

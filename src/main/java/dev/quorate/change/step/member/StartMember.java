@@ -106,6 +106,10 @@ public final class StartMember extends InformedStep<StartMember.Found> implement
         if (leftOut.isPresent()) {
             return leftOut;
         }
+        Optional<StepState.Blocked> byHost = new StartRequirements(node).refusal();
+        if (byHost.isPresent()) {
+            return byHost;
+        }
         var data = new StoppedData(node, cluster.get(), RunningCluster.PROBE_TIMEOUT);
         Optional<StepState.Blocked> byCluster = data.refusal();
         return byCluster.isPresent() ? byCluster : data.refusalAmong(peers);

@@ -1,21 +1,30 @@
 #!/bin/sh
-# check-start OWNER ISOLATED PID DATA WAL FILE...: prints a line "PROBLEM DETAIL" for all that keeps etcd from using its files.
+# check-start OWNER ISOLATED PID DATA WAL QUERY...: prints a line "PROBLEM DETAIL" for all that keeps etcd from starting.
 # OWNER runs etcd, and is empty for the caller. If ISOLATED is true, etcd does not pass through the directories of the host.
-# PID is the member's own process, or 0. Each FILE must be readable. A test that cannot be made reports nothing.
+# PID is the member's own process, or 0. DATA is empty if only the queries count. A test that cannot be made prints "unchecked WHAT".
+# A QUERY is one of: program FILE, settings FILE, certificate FILE, key FILE (that of the certificate before it), address IP.
 export LC_ALL=C
 owner=$1 isolated=$2 own=$3 data=$4 wal=$5
 shift 5
 db=$data/member/snap/db
+user=${owner%%:*}
+
+as_owner() {
+    if [ -z "$owner" ] || [ "$user" = "$caller" ]; then "$@"; else chroot --skip-chdir --userspec="$owner" / "$@" 2>/dev/null; fi
+}
 
 # denied TEST PATH: chroot has other statuses than 1 for its own failures.
 denied() {
-    if [ -z "$owner" ]; then test "$1" "$2"; else chroot --skip-chdir --userspec="$owner" / test "$1" "$2" 2>/dev/null; fi
+    as_owner test "$1" "$2"
     [ $? -eq 1 ]
 }
 
+# The same, without passing through the directories on the way.
+denied_there() { (cd "$(dirname -- "$2")" 2>/dev/null && denied "$1" "./$(basename -- "$2")"); }
+
 # The outermost directory on the way to $1 that cannot be entered.
 closed() {
-    [ "$isolated" = false ] || return 1
+    [ "$isolated" = false ] && denied -e "$1" || return 1
     found=
     parent=$1
     while [ "$parent" != / ] && [ "$parent" != . ]; do
@@ -34,39 +43,94 @@ is_own() {
     return 1
 }
 
-closed "$data"
-case $wal in "$data"/*) ;; *) closed "$wal" ;; esac
-user=${owner%%:*}
-case ${user:-$(id -u)} in
-root | 0) ;;
-*)
+permissions() {
+    closed "$data"
+    case $wal in "$data"/*) ;; *) closed "$wal" ;; esac
+    case ${user:-$(id -u)} in root | 0) return ;; esac
     if [ -d "$data" ] && [ -n "$user" ] && [ -n "$(find "$data/" -maxdepth 0 ! -user "$user" 2>/dev/null)" ] &&
         (cd "$data" && { denied -x . || denied -r . || denied -w .; }); then
         echo "top $data"
     fi
-    if [ -n "$user" ] && [ -n "$(find "$data/member" "$wal" ! -user "$user" ! -name lost+found -print -quit 2>/dev/null)" ]; then
-        echo "owner $data"
-    fi
+    [ -z "$user" ] || find "$data/member" "$wal" ! -user "$user" ! -name lost+found -print -quit 2>/dev/null | sed 's/^/owner /'
     {
         find "$data/" -maxdepth 0 ! -perm -u+rwx
         find "$data/member" "$wal" '(' -type d ! -name lost+found ! -perm -u+rwx -o \
-            -type f '(' -name db -o -name '*.wal' ')' ! -perm -u+rw ')' -print
+            -type f '(' -name db -o -name '*.wal' ')' ! -perm -u+rw -o -type f -name '*.snap' ! -perm -u+r ')' -print
     } 2>/dev/null | sort -u | sed 's/^/mode /; 20q'
-    ;;
-esac
+}
 
-for file; do
-    if [ ! -e "$file" ]; then
-        echo "missing $file"
-    elif [ ! -s "$file" ]; then
-        echo "empty $file"
-    elif ! closed "$file" && (cd "$(dirname -- "$file")" && denied -r "./$(basename -- "$file")"); then
-        echo "unreadable $file"
+# A mount, an attribute or an access control list can forbid what the mode allows.
+unwritable() {
+    for each in "$data" "$data/member" "${db%/*}" "$db" "$wal" "$wal"/*.wal; do
+        if [ -e "$each" ] && denied_there -w "$each"; then echo "unwritable $each" && return; fi
+    done
+}
+
+readable() {
+    if closed "$1"; then
+        return 1
+    elif [ ! -e "$1" ]; then
+        echo "missing $1"
+    elif [ ! -s "$1" ]; then
+        echo "empty $1"
+    elif denied_there -r "$1"; then
+        echo "unreadable $1"
+    else
+        return 0
     fi
+    return 1
+}
+
+has() { command -v "$1" >/dev/null || { echo "unchecked $2, because $1 is not installed" && false; }; }
+
+# Only public keys are compared, and nothing of a key is printed.
+check_certificate() {
+    public=
+    readable "$1" && has openssl "the content of its certificates and keys" || return
+    public=$(openssl x509 -noout -pubkey -in "$1" 2>/dev/null) || echo "no-certificate $1"
+}
+
+check_key() {
+    readable "$1" && [ -n "$public" ] || return
+    if ! of_key=$(openssl pkey -pubout -passin pass: -in "$1" 2>/dev/null); then
+        echo "no-key $1"
+    elif [ "$of_key" != "$public" ]; then
+        echo "other-key $1 does not belong to the certificate $certificate"
+    fi
+}
+
+check_address() {
+    ! grep -q -s 1 /proc/sys/net/ipv4/ip_nonlocal_bind && has ip "its addresses" || return
+    if ! assigned=$(ip -o address show to "$1"); then
+        echo "unchecked its addresses, because ip failed"
+    elif [ -z "$assigned" ]; then
+        echo "address $1"
+    fi
+}
+
+caller=$(id -un 2>/dev/null)
+if as_owner true; then
+    [ -z "$data" ] || permissions | grep . || unwritable
+elif [ "$isolated" = false ] && { getent passwd "$user" >/dev/null; [ $? -eq 2 ]; } && [ -n "$(printf %s "$user" | tr -d 0-9)" ]; then
+    echo "no-user $user"
+else
+    echo "unchecked the permissions of its files, because no command can be run as $user"
+fi
+
+while [ $# -gt 1 ]; do
+    case $1 in
+    program) if [ -x "$2" ] && ! closed "$2" && denied_there -x "$2"; then echo "no-run $2"; fi ;;
+    settings) readable "$2" ;;
+    certificate) certificate=$2 && check_certificate "$2" ;;
+    key) check_key "$2" ;;
+    address) check_address "$2" ;;
+    esac
+    shift 2
 done
 
 # The temporary container in which a member joins holds the lock rightly, and is not a child of the member.
-if [ "$isolated" = false ] && inode=$(stat -L -c %i -- "$db" 2>/dev/null); then
+if [ "$isolated" = false ] && [ -n "$data" ] && inode=$(stat -L -c %i -- "$db" 2>/dev/null); then
+    [ -r /proc/locks ] || echo "unchecked the lock on its database, because /proc/locks cannot be read"
     awk -v end=":$inode\$" '$2 == "FLOCK" && $4 == "WRITE" && $6 ~ end { print $5 }' /proc/locks | while read -r holder; do
         if ! is_own "$holder" && [ -n "$(find -L "/proc/$holder/fd" -maxdepth 1 -samefile "$db" 2>/dev/null)" ]; then
             echo "locked $holder"

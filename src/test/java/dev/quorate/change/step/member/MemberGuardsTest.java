@@ -93,7 +93,8 @@ class MemberGuardsTest {
         host.withService("etcd.service", State.STOPPED)
                 .withDirectory(DATA.resolve("member"), FileAccess.PRIVATE_DIRECTORY)
                 .withFile(DATA.resolve("member/snap/db"), "keys", FileAccess.PRIVATE)
-                .withFile(DATA.resolve("member/wal/0.tmp"), "", FileAccess.PRIVATE);
+                .withFile(DATA.resolve("member/wal/0.tmp"), "", FileAccess.PRIVATE)
+                .answeringBeginning("sh -c 'export LC_ALL=C", "");
         Step step = new StartMember(node, running);
 
         assertThat(step.inspect())

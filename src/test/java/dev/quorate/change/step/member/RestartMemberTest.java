@@ -245,7 +245,9 @@ class RestartMemberTest {
     @Test
     void onOrderEachMemberIsRestartedOnceAndOneThatIsDownIsStarted() throws Exception {
         FakeCluster cluster = threeLedBy(2);
-        host.withDirectory(DATA.resolve("member"), FileAccess.PRIVATE_DIRECTORY).withService("etcd", State.DEAD);
+        host.withDirectory(DATA.resolve("member"), FileAccess.PRIVATE_DIRECTORY)
+                .withService("etcd", State.DEAD)
+                .answeringBeginning("sh -c 'export LC_ALL=C", "");
         Step step = new RestartMember(
                 node("etcd1"),
                 List.of(new RestartOrder(node("etcd1"))),

@@ -19,6 +19,8 @@ record DamageClaims(Damage damage, List<String> victims) {
             Cause.Kind.CUT_OFF,
             Cause.Kind.HIDDEN_MEMBERS,
             Cause.Kind.LOG_ENTRY,
+            Cause.Kind.PROCESS_EXIT,
+            Cause.Kind.START_UNCHECKED,
             Cause.Kind.SLOW_DISK,
             Cause.Kind.FOUND_EARLIER,
             Cause.Kind.REPAIR_FAILED);

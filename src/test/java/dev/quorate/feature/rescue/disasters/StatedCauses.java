@@ -65,7 +65,14 @@ final class StatedCauses {
             case LEARNER -> any(Kind.LEARNER) || repairing;
             case REMOVED_MEMBER, RECOVERY_OPEN, REPAIR_FAILED, PROGRAM_MISSING -> repairing;
             // Symptoms and quotations, which any fault or a busy machine can produce.
-            case NO_ANSWER, CUT_OFF, HIDDEN_MEMBERS, LOG_ENTRY, SLOW_DISK, FOUND_EARLIER -> true;
+            case NO_ANSWER,
+                    CUT_OFF,
+                    HIDDEN_MEMBERS,
+                    LOG_ENTRY,
+                    PROCESS_EXIT,
+                    START_UNCHECKED,
+                    SLOW_DISK,
+                    FOUND_EARLIER -> true;
             default -> false;
         };
     }

@@ -1,0 +1,52 @@
+package dev.quorate.cluster.node;
+
+import dev.quorate.model.nodeconfig.Setting;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The limits of a service below which etcd cannot start, whatever its data is. */
+enum ProcessLimit {
+    /** etcd keeps 150 for its own files, and exits if none is left for clients. */
+    OPEN_FILES("LimitNOFILE", 151),
+    /** The size of a new file of the write-ahead log. */
+    FILE_SIZE("LimitFSIZE", 64_000_000),
+    /** etcd maps 10 GiB of its database in advance, or a little more than its quota if that is set. */
+    ADDRESS_SPACE("LimitAS", 10L << 30),
+    DATA("LimitDATA", 64L << 20),
+    /** Go starts these threads even with one CPU. */
+    USER_THREADS("LimitNPROC", 6),
+    THREADS("TasksMax", 6),
+    MEMORY("MemoryMax", 8L << 20);
+
+    private final String setting;
+    private final long minimum;
+
+    ProcessLimit(String setting, long minimum) {
+        this.setting = setting;
+        this.minimum = minimum;
+    }
+
+    static List<StartObstacle> tooLow(Node node) throws InterruptedException {
+        Map<String, Long> limits = node.services().limits(node.service());
+        return Stream.of(values())
+                .filter(limit -> limits.getOrDefault(limit.setting, Long.MAX_VALUE) < limit.minimum(node))
+                .map(limit -> new StartObstacle(
+                        StartObstacle.Kind.LIMIT,
+                        "its service has %s=%d, which is too low for etcd"
+                                .formatted(limit.setting, limits.get(limit.setting)),
+                        "raise or remove %s in the unit or its drop-ins ('systemctl cat %s' shows them), and run systemctl daemon-reload"
+                                .formatted(limit.setting, node.service())))
+                .toList();
+    }
+
+    private long minimum(Node node) {
+        return this != ADDRESS_SPACE
+                ? minimum
+                : node.settings()
+                        .get(Setting.QUOTA_BACKEND_BYTES)
+                        .filter(quota -> quota.matches("[1-9]\\d{0,17}"))
+                        .map(Long::parseLong)
+                        .orElse(minimum);
+    }
+}
