@@ -42,8 +42,9 @@ final class CertificateCommands implements CommandGroup {
     private static final String LINT_DETAILS = """
         The table has a row for each name or address of a member, and a column for each certificate. A cell shows yes
         if the certificate includes the name, NO if a required name is missing, and no if an optional name is missing.
-        The names come from the cluster file, the members' configurations and the running members. If you specify
-        members or configurations with flags, only those are used.
+        The names come from the cluster file, the members' configurations and the running members, and the
+        certificates are read on the hosts. If you specify members or configurations with flags, only those and the
+        certificates on this machine are used.
 
           pki lint
           pki lint --config etcd1/etcd.service --config etcd2/etcd.conf.yml
@@ -56,25 +57,24 @@ final class CertificateCommands implements CommandGroup {
         void install(Invocation invocation, Optional<PendingRenewal> renewal) throws Exception;
     }
 
+    /** The ways to certificates that are on the hosts. */
+    record HostAccess(Supplier<KubeadmPki> kubeadm, CertificatesOnHosts.Source certificates) {}
+
     private final Stores stores;
+    private final HostAccess hosts;
     private final Passphrases passphrases;
     private final ServedCertificates served;
-    private final Supplier<KubeadmPki> kubeadm;
     private final List<CommandGroup> parts;
 
     CertificateCommands(
-            Stores stores,
-            KnownMembers members,
-            Passphrases passphrases,
-            Installer installer,
-            Supplier<KubeadmPki> kubeadm) {
-        this.kubeadm = kubeadm;
+            Stores stores, KnownMembers members, Passphrases passphrases, Installer installer, HostAccess hosts) {
+        this.hosts = hosts;
         this.stores = stores;
         this.passphrases = passphrases;
         served = new ServedCertificates(members, stores.clock());
         parts = List.of(
                 new AuthorityCommands(stores, passphrases),
-                new IssueCommands(stores, passphrases, installer, kubeadm),
+                new IssueCommands(stores, passphrases, installer, hosts.kubeadm()),
                 new PkiExchangeCommands(stores, passphrases));
     }
 
@@ -102,7 +102,7 @@ final class CertificateCommands implements CommandGroup {
             return;
         }
         if (stores.isOfKubeadm(invocation)) {
-            kubeadm.get().print(invocation, _ -> true);
+            hosts.kubeadm().get().print(invocation, _ -> true);
             return;
         }
         invocation.print(new StoredCertificates(stores.existing(invocation), stores.clock()).all());
@@ -121,7 +121,8 @@ final class CertificateCommands implements CommandGroup {
         Instant limit = stores.clock().instant().plus(time);
         if (!stores.isOfKubeadm(invocation)) {
             expiringInStore(invocation, time);
-        } else if (!kubeadm.get()
+        } else if (!hosts.kubeadm()
+                .get()
                 .print(invocation, each -> !each.validity().notAfter().isAfter(limit))) {
             noteNone(invocation, time);
         }
@@ -191,10 +192,13 @@ final class CertificateCommands implements CommandGroup {
                 .runs(this::lint);
     }
 
-    private void lint(Invocation invocation) {
+    private void lint(Invocation invocation) throws InterruptedException {
         PkiStore store = stores.of(invocation);
         TargetSources.Learned learned = TargetSources.learn(invocation, served.members(), stores);
-        LintView result = new Lint(store, stores.clock().instant()).check(learned);
+        CertificatesOnHosts onHosts = TargetSources.readsHosts(invocation, stores)
+                ? hosts.certificates().read()
+                : CertificatesOnHosts.NONE;
+        LintView result = new Lint(store, onHosts, stores.clock().instant()).check(learned);
         invocation.print(result);
         learned.notes().forEach(invocation::note);
         result.findings().requireNoBlocker();

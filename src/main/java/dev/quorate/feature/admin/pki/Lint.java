@@ -1,6 +1,7 @@
 package dev.quorate.feature.admin.pki;
 
 import dev.quorate.adapter.x509.AlternativeName;
+import dev.quorate.adapter.x509.Certificate;
 import dev.quorate.adapter.x509.CertificateProfile;
 import dev.quorate.adapter.x509.IssuedCertificate;
 import dev.quorate.feature.admin.pki.LintTarget.Need;
@@ -13,6 +14,7 @@ import dev.quorate.model.pki.PkiStore;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,16 +22,19 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Checks the certificates of a store against the members that use them. */
+/** Checks the certificates of a store against the members that use them. What a member has on its host counts, if that is known. */
 final class Lint {
 
     private final PkiStore store;
+    private final CertificatesOnHosts onHosts;
     private final Instant now;
     private final List<IssuedCertificate> certificates;
     private final Findings findings = new Findings();
+    private final Map<String, Certificate> onlyOnHosts = new HashMap<>();
     private final List<LintView.Row> rows = new ArrayList<>();
 
-    Lint(PkiStore store, Instant now) {
+    Lint(PkiStore store, CertificatesOnHosts onHosts, Instant now) {
+        this.onHosts = onHosts;
         this.store = store;
         this.now = now;
         this.certificates = Stores.withPeers(store).stream()
@@ -39,19 +44,53 @@ final class Lint {
 
     LintView check(TargetSources.Learned learned) {
         findings.addAll(learned.findings());
-        Stores.withPeers(store)
-                .forEach(each -> new StoreChecks(each, now).ofAll().check(each.certificates(), findings));
+        findings.addAll(onHosts.findings());
+        if (store.hasAuthority()
+                || onHosts.equals(CertificatesOnHosts.NONE)) { // an adopted cluster may have no PKI here
+            Stores.withPeers(store)
+                    .forEach(each -> new StoreChecks(each, now).ofAll().check(each.certificates(), findings));
+        }
         MemberCertificates shown = new MemberCertificates(store, certificates);
         for (LintTarget target : learned.targets()) {
-            check(target, shown.server(target), shown.peer(target));
+            check(
+                    target,
+                    inUse(target, Setting.CERT_FILE, shown.server(target)),
+                    inUse(target, Setting.PEER_CERT_FILE, shown.peer(target)));
         }
         return new LintView(
                 rows,
                 new FindingsView(
-                        findings.worstFirst(), "no problems found in " + certificates.size() + " certificates"));
+                        findings.worstFirst(),
+                        "no problems found in " + (certificates.size() + onlyOnHosts.size()) + " certificates"));
     }
 
-    private void check(LintTarget target, Optional<IssuedCertificate> server, Optional<IssuedCertificate> peer) {
+    /** A certificate that a member presents, and the member that it was issued for, if that is recorded. */
+    private record Presented(String name, Certificate certificate, Optional<String> member) {
+
+        Presented(IssuedCertificate issued) {
+            this(issued.name(), issued.certificate(), issued.member());
+        }
+    }
+
+    /** A certificate of which this machine has no copy is named after its member and its file. */
+    private Optional<Presented> inUse(LintTarget target, Setting file, Optional<IssuedCertificate> expected) {
+        Certificate onHost =
+                onHosts.files().getOrDefault(target.member(), Map.of()).get(file);
+        if (onHost == null) {
+            return expected.map(Presented::new);
+        }
+        Optional<IssuedCertificate> copy = certificates.stream()
+                .filter(each -> each.certificate().equals(onHost))
+                .findFirst();
+        if (copy.isPresent()) {
+            return copy.map(Presented::new);
+        }
+        String name = target.member() + ":" + target.file(file).orElse("");
+        onlyOnHosts.put(name, onHost);
+        return Optional.of(new Presented(name, onHost, Optional.empty()));
+    }
+
+    private void check(LintTarget target, Optional<Presented> server, Optional<Presented> peer) {
         requireOwn(target, server, "clients");
         requireOwn(target, peer, "peers");
         for (LintTarget.Host host : target.hosts()) {
@@ -66,14 +105,14 @@ final class Lint {
         missing(target, Need.MAYBE).forEach(each -> findings.add(local(target, each)));
     }
 
-    private void requireOwn(LintTarget target, Optional<IssuedCertificate> certificate, String whom) {
+    private void requireOwn(LintTarget target, Optional<Presented> certificate, String whom) {
         if (certificate.isEmpty()) {
             findings.warning(
                     target.member() + " has no certificate to present to " + whom,
                     "issue a certificate with 'pki issue', or import one with 'pki import'");
             return;
         }
-        IssuedCertificate shown = certificate.get();
+        Presented shown = certificate.get();
         if (shown.member().filter(owner -> !owner.equals(target.member())).isPresent()) {
             findings.blocker(
                     target.member() + " presents " + shown.name() + " to " + whom + ", but that certificate belongs to "
@@ -82,11 +121,11 @@ final class Lint {
         }
     }
 
-    private static LintView.Cell cell(Optional<IssuedCertificate> certificate, String host, Need need) {
+    private static LintView.Cell cell(Optional<Presented> certificate, String host, Need need) {
         boolean covered = certificate
                 .filter(each -> Coverage.covers(each.certificate(), host))
                 .isPresent();
-        return new LintView.Cell(certificate.map(IssuedCertificate::name), need, covered);
+        return new LintView.Cell(certificate.map(Presented::name), need, covered);
     }
 
     /** A certificate and a host that it is not valid for. */
@@ -114,9 +153,12 @@ final class Lint {
     }
 
     private Finding refused(LintTarget target, Gap gap) {
-        boolean otherType = certificates.stream()
-                .filter(each -> each.name().equals(gap.certificate()))
-                .anyMatch(each -> Coverage.hasItOfAnotherType(each.certificate(), gap.host()));
+        boolean otherType = Stream.concat(
+                        certificates.stream()
+                                .filter(each -> each.name().equals(gap.certificate()))
+                                .map(IssuedCertificate::certificate),
+                        Stream.ofNullable(onlyOnHosts.get(gap.certificate())))
+                .anyMatch(each -> Coverage.hasItOfAnotherType(each, gap.host()));
         if (otherType) {
             return Finding.blocker(
                     gap.certificate() + " includes the name " + gap.host() + " of " + target.member()

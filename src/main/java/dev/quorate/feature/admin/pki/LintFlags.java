@@ -18,7 +18,7 @@ final class LintFlags {
     static final Flag<Optional<EtcdVersion>> ETCD_VERSION = EtcdVersionFlag.of(
             "etcd version that reads the configurations (default: the version in the cluster file, or"
                     + " any version)");
-    static final Flag<Boolean> OFFLINE = Flag.bool("offline", "does not query the members");
+    static final Flag<Boolean> OFFLINE = Flag.bool("offline", "does not query the members or their hosts");
 
     private LintFlags() {}
 }

@@ -27,7 +27,8 @@ public record PkiFeature(SharedServices shared) implements Feature {
                         new KnownMembers(shared.sessions(), shared.connections()),
                         shared.passphrases(),
                         this::install,
-                        () -> new KubeadmPki(shared)),
+                        new CertificateCommands.HostAccess(
+                                () -> new KubeadmPki(shared), () -> CertificatesOnHosts.of(shared))),
                 new RotationCommands(shared));
     }
 

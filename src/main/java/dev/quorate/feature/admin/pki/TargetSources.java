@@ -61,6 +61,14 @@ final class TargetSources {
     /** @param findings problems with the sources themselves */
     record Learned(List<LintTarget> targets, List<Finding> findings, List<String> notes) {}
 
+    /** Whether the command is about the current cluster as it runs, and not about what its flags describe. */
+    static boolean readsHosts(Values values, Stores stores) {
+        return !values.get(LintFlags.OFFLINE)
+                && Stream.of(LintFlags.MEMBERS, LintFlags.CONFIGURATIONS, PkiFlags.CLUSTER_FILE)
+                        .noneMatch(values::given)
+                && stores.clusterSpec(values).isPresent();
+    }
+
     static Learned learn(Values values, KnownMembers members, Stores stores) {
         TargetSources sources = new TargetSources(members, stores, version(values, stores));
         sources.learn(values);

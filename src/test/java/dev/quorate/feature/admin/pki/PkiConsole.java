@@ -52,9 +52,11 @@ final class PkiConsole {
                 new KnownMembers(sessions, new Connections(sessions, clients)),
                 new Passphrases(Map.of("CA_PASSPHRASE", "correct horse"), new AuthorityKeyring(clock)),
                 (invocation, _) -> invocation.note("installed"),
-                () -> {
-                    throw new AssertionError("no static pods in this test");
-                });
+                new CertificateCommands.HostAccess(
+                        () -> {
+                            throw new AssertionError("no static pods in this test");
+                        },
+                        () -> CertificatesOnHosts.NONE));
     }
 
     private static EtcdClient unreachable(EtcdSettings settings) {

@@ -30,6 +30,7 @@ class StartObstaclesIT {
             Path key = node.settings().path(Setting.KEY_FILE).orElseThrow();
             Files.move(key, home.resolve("key"));
             assertThat(program().runScript("recover").output()).contains(key + " is missing", "do: cluster up");
+            assertThat(program().scriptFails("pki lint").output()).contains("etcd1: " + key + " is missing");
             program().scriptSucceeds("cluster up lab --yes");
             node.host().services().kill(node.service());
 
