@@ -1,6 +1,5 @@
 package dev.quorate.feature.rescue.disasters;
 
-import dev.quorate.feature.rescue.disasters.Resource.Type;
 import dev.quorate.feature.rescue.disasters.Resource.Use;
 import java.util.List;
 import java.util.stream.Stream;
@@ -45,13 +44,13 @@ record Damage(Resource resource, Way way) {
 
         private boolean appliesTo(Resource resource) {
             return switch (this) {
-                case MISSING -> resource.isPath() && resource.type() != Type.DISK;
+                case MISSING -> resource.isPath() && resource.type() != Resource.Type.DISK;
                 case EMPTY, SWAPPED, WRONG_OWNER, WRONG_MODE -> resource.isPath();
                 case READ_ONLY -> resource.has(Use.STATE);
-                case FULL, NO_INODES -> resource.type() == Type.DISK;
-                case TAKEN -> resource.type() == Type.PORT;
-                case DELETED -> resource.type() == Type.USER;
-                case LOWERED -> resource.type() == Type.LIMIT;
+                case FULL, NO_INODES -> resource.type() == Resource.Type.DISK;
+                case TAKEN -> resource.type() == Resource.Type.PORT;
+                case DELETED -> resource.type() == Resource.Type.USER;
+                case LOWERED -> resource.type() == Resource.Type.LIMIT;
             };
         }
     }
