@@ -1,7 +1,6 @@
 package dev.quorate.cluster.node;
 
 import dev.quorate.adapter.remote.ServiceStatus;
-import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.adapter.x509.HostRules;
 import dev.quorate.base.failure.Failure;
@@ -15,9 +14,7 @@ import java.net.InetAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -115,28 +112,14 @@ public record StartRequirements(Node node) {
 
     /** @param data empty if the data is not to be tested */
     private Result test(long pid, Object data, Object log, List<Object> queries) throws InterruptedException {
-        List<Object> arguments = new ArrayList<>(List.of(owner(), node.runtime().isIsolated(), pid, data, log));
+        List<Object> arguments = new ArrayList<>(
+                List.of(new StartReport(node).owner(), node.runtime().isIsolated(), pid, data, log));
         arguments.addAll(queries);
-        Map<String, List<String>> found = node.host()
-                .run(CHECK.reads(arguments.toArray()))
-                .orThrow()
-                .text()
-                .lines()
-                .distinct()
-                .map(line -> line.split(" ", 2))
-                .filter(words -> words.length == 2)
-                .collect(Collectors.groupingBy(
-                        words -> words[0],
-                        LinkedHashMap::new,
-                        Collectors.mapping(words -> words[1], Collectors.toList())));
-        if (found.containsKey("no-user") && DataOwner.of(node).allocated()) {
-            found.remove("no-user");
-        }
-        List<StartObstacle> obstacles =
-                new ArrayList<>(ownership(found.containsKey("top"), found.getOrDefault("owner", List.of())));
-        found.forEach((problem, details) ->
-                details.forEach(detail -> obstacle(problem, detail).ifPresent(obstacles::add)));
-        return new Result(obstacles, found.getOrDefault("unchecked", List.of()));
+        return new StartReport(node)
+                .parse(node.host()
+                        .run(CHECK.reads(arguments.toArray()))
+                        .orThrow()
+                        .text());
     }
 
     /** What the script tests besides the data. */
@@ -171,99 +154,6 @@ public record StartRequirements(Node node) {
             }
         }
         return queries;
-    }
-
-    private Optional<StartObstacle> obstacle(String problem, String detail) {
-        String user = "the user that runs etcd";
-        String named = owner().isEmpty() ? user : owner();
-        return Optional.ofNullable(
-                switch (problem) {
-                    case "closed" ->
-                        new StartObstacle(
-                                Kind.PERMISSION,
-                                user + " has no permission to enter " + detail,
-                                "let that user enter " + detail + ", for example with chmod o+x");
-                    case "mode" ->
-                        StartObstacle.repairedBy(
-                                Kind.PERMISSION,
-                                "the permissions of " + detail + " do not let its owner read and write it",
-                                List.of(ShellCommand.changes("chmod", "u+rwX", detail)));
-                    case "unreadable" ->
-                        new StartObstacle(
-                                Kind.PERMISSION,
-                                user + " has no permission to read " + detail,
-                                "give %s read access to %s".formatted(named, detail));
-                    case "no-run" ->
-                        new StartObstacle(
-                                Kind.PERMISSION,
-                                user + " has no permission to run " + detail,
-                                "let %s run %s".formatted(named, detail));
-                    case "no-user" ->
-                        new StartObstacle(
-                                Kind.PERMISSION,
-                                "the user %s, which runs etcd, does not exist".formatted(detail),
-                                "create the user %s again, with the ID that owns %s"
-                                        .formatted(detail, node.dataDirectory()));
-                    case "unwritable" ->
-                        new StartObstacle(
-                                Kind.STORAGE,
-                                detail + " cannot be written, although its owner and mode allow that",
-                                "make " + detail
-                                        + " writable: check for a read-only mount (findmnt -T) and the immutable attribute (lsattr -d)");
-                    case "missing" -> restore(detail, " is missing");
-                    case "empty" -> restore(detail, " is empty");
-                    case "no-certificate" -> restore(detail, " is not a certificate in PEM format");
-                    case "no-key" -> restore(detail, " is not a key in PEM format without a passphrase");
-                    case "other-key" ->
-                        new StartObstacle(Kind.CERTIFICATE, detail, "install a certificate together with its own key");
-                    case "address" ->
-                        new StartObstacle(
-                                Kind.ADDRESS,
-                                "it must listen on " + detail + ", but its host does not have that address",
-                                "give the host the address " + detail
-                                        + " again, or write its new address into the cluster file");
-                    case "locked" ->
-                        new StartObstacle(
-                                Kind.LOCK,
-                                "its database is locked by another process, which has the ID " + detail,
-                                "stop process " + detail);
-                    default -> null;
-                });
-    }
-
-    private static StartObstacle restore(String file, String problem) {
-        return new StartObstacle(Kind.CERTIFICATE, file + problem, "restore " + file);
-    }
-
-    private String owner() {
-        return node.owner().map(String::valueOf).orElse("");
-    }
-
-    /**
-     * Data that was restored, copied or defragmented by hand often belongs to root. The data directory is not changed recursively,
-     * because data that was moved aside in it belongs to root on purpose.
-     *
-     * @param content the first file of the data that has another owner, if any
-     */
-    private List<StartObstacle> ownership(boolean directory, List<String> content) {
-        List<ShellCommand> commands = new ArrayList<>();
-        if (directory) {
-            commands.add(ShellCommand.changes("chown", owner(), node.dataDirectory()));
-        }
-        if (!content.isEmpty()) {
-            commands.add(ShellCommand.changes(
-                    "chown",
-                    Stream.concat(
-                                    Stream.of("-R", owner(), node.data()),
-                                    node.stateDirectories().stream().skip(1))
-                            .toArray()));
-        }
-        if (commands.isEmpty()) {
-            return List.of();
-        }
-        Object path = directory ? node.dataDirectory() : content.getFirst();
-        return List.of(
-                StartObstacle.repairedBy(Kind.OWNER, path + " is not owned by the user that runs etcd", commands));
     }
 
     private Stream<URI> listening() {

@@ -1,0 +1,135 @@
+package dev.quorate.cluster.node;
+
+import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.cluster.node.StartObstacle.Kind;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Turns the lines of the script {@code check-start} into obstacles. */
+record StartReport(Node node) {
+
+    StartRequirements.Result parse(String output) throws InterruptedException {
+        Map<String, List<String>> found = output.lines()
+                .distinct()
+                .map(line -> line.split(" ", 2))
+                .filter(words -> words.length == 2)
+                .collect(Collectors.groupingBy(
+                        words -> words[0],
+                        LinkedHashMap::new,
+                        Collectors.mapping(words -> words[1], Collectors.toList())));
+        if (found.containsKey("no-user") && DataOwner.of(node).allocated()) {
+            found.remove("no-user");
+        }
+        List<StartObstacle> obstacles =
+                new ArrayList<>(ownership(found.containsKey("top"), found.getOrDefault("owner", List.of())));
+        found.forEach((problem, details) -> details.forEach(detail ->
+                permission(problem, detail).or(() -> other(problem, detail)).ifPresent(obstacles::add)));
+        return new StartRequirements.Result(obstacles, found.getOrDefault("unchecked", List.of()));
+    }
+
+    private Optional<StartObstacle> permission(String problem, String detail) {
+        String user = "the user that runs etcd";
+        String named = owner().isEmpty() ? user : owner();
+        return Optional.ofNullable(
+                switch (problem) {
+                    case "closed" ->
+                        new StartObstacle(
+                                Kind.PERMISSION,
+                                user + " has no permission to enter " + detail,
+                                "let that user enter " + detail + ", for example with chmod o+x");
+                    case "mode" ->
+                        StartObstacle.repairedBy(
+                                Kind.PERMISSION,
+                                "the permissions of " + detail + " do not let its owner read and write it",
+                                List.of(ShellCommand.changes("chmod", "u+rwX", detail)));
+                    case "unreadable" ->
+                        new StartObstacle(
+                                Kind.PERMISSION,
+                                user + " has no permission to read " + detail,
+                                "give %s read access to %s".formatted(named, detail));
+                    case "no-run" ->
+                        new StartObstacle(
+                                Kind.PERMISSION,
+                                user + " has no permission to run " + detail,
+                                "let %s run %s".formatted(named, detail));
+                    case "no-user" ->
+                        new StartObstacle(
+                                Kind.PERMISSION,
+                                "the user %s, which runs etcd, does not exist".formatted(detail),
+                                "create the user %s again, with the ID that owns %s"
+                                        .formatted(detail, node.dataDirectory()));
+                    default -> null;
+                });
+    }
+
+    private static Optional<StartObstacle> other(String problem, String detail) {
+        return Optional.ofNullable(
+                switch (problem) {
+                    case "unwritable" ->
+                        new StartObstacle(
+                                Kind.STORAGE,
+                                detail + " cannot be written, although its owner and mode allow that",
+                                "make " + detail
+                                        + " writable: check for a read-only mount (findmnt -T) and the immutable attribute (lsattr -d)");
+                    case "missing" -> restore(detail, " is missing");
+                    case "empty" -> restore(detail, " is empty");
+                    case "no-certificate" -> restore(detail, " is not a certificate in PEM format");
+                    case "no-key" -> restore(detail, " is not a key in PEM format without a passphrase");
+                    case "other-key" ->
+                        new StartObstacle(Kind.CERTIFICATE, detail, "install a certificate together with its own key");
+                    case "address" ->
+                        new StartObstacle(
+                                Kind.ADDRESS,
+                                "it must listen on " + detail + ", but its host does not have that address",
+                                "give the host the address " + detail
+                                        + " again, or write its new address into the cluster file");
+                    case "locked" ->
+                        new StartObstacle(
+                                Kind.LOCK,
+                                "its database is locked by another process, which has the ID " + detail,
+                                "stop process " + detail);
+                    default -> null;
+                });
+    }
+
+    private static StartObstacle restore(String file, String problem) {
+        return new StartObstacle(Kind.CERTIFICATE, file + problem, "restore " + file);
+    }
+
+    /** Empty for the user who runs the console. */
+    String owner() {
+        return node.owner().map(String::valueOf).orElse("");
+    }
+
+    /**
+     * Data that was restored, copied or defragmented by hand often belongs to root. The data directory is not changed recursively,
+     * because data that was moved aside in it belongs to root on purpose.
+     *
+     * @param content the first file of the data that has another owner, if any
+     */
+    private List<StartObstacle> ownership(boolean directory, List<String> content) {
+        List<ShellCommand> commands = new ArrayList<>();
+        if (directory) {
+            commands.add(ShellCommand.changes("chown", owner(), node.dataDirectory()));
+        }
+        if (!content.isEmpty()) {
+            commands.add(ShellCommand.changes(
+                    "chown",
+                    Stream.concat(
+                                    Stream.of("-R", owner(), node.data()),
+                                    node.stateDirectories().stream().skip(1))
+                            .toArray()));
+        }
+        if (commands.isEmpty()) {
+            return List.of();
+        }
+        Object path = directory ? node.dataDirectory() : content.getFirst();
+        return List.of(
+                StartObstacle.repairedBy(Kind.OWNER, path + " is not owned by the user that runs etcd", commands));
+    }
+}
