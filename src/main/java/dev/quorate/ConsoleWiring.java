@@ -36,6 +36,7 @@ import dev.quorate.console.run.Safeguards;
 import dev.quorate.console.run.ScreenCommands;
 import dev.quorate.console.run.SecretReferences;
 import dev.quorate.console.run.ShellEscape;
+import dev.quorate.console.run.SilentDryRuns;
 import dev.quorate.console.script.CommandChecker;
 import dev.quorate.console.script.PromptStatements;
 import dev.quorate.console.script.ScriptCommands;
@@ -49,13 +50,14 @@ import dev.quorate.feature.SharedServices;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandParser;
 import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.DryRuns;
 import dev.quorate.kernel.output.View;
 import dev.quorate.session.NamedMembers;
 import dev.quorate.session.passphrase.SudoSecrets;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /** Builds the parts that read and run lines, with the commands of all features. */
@@ -85,13 +87,17 @@ final class ConsoleWiring {
     ConsoleWiring(
             SharedServices shared,
             ActiveQuestions questions,
-            Function<CommandParser, List<Feature>> features,
+            BiFunction<CommandParser, DryRuns, List<Feature>> features,
             Callable<View> versions,
             Jobs jobs) {
         this.jobs = jobs;
         this.shared = shared;
         this.questions = questions;
-        this.features = features.apply(text -> new BindingParser(binder()).parse(text));
+        this.features = features.apply(
+                text -> new BindingParser(binder()).parse(text),
+                (commands, timeout) -> new SilentDryRuns(
+                                binder(), shared.resolver(), shared.sessions(), shared.protection())
+                        .of(commands, timeout));
         this.versions = versions;
         this.every = new EveryCommands(binder, executor, shared.clock());
         this.completion = new CompletionWiring(shared, binder, this.features);
@@ -109,7 +115,7 @@ final class ConsoleWiring {
 
     private Optional<ConsoleWiring> forLine(List<String> line, FrequentCommand command) {
         List<Feature> needed = features.stream().filter(command::isDeclaredBy).toList();
-        ConsoleWiring small = new ConsoleWiring(shared, questions, _ -> needed, versions, jobs);
+        ConsoleWiring small = new ConsoleWiring(shared, questions, (_, _) -> needed, versions, jobs);
         List<Word> before = SourceText.ofArguments(line).words().subList(0, command.positionIn(line));
         try {
             boolean runs = Scan.areGlobalOptions(before)

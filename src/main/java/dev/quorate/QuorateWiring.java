@@ -33,7 +33,6 @@ import dev.quorate.feature.practice.sandbox.SandboxFeature;
 import dev.quorate.feature.rescue.recover.RecoverFeature;
 import dev.quorate.feature.rescue.recover.plan.RecoveryPlansFeature;
 import dev.quorate.feature.rescue.snapshot.SnapshotFeature;
-import dev.quorate.kernel.command.CommandParser;
 import java.time.Clock;
 import java.util.List;
 
@@ -58,14 +57,22 @@ record QuorateWiring(SharedServices shared, ConsoleWiring console) implements Au
         StatusFeature status = new StatusFeature(shared, snapshots::lastSaved);
         Jobs jobs = new Jobs(shared::sessions, questions, clock);
         var console = new ConsoleWiring(
-                shared, questions, parser -> features(shared, snapshots, status, jobs, parser), status::versions, jobs);
+                shared,
+                questions,
+                (parser, dryRuns) -> features(
+                        shared,
+                        snapshots,
+                        status,
+                        jobs,
+                        new RecoverFeature(shared, snapshots::toRestore, snapshots::toRestoreContext, parser, dryRuns)),
+                status::versions,
+                jobs);
         return new QuorateWiring(shared, console.forLine(start.arguments()));
     }
 
     /** The features, in the order in which help lists their commands. */
     private static List<Feature> features(
-            SharedServices shared, SnapshotFeature snapshots, StatusFeature status, Jobs jobs, CommandParser parser) {
-        RecoverFeature recover = new RecoverFeature(shared, snapshots::toRestore, snapshots::toRestoreContext, parser);
+            SharedServices shared, SnapshotFeature snapshots, StatusFeature status, Jobs jobs, RecoverFeature recover) {
         return List.of(
                 new ContextFeature(shared),
                 new KvFeature(shared),

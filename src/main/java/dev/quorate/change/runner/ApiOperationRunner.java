@@ -91,6 +91,7 @@ public final class ApiOperationRunner {
                     invocation, OwnNames.NONE, Long.toHexString(state.clusterId()), operation::risk, _ -> true);
             if (invocation.dryRun()) {
                 PlanReport report = preview(plan.get());
+                invocation.dryRunFound(agreement.result(report, false));
                 invocation.print(agreement.view(report));
                 report.requireClearAsShown();
                 return report;

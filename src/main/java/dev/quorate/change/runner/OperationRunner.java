@@ -151,10 +151,11 @@ public final class OperationRunner {
         String timestamp = tools.timestamp();
         if (invocation.dryRun()) {
             PlanReport found = preview(cluster, operation, timestamp, Control.NONE);
+            PlanConfirmation agreement = PlanConfirmation.of(invocation, cluster, operation);
+            invocation.dryRunFound(agreement.result(found, operation.isRecovery()));
             invocation.print(
                     invocation.command().flags().contains(PlanHash.APPROVE)
-                            ? PlanConfirmation.of(invocation, cluster, operation)
-                                    .view(found)
+                            ? agreement.view(found)
                             : PlanView.of(found, cluster.spec(), detail(invocation, operation)));
             found.requireClearAsShown();
             return found;

@@ -11,6 +11,7 @@ import dev.quorate.change.view.PlanView;
 import dev.quorate.change.view.ShortPlan;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.DryRunResult;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Confirmation;
 import dev.quorate.kernel.guard.Risk;
@@ -64,6 +65,16 @@ record PlanConfirmation(
 
     private PlanView steps(PlanReport found) {
         return new PlanView(found, names, PlanDetail.NORMAL.orDebug(invocation.debug()));
+    }
+
+    /** @param endsRecord whether the operation has an effect even if none of its steps changes anything */
+    DryRunResult result(PlanReport found, boolean endsRecord) {
+        return new DryRunResult(
+                found.wouldChange() || endsRecord,
+                found.obstacles().outcomes().stream()
+                        .map(each -> new DryRunResult.Obstacle(
+                                stops.test(each) ? "" : each.step().target(), each.refused(), each.described()))
+                        .toList());
     }
 
     /** Empty if the plan cannot run. */

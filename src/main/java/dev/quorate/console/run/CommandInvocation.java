@@ -9,6 +9,7 @@ import dev.quorate.console.line.PositionalWords;
 import dev.quorate.console.line.Word;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.DryRunResult;
 import dev.quorate.kernel.command.Effect;
 import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Invocation;
@@ -27,6 +28,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +46,7 @@ public final class CommandInvocation implements Invocation, PositionalWords {
     private final Streams streams;
     private final OperatorInput answers;
     private final ViewWriter views;
+    private final List<DryRunResult> dryRunResults = new ArrayList<>();
 
     /** @param guard checks lines that are part of {@code parsed} */
     CommandInvocation(ParsedCommand parsed, ProtectionGuard guard, Streams streams) {
@@ -251,6 +254,15 @@ public final class CommandInvocation implements Invocation, PositionalWords {
     @Override
     public boolean dryRun() {
         return options.dryRun();
+    }
+
+    @Override
+    public void dryRunFound(DryRunResult result) {
+        dryRunResults.add(result);
+    }
+
+    List<DryRunResult> dryRunResults() {
+        return List.copyOf(dryRunResults);
     }
 
     @Override

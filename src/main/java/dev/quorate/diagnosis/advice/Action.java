@@ -68,6 +68,7 @@ public enum Action {
     MAKE_READABLE("", "make the files of {members} readable, then run recover again"),
     FOLLOW_LOG_REMEDY("", "{0}"),
     FIX_FAILURE("", "fix the cause of that failure: {0}"),
+    ENABLE_COMMAND("", "before '{0}' can run: {1}; then run recover again"),
     FIND_CAUSE(
             "",
             "Quorate cannot explain this{0}; read etcd's log with host logs --explain{context}, and the kernel's log on the host"),
@@ -259,6 +260,11 @@ public enum Action {
 
     boolean isManual() {
         return command.isEmpty();
+    }
+
+    /** Whether the operator must replace FILE or ADDRESS in its command. */
+    boolean needsInput() {
+        return this == REPLACE_HOST || this == RESTORE_OTHER || this == RESTORE_ON_NEW_HOSTS || this == NAME_SNAPSHOT;
     }
 
     boolean needsClusterFile() {

@@ -96,6 +96,11 @@ public record Advice(
                 && (action.needsClusterFile() || !target.connected());
     }
 
+    /** Whether its command can run as it is shown. An adoption is not tried on hosts that the operator has not named. */
+    public boolean canBeTried() {
+        return needsAdoption() ? !target.connected() : !action.isManual() && !action.needsInput();
+    }
+
     /** The command to run; empty if a person must act. */
     public String command() {
         return new AdviceText(this).command();

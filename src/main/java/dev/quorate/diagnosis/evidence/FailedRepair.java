@@ -5,6 +5,7 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Refusal;
 import dev.quorate.cluster.node.StartObstacle;
 import dev.quorate.kernel.command.CommandParser;
+import dev.quorate.kernel.plan.Obstacles;
 import dev.quorate.session.audit.AuditEntry;
 import dev.quorate.session.audit.AuditEvent.Kind;
 import dev.quorate.session.audit.AuditNote;
@@ -167,6 +168,11 @@ public record FailedRepair(AuditEntry run, Outcome outcome, CommandParser parser
 
     public Optional<String> hint() {
         return AuditNote.HINT.in(run.event());
+    }
+
+    /** Whether its checks refused it, as they would in a dry run. */
+    public boolean wasRefused() {
+        return run.status() == Obstacles.REFUSED.status();
     }
 
     /** Whether it failed because etcd exited after it was started. */

@@ -2,8 +2,10 @@ package dev.quorate.diagnosis.evidence;
 
 import dev.quorate.cluster.records.Replacement;
 import dev.quorate.diagnosis.result.SeenDiagnosis;
+import dev.quorate.kernel.command.DryRunResult;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -12,6 +14,7 @@ import java.util.Optional;
  * @param now the time at which the records were read
  * @param remembered earlier findings that the endpoints do not show
  * @param failures commands that have failed, while the cluster is still as they left it; the newest first
+ * @param dryRuns those of recommended commands, by the command
  * @param retired whether a member that answers was excluded by a recovery
  * @param recoveryOpen whether a recovery was begun and is not complete
  * @param replacements those of members without hosts that were begun and are not complete
@@ -21,6 +24,7 @@ public record LocalRecords(
         Instant now,
         List<SeenDiagnosis> remembered,
         List<FailedRepair> failures,
+        Map<String, DryRunResult> dryRuns,
         boolean retired,
         boolean recoveryOpen,
         List<Replacement> replacements,
@@ -33,14 +37,15 @@ public record LocalRecords(
             List<FailedRepair> failures,
             boolean retired,
             boolean recoveryOpen) {
-        this(now, remembered, failures, retired, recoveryOpen, List.of(), Optional.empty());
+        this(now, remembered, failures, Map.of(), retired, recoveryOpen, List.of(), Optional.empty());
     }
 
     public LocalRecords with(List<Replacement> open, Optional<RestorableSnapshot> source) {
-        return new LocalRecords(now, remembered, failures, retired, recoveryOpen, open, source);
+        return new LocalRecords(now, remembered, failures, dryRuns, retired, recoveryOpen, open, source);
     }
 
-    public LocalRecords with(List<FailedRepair> failed) {
-        return new LocalRecords(now, remembered, failed, retired, recoveryOpen, replacements, snapshot);
+    public LocalRecords with(List<FailedRepair> failed, Map<String, DryRunResult> tried) {
+        return new LocalRecords(
+                now, remembered, failed, Map.copyOf(tried), retired, recoveryOpen, replacements, snapshot);
     }
 }

@@ -56,6 +56,7 @@ public record Cause(Kind kind, String member, boolean observed, String text) {
         REPLACEMENT_OPEN,
         SNAPSHOT,
         REPAIR_FAILED,
+        REPAIR_REFUSED,
         FOUND_EARLIER,
         FORCE_FLAG;
 

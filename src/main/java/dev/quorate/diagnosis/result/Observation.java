@@ -25,7 +25,8 @@ public record Observation(Subject subject, String member, Answer answer, String 
         DISK_SPEED("disk speed", false),
         QUOTA("database quota", false),
         DELETIONS("recent mass deletions", false),
-        MEMBERS("members", false);
+        MEMBERS("members", false),
+        ADVICE("whether the advice can be followed", false);
 
         private final String text;
         private final boolean essential;

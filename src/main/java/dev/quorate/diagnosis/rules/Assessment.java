@@ -4,6 +4,8 @@ import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.records.RevisionRecord;
 import dev.quorate.cluster.records.SeenRevision;
+import dev.quorate.diagnosis.advice.Advice;
+import dev.quorate.diagnosis.advice.AdviceOrder;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.FailedRepair;
 import dev.quorate.diagnosis.evidence.MemberCondition;
@@ -39,6 +41,17 @@ public record Assessment(ClusterEvidence evidence, Diagnosis diagnosis, List<Dia
         return condition() == ClusterCondition.SPLIT
                 ? new ClusterSides(evidence).conditionOf(member)
                 : evidence.conditionOf(member);
+    }
+
+    /** The commands that the advice begins with, and whose dry runs are not part of the evidence yet. */
+    public List<String> untriedCommands() {
+        return AdviceOrder.options(diagnosis.advice()).stream()
+                .map(List::getFirst)
+                .filter(Advice::canBeTried)
+                .map(Advice::command)
+                .filter(command -> !evidence.records().dryRuns().containsKey(command))
+                .distinct()
+                .toList();
     }
 
     /** For the audit log: the condition, its reasons and the recommendation. */

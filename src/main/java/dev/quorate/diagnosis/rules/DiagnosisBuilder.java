@@ -31,7 +31,10 @@ final class DiagnosisBuilder {
 
     DiagnosisBuilder(ClusterEvidence evidence) {
         this.evidence = evidence;
-        this.unchecked = new EvidenceObservations(evidence).unchecked();
+        this.unchecked = Stream.concat(
+                        new EvidenceObservations(evidence).unchecked().stream(),
+                        DryRunRules.unchecked(evidence).stream())
+                .toList();
         this.causes = new ArrayList<>(MemberCauses.of(evidence));
     }
 

@@ -84,7 +84,8 @@ public final class DiagnosisRules {
             also(RecordRules::recoveryOpen),
             then(RecordRules::failedRepair),
             then(EndpointRules::procedures),
-            then(EndpointRules::replacementOpen));
+            then(EndpointRules::replacementOpen),
+            then(DryRunRules::refused));
 
     private DiagnosisRules() {}
 

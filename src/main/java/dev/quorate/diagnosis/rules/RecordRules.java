@@ -6,6 +6,7 @@ import dev.quorate.cluster.node.LogReason;
 import dev.quorate.diagnosis.advice.Action;
 import dev.quorate.diagnosis.advice.Advice;
 import dev.quorate.diagnosis.advice.Precondition;
+import dev.quorate.diagnosis.advice.Remedy;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.EvidenceObservations;
 import dev.quorate.diagnosis.evidence.FailedRepair;
@@ -79,7 +80,7 @@ final class RecordRules {
         for (Advice step : soFar.advice()) {
             Optional<FailedRepair> failure = evidence.records().failures().stream()
                     .filter(failed -> !step.command().isEmpty() && failed.matches(step.command()))
-                    .filter(failed -> counts(failed, step, soFar))
+                    .filter(failed -> counts(evidence, failed, step, soFar))
                     .findFirst();
             if (failure.isPresent()) {
                 Cause cause = Cause.fact(Cause.Kind.REPAIR_FAILED, text(evidence, step, failure.get()));
@@ -94,7 +95,11 @@ final class RecordRules {
         return Optional.empty();
     }
 
-    private static boolean counts(FailedRepair failed, Advice step, Diagnosis soFar) {
+    /** A dry run shows the present state, so it counts more than a refusal that is on record. */
+    private static boolean counts(ClusterEvidence evidence, FailedRepair failed, Advice step, Diagnosis soFar) {
+        if (DryRunRules.isWithdrawn(evidence, step) || (failed.wasRefused() && DryRunRules.isClear(evidence, step))) {
+            return false;
+        }
         return switch (failed.outcome()) {
             // Without an error of its plan, a recovery was interrupted, and only its own command continues it.
             case FAILED -> failed.error().isPresent() || soFar.condition() != ClusterCondition.RECOVERING;
@@ -119,7 +124,7 @@ final class RecordRules {
         if (failed.outcome() != FailedRepair.Outcome.FAILED
                 && standard.getFirst().action() == Action.RECOVER_SPACE) {
             return Stream.concat(
-                            Stream.of(evidence.advise(Action.REDUCE_DATA)),
+                            Stream.of(withoutEffect(evidence, standard.getFirst())),
                             standard.stream().skip(1))
                     .toList();
         }
@@ -129,12 +134,18 @@ final class RecordRules {
         List<Advice> advice = new ArrayList<>(new MemberAdvice(evidence).rebuildEach(crashing));
         if (crashing.isEmpty()) {
             advice.add(failed.hint()
+                    .flatMap(hint -> Remedy.in(hint, evidence.cluster()))
                     .map(how -> evidence.advise(Action.FIX_FAILURE, how))
                     .orElseGet(() -> unexplained(evidence)));
         }
         advice.add(standard.getFirst().onlyIf(Precondition.Kind.CAUSE_FIXED).further(crashing.isEmpty()));
         advice.addAll(standard.subList(1, standard.size()));
         return advice;
+    }
+
+    /** What is left to do if {@code step} does not help. */
+    static Advice withoutEffect(ClusterEvidence evidence, Advice step) {
+        return step.action() == Action.RECOVER_SPACE ? evidence.advise(Action.REDUCE_DATA) : unexplained(evidence);
     }
 
     private static Advice unexplained(ClusterEvidence evidence) {

@@ -69,6 +69,9 @@ public interface Invocation extends CheckedCommand {
     /** Whether {@code --dry-run} is set: show what would be done, but change nothing. */
     boolean dryRun();
 
+    /** Receives what a dry run has found. A command that has several plans calls this for each of them. */
+    default void dryRunFound(DryRunResult result) {}
+
     /** Whether ids, keys and values are shown in hexadecimal: {@code --hex}. */
     boolean hex();
 

@@ -103,7 +103,7 @@ public record Obstacles(List<StepOutcome> outcomes) {
     private String refusals() {
         return outcomes.stream()
                 .filter(StepOutcome::refused)
-                .map(outcome -> outcome.cannot() + ": " + failureOf(outcome).what())
+                .map(outcome -> outcome.described().what())
                 .distinct()
                 .collect(Collectors.joining("\n"));
     }

@@ -53,6 +53,12 @@ public record PlanReport(Plan plan, List<StepOutcome> outcomes) {
         return outcomes.stream().anyMatch(PlanReport::open);
     }
 
+    /** Whether a step that does more than wait has, or may have, something to do. */
+    public boolean wouldChange() {
+        return outcomes.stream()
+                .anyMatch(outcome -> open(outcome) && outcome.step().changes());
+    }
+
     /** Whether every step that would change something is also in {@code shown}. */
     public boolean isPartOf(PlanReport shown) {
         Set<List<String>> known = shown.outcomes().stream()

@@ -57,9 +57,7 @@ final class StageFailure {
     }
 
     private static String reasons(List<StepOutcome> failed) {
-        return failed.stream()
-                .map(outcome -> outcome.cannot() + ": " + failureOf(outcome).what())
-                .collect(Collectors.joining("\n"));
+        return failed.stream().map(outcome -> outcome.described().what()).collect(Collectors.joining("\n"));
     }
 
     private static String hint(Plan plan, List<StepOutcome> failed) {

@@ -1,5 +1,6 @@
 package dev.quorate.kernel.plan;
 
+import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.FailureException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -20,6 +21,12 @@ public record StepOutcome(
     /** Whether the step was refused. Any other failure means that it could not inspect or change its target. */
     public boolean refused() {
         return before instanceof StepState.Blocked;
+    }
+
+    /** Its failure, with the step and its target. */
+    public Failure described() {
+        Failure own = failure.orElseThrow().failure();
+        return new Failure(cannot() + ": " + own.what(), own.hint(), own.exitCode(), own.refusal());
     }
 
     /** How an error about this step starts, for example {@code cannot start etcd2}. */

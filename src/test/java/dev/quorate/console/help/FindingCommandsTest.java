@@ -117,8 +117,12 @@ class FindingCommandsTest {
         return Catalogs.proposals(
                 home,
                 etcd,
-                shared ->
-                        new RecoverFeature(shared, _ -> Optional.empty(), _ -> Optional.empty(), _ -> Optional.empty()),
+                shared -> new RecoverFeature(
+                        shared,
+                        _ -> Optional.empty(),
+                        _ -> Optional.empty(),
+                        _ -> Optional.empty(),
+                        (_, _) -> Map.of()),
                 line);
     }
 }

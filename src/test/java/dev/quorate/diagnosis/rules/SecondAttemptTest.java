@@ -16,6 +16,7 @@ import dev.quorate.diagnosis.evidence.LocalRecords;
 import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.diagnosis.result.Diagnosis;
 import dev.quorate.kernel.command.CommandParser;
+import dev.quorate.kernel.command.DryRunResult;
 import dev.quorate.session.audit.AuditEntry;
 import dev.quorate.session.audit.AuditEvent;
 import dev.quorate.session.audit.AuditEvent.Kind;
@@ -25,6 +26,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -177,6 +179,31 @@ class SecondAttemptTest {
         record(AuditEvent.of(Kind.CHANGE, "cluster up", List.of(AuditNote.CAUSE.of(Refusal.NOT_CONFIRMED.name()))), 1);
 
         assertThat(after(stopped).diagnosis()).isEqualTo(stopped.diagnosis());
+    }
+
+    @Test
+    void doesNotPresentAHintToRepeatTheCommandAsItsFix() {
+        record(
+                AuditEvent.of(
+                        Kind.CHANGE,
+                        "cluster up",
+                        List.of("error: it failed", "hint: run 'cluster up' again to continue")),
+                1);
+
+        assertThat(after(stopped).diagnosis().steps())
+                .extracting(Advice::action)
+                .containsExactly(Action.FIND_CAUSE);
+    }
+
+    @Test
+    void forgetsARefusalThatTheDryRunNoLongerFinds() {
+        record(AuditEvent.of(Kind.CHANGE, "cluster up", List.of("error: it is read-only", "hint: mount it")), 4);
+        ClusterEvidence evidence = after(stopped).evidence();
+        LocalRecords tried =
+                evidence.records().with(evidence.records().failures(), Map.of("cluster up prod", DryRunResult.CHANGES));
+
+        assertThat(after(stopped).diagnosis().next()).endsWith("mount it");
+        assertThat(DiagnosisRules.assess(evidence.with(tried)).diagnosis()).isEqualTo(stopped.diagnosis());
     }
 
     private void failToStart(String error, String... more) {

@@ -7,6 +7,7 @@ import dev.quorate.change.operation.SnapshotTaker;
 import dev.quorate.change.runner.ApiOperationRunner;
 import dev.quorate.change.step.member.ProveWrites;
 import dev.quorate.cluster.node.RunningCluster;
+import dev.quorate.kernel.command.DryRunResult;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
@@ -60,6 +61,7 @@ record SpaceRecovery(
         ClusterState state = survey.state();
         List<MemberSpace> before = survey.members(state);
         if (!SpaceReport.exceeded(state) && !SpaceReport.nearlyFull(before)) {
+            invocation.dryRunFound(DryRunResult.NO_CHANGE);
             invocation.note("nothing to recover: the NOSPACE alarm is not active, and no database is nearly full");
             return;
         }

@@ -12,6 +12,7 @@ import dev.quorate.feature.rescue.recover.plan.RecoveryProgress;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandParser;
 import dev.quorate.kernel.command.CompletionKind;
+import dev.quorate.kernel.command.DryRuns;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.session.audit.AuditFile;
 import java.util.List;
@@ -30,7 +31,8 @@ public record RecoverFeature(
         SharedServices shared,
         Function<ClusterSpec, Optional<LastSnapshot>> snapshots,
         Function<String, Optional<LastSnapshot>> contextSnapshots,
-        CommandParser parser)
+        CommandParser parser,
+        DryRuns dryRuns)
         implements Feature {
 
     @Override
@@ -61,7 +63,8 @@ public record RecoverFeature(
                 new EndpointRecords(shared.stateDirectory(), directory, contextSnapshots),
                 new AuditFile(shared.stateDirectory().audit()),
                 shared.auditor(),
-                parser);
+                parser,
+                dryRuns);
     }
 
     private EvidenceArchive archive() {

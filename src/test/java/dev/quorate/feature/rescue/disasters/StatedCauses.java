@@ -70,6 +70,7 @@ final class StatedCauses {
                     HIDDEN_MEMBERS,
                     LOG_ENTRY,
                     PROCESS_EXIT,
+                    REPAIR_REFUSED,
                     START_UNCHECKED,
                     SLOW_DISK,
                     FOUND_EARLIER -> true;

@@ -6,6 +6,7 @@ import dev.quorate.Program;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.testing.LocalCluster;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -53,8 +54,19 @@ class StartObstaclesIT {
                 holder.destroyForcibly().onExit().join();
             }
 
+            assertARefusedStartIsNotRecommended(cluster);
             assertThat(program().runScript("recover").output()).contains("do: cluster up");
         }
+    }
+
+    /** No rule of the diagnosis knows that the start needs this machine's certificates. */
+    private void assertARefusedStartIsNotRecommended(LocalCluster cluster) throws IOException {
+        Path pki = cluster.known().clusterDirectory().directory().resolve("pki");
+        Files.move(pki, home.resolve("pki"));
+        assertThat(program().runScript("recover").output())
+                .contains("'cluster up' cannot run now", "before 'cluster up' can run")
+                .doesNotContain("do: cluster up");
+        Files.move(home.resolve("pki"), pki);
     }
 
     private Program program() {

@@ -1,0 +1,122 @@
+package dev.quorate.diagnosis.rules;
+
+import dev.quorate.diagnosis.advice.Action;
+import dev.quorate.diagnosis.advice.Advice;
+import dev.quorate.diagnosis.advice.AdviceOrder;
+import dev.quorate.diagnosis.advice.Remedy;
+import dev.quorate.diagnosis.evidence.ClusterEvidence;
+import dev.quorate.diagnosis.result.Cause;
+import dev.quorate.diagnosis.result.ClusterCondition;
+import dev.quorate.diagnosis.result.Diagnosis;
+import dev.quorate.diagnosis.result.Observation;
+import dev.quorate.kernel.command.DryRunResult;
+import dev.quorate.kernel.command.DryRunResult.Obstacle;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Withdraws the commands whose dry runs are refused or would change nothing. Only the first step of an option is judged, because
+ * the later ones depend on it.
+ */
+final class DryRunRules {
+
+    private final ClusterEvidence evidence;
+    private final List<Cause> causes = new ArrayList<>();
+
+    private DryRunRules(ClusterEvidence evidence) {
+        this.evidence = evidence;
+    }
+
+    static Optional<Verdict> refused(ClusterEvidence evidence, Diagnosis soFar) {
+        var rules = new DryRunRules(evidence);
+        List<Advice> advice = new ArrayList<>();
+        for (List<Advice> option : AdviceOrder.options(soFar.advice())) {
+            List<Advice> usable = rules.usable(option);
+            // An alternative that can lose data must not become the first advice.
+            boolean unexplained = usable.isEmpty() && advice.isEmpty();
+            advice.addAll(Advice.inOrder(
+                    unexplained ? List.of(RecordRules.withoutEffect(evidence, option.getFirst())) : usable));
+        }
+        return Verdict.ifAny(ClusterCondition.HEALTHY, rules.causes, advice, Verdict.Placement.INSTEAD);
+    }
+
+    /** The dry runs that say nothing. Their commands are still recommended. */
+    static List<Observation> unchecked(ClusterEvidence evidence) {
+        List<Observation> unchecked = new ArrayList<>();
+        new TreeMap<>(evidence.records().dryRuns()).forEach((command, result) -> {
+            List<Obstacle> obstacles = result.preventing(List.of());
+            if (!obstacles.isEmpty() && !isRefusal(obstacles)) {
+                String reason = "the dry run of '%s' is incomplete: %s".formatted(command, reasons(obstacles));
+                unchecked.add(Observation.unknown(Observation.Subject.ADVICE, "", reason));
+            }
+        });
+        return unchecked;
+    }
+
+    /** Whether the dry run of {@code step} has shown that it cannot run, or would change nothing. */
+    static boolean isWithdrawn(ClusterEvidence evidence, Advice step) {
+        DryRunResult result = evidence.records().dryRuns().get(step.command());
+        if (result == null) {
+            return false;
+        }
+        List<Obstacle> obstacles = result.preventing(step.members());
+        return obstacles.isEmpty() ? !result.changes() : isRefusal(obstacles);
+    }
+
+    /** Whether the dry run of {@code step} has found no obstacle at all. */
+    static boolean isClear(ClusterEvidence evidence, Advice step) {
+        return DryRunResult.CHANGES.equals(evidence.records().dryRuns().get(step.command()));
+    }
+
+    private static boolean isRefusal(List<Obstacle> obstacles) {
+        return obstacles.stream().anyMatch(Obstacle::refused);
+    }
+
+    private List<Advice> usable(List<Advice> option) {
+        Advice first = option.getFirst();
+        if (!isWithdrawn(evidence, first)) {
+            return option;
+        }
+        List<Obstacle> obstacles = Objects.requireNonNull(
+                        evidence.records().dryRuns().get(first.command()))
+                .preventing(first.members());
+        causes.add(Cause.fact(
+                Cause.Kind.REPAIR_REFUSED,
+                obstacles.isEmpty()
+                        ? "'%s' would change nothing".formatted(first.command())
+                        : "'%s' cannot run now: %s".formatted(first.command(), reasons(obstacles))));
+        String remedy = remedies(obstacles);
+        if (!remedy.isEmpty()) {
+            // With the loss and the preconditions of the command, it keeps its place among the options.
+            return List.of(evidence.advise(Action.ENABLE_COMMAND, first.members(), first.command(), remedy)
+                    .losing(first.loss())
+                    .onlyIfAlso(first));
+        }
+        if (option.size() == 1 || !option.get(1).canBeTried()) {
+            return List.of();
+        }
+        List<Advice> rest = new ArrayList<>(option.subList(1, option.size()));
+        rest.set(0, rest.getFirst().onlyIfAlso(first));
+        return usable(rest);
+    }
+
+    private static String reasons(List<Obstacle> obstacles) {
+        return obstacles.stream()
+                .flatMap(each -> each.failure().what().lines())
+                .distinct()
+                .collect(Collectors.joining("; "));
+    }
+
+    private String remedies(List<Obstacle> obstacles) {
+        return obstacles.stream()
+                .flatMap(each -> Stream.ofNullable(each.failure().hint()))
+                .flatMap(hint -> Remedy.in(hint, evidence.cluster()).stream())
+                .distinct()
+                .collect(Collectors.joining("; "));
+    }
+}

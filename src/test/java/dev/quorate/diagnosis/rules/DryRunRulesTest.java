@@ -1,0 +1,109 @@
+package dev.quorate.diagnosis.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.diagnosis.advice.Action;
+import dev.quorate.diagnosis.advice.Advice;
+import dev.quorate.diagnosis.advice.AdviceOrder;
+import dev.quorate.diagnosis.evidence.ClusterEvidence;
+import dev.quorate.diagnosis.result.Diagnosis;
+import dev.quorate.diagnosis.result.Observation;
+import dev.quorate.kernel.command.DryRunResult;
+import dev.quorate.kernel.command.DryRunResult.Obstacle;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class DryRunRulesTest {
+
+    private static final Failure NO_CA =
+            new Failure("the CA is missing", "import it, then run the command again", ExitCode.ERROR);
+    private static final Failure CIRCULAR = new Failure("it is not safe", "run 'recover prod'", ExitCode.ERROR);
+
+    private final BrokenCluster stopped =
+            new BrokenCluster().serving().serving().stopped(2, 9);
+
+    @Test
+    void aRefusedCommandGivesWayToItsRemedy() {
+        Diagnosis found = tried(stopped, Map.of("cluster up prod", DryRunResult.refused(NO_CA)));
+
+        assertThat(found.reasons()).contains("'cluster up prod' cannot run now: the CA is missing");
+        assertThat(found.advice())
+                .extracting(Advice::instruction)
+                .containsExactly("before 'cluster up prod' can run: import it; then run recover again");
+    }
+
+    @Test
+    void aCommandThatChangesNothingIsNotRecommended() {
+        Diagnosis found = tried(stopped, Map.of("cluster up prod", DryRunResult.NO_CHANGE));
+
+        assertThat(found.reasons()).contains("'cluster up prod' would change nothing");
+        assertThat(found.advice()).extracting(Advice::action).containsExactly(Action.FIND_CAUSE);
+    }
+
+    @Test
+    void anObstacleCountsOnlyIfItLeavesNoMemberToRepair() {
+        assertThat(tried(stopped, skipping("etcd1")).next()).isEqualTo("cluster up prod");
+        assertThat(tried(stopped, skipping("etcd3")).next()).contains("import it");
+    }
+
+    @Test
+    void aDryRunThatCouldNotLookLeavesTheAdviceAndSaysSo() {
+        Diagnosis found =
+                tried(stopped, Map.of("cluster up prod", DryRunResult.unknown(Failure.of(ExitCode.ERROR, "timeout"))));
+
+        assertThat(found.next()).isEqualTo("cluster up prod");
+        assertThat(Observation.notChecked(found.unchecked()))
+                .anyMatch(text -> text.contains("'cluster up prod' is incomplete: timeout"));
+    }
+
+    @Test
+    void theNextStepIsTriedIfTheFirstHasNothingToDo() {
+        BrokenCluster two = new BrokenCluster().stopped(2, 9).stopped(2, 9).withoutData();
+
+        assertThat(assess(two, Map.of("cluster up prod", DryRunResult.NO_CHANGE))
+                        .untriedCommands())
+                .containsExactly("member replace etcd3 prod");
+    }
+
+    /** Whatever the cluster and the refusal: nothing refused is offered, something is left to do, and no new step loses writes. */
+    @Test
+    void noRefusalLeadsInACircleOrToALoss() {
+        for (Assessment first : EveryAdviceTest.ALL) {
+            List<String> commands = first.untriedCommands();
+            for (Failure refusal : commands.isEmpty() ? List.<Failure>of() : List.of(NO_CA, CIRCULAR)) {
+                ClusterEvidence evidence = first.evidence();
+                Map<String, DryRunResult> results = Map.of(commands.getFirst(), DryRunResult.refused(refusal));
+                Diagnosis found = DiagnosisRules.assess(
+                                evidence.with(evidence.records().with(List.of(), results)))
+                        .diagnosis();
+
+                assertThat(AdviceOrder.options(found.advice()))
+                        .noneMatch(
+                                option -> results.containsKey(option.getFirst().command()));
+                assertThat(found.steps())
+                        .isNotEmpty()
+                        .noneMatch(step -> step.effect().contains("command again"));
+                assertThat(found.steps())
+                        .filteredOn(
+                                step -> step.loss().writes() && !step.command().isEmpty())
+                        .allMatch(step -> first.diagnosis().steps().stream().anyMatch(step::repeats));
+            }
+        }
+    }
+
+    private static Map<String, DryRunResult> skipping(String member) {
+        return Map.of("cluster up prod", new DryRunResult(true, List.of(new Obstacle(member, true, NO_CA))));
+    }
+
+    private static Diagnosis tried(BrokenCluster cluster, Map<String, DryRunResult> results) {
+        return assess(cluster, results).diagnosis();
+    }
+
+    private static Assessment assess(BrokenCluster cluster, Map<String, DryRunResult> results) {
+        ClusterEvidence evidence = cluster.evidence();
+        return DiagnosisRules.assess(evidence.with(evidence.records().with(List.of(), results)));
+    }
+}
