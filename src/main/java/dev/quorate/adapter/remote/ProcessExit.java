@@ -5,8 +5,9 @@ package dev.quorate.adapter.remote;
  *
  * @param code the exit status or the number of the signal
  * @param restarts how often the service was restarted automatically since a person started it
+ * @param retrying whether it is still being restarted, so that the cause of the failure is probably still there
  */
-public record ProcessExit(Kind kind, int code, int restarts) {
+public record ProcessExit(Kind kind, int code, int restarts, boolean retrying) {
 
     /** What ended it. */
     public enum Kind {

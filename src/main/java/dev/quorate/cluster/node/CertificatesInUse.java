@@ -60,11 +60,36 @@ public record CertificatesInUse(NodeLayout layout) {
                         "from the CA of the other members"));
     }
 
+    /** Why clients that use its advertised URLs refuse it. Others may know it by a name that the certificate has. */
+    public Optional<StartObstacle> forClients() throws InterruptedException {
+        List<String> hosts = layout.node().settings().list(Setting.ADVERTISE_CLIENT_URLS).stream()
+                .map(URI::create)
+                .filter(url -> "https".equals(url.getScheme()) && url.getHost() != null)
+                .map(URI::getHost)
+                .toList();
+        Optional<CertificateChain> own = hosts.isEmpty() ? Optional.empty() : chain(PortSettings.CLIENTS.certificate());
+        if (own.isEmpty() || hosts.stream().anyMatch(host -> covers(own.get().leaf(), host))) {
+            return Optional.empty();
+        }
+        Path file = layout.node()
+                .settings()
+                .path(PortSettings.CLIENTS.certificate())
+                .orElseThrow();
+        return Optional.of(new StartObstacle(
+                StartObstacle.Kind.SERVER_CERTIFICATE,
+                "%s is not valid for %s, the host in its client URL".formatted(file, hosts.getFirst()),
+                "replace %s and its key with a certificate for %s".formatted(file, hosts.getFirst())));
+    }
+
+    private static boolean covers(Certificate certificate, String host) {
+        return certificate.names().stream().anyMatch(name -> HostRules.covers(name, host));
+    }
+
     /** etcd shows the same certificate as a server and as a client of its peers, unless it has a second one for that. */
     private Optional<StartObstacle> unfit(Path file, Certificate certificate) {
         String host = URI.create(new MemberUrls(layout.spec()).advertisePeers(layout.member()))
                 .getHost();
-        if (host != null && certificate.names().stream().noneMatch(name -> HostRules.covers(name, host))) {
+        if (host != null && !covers(certificate, host)) {
             return Optional.of(
                     replace(file, "is not valid for %s, the host in its peer URL".formatted(host), "for " + host));
         }

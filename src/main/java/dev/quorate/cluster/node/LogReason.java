@@ -12,7 +12,7 @@ public final class LogReason {
     /** etcd reports these below the fatal level, or outside its log format, and then exits. */
     private static final Pattern REFUSED_SETTING =
             Pattern.compile("^flag provided but not defined: |^invalid (boolean )?value \".*\" for (flag )?-"
-                    + "|error verifying flags|failed to verify flags");
+                    + "|conflicting environment variable|error verifying flags|failed to verify flags");
 
     /** What etcd says last, or what systemd says if it could not run etcd. */
     private static final Pattern FATAL = Pattern.compile(
@@ -33,7 +33,8 @@ public final class LogReason {
 
     private static final Pattern ERROR = Pattern.compile("\"error\":\"|: Control process exited");
 
-    private static final Pattern FIELD = Pattern.compile("\"(msg|error)\":\"((?:[^\"\\\\]++|\\\\.)*+)\"");
+    private static final Pattern FIELD =
+            Pattern.compile("\"(msg|error|environment-variable)\":\"((?:[^\"\\\\]++|\\\\.)*+)\"");
 
     /** A frame of a Go stack trace. The first line of a long trace is no longer among the last lines of the log. */
     private static final Pattern FRAME = Pattern.compile("\\.go:\\d+ \\+0x\\p{XDigit}+");

@@ -23,7 +23,9 @@ public record StartObstacle(Kind kind, String what, String remedy, List<ShellCom
         LIMIT,
         CERTIFICATE,
         /** The same, in a cluster whose certificates {@code cluster up} issues and installs. */
-        OWN_CERTIFICATE
+        OWN_CERTIFICATE,
+        /** etcd runs with it, but clients refuse it. */
+        SERVER_CERTIFICATE
     }
 
     public StartObstacle(Kind kind, String what, String remedy) {
@@ -32,6 +34,9 @@ public record StartObstacle(Kind kind, String what, String remedy, List<ShellCom
 
     /** The same obstacle, in a cluster whose CA signs on this machine. */
     public StartObstacle withOwnAuthority() {
+        if (kind == Kind.SERVER_CERTIFICATE) {
+            return new StartObstacle(kind, what, "run 'recover certificates'");
+        }
         return kind == Kind.CERTIFICATE ? new StartObstacle(Kind.OWN_CERTIFICATE, what, "run cluster up") : this;
     }
 

@@ -77,6 +77,9 @@ public enum Action {
             "run space{context} to see which keys fill the database, delete those that are not needed, and then recover the space; or raise quota-backend-bytes and restart the members one at a time"),
     REPAIR_CONNECTION("", "{0}; then run recover again"),
     REMOVE_OBSTACLE("", "for {members}: {0}; then run recover again"),
+    CORRECT_SETTING(
+            "",
+            "for {members}: correct the setting that etcd rejects, unless you have done so; look for it in the cluster file, and on the host in the files that start etcd (for systemd, 'systemctl cat' shows them; run systemctl daemon-reload after a change)"),
     REMOVE_FORCE_FLAG(
             "",
             "for {members}: remove force-new-cluster from {0} (if that is a unit, also run systemctl daemon-reload); then run recover again"),

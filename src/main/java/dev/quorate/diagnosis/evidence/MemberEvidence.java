@@ -3,6 +3,7 @@ package dev.quorate.diagnosis.evidence;
 import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.KnownLogLine;
 import dev.quorate.adapter.remote.ServiceStatus.State;
+import dev.quorate.cluster.node.LogReason;
 import dev.quorate.cluster.node.StartObstacle;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.session.health.MemberState;
@@ -111,6 +112,22 @@ public record MemberEvidence(
     /** Whether its configuration or unit is not as the cluster file wants it. */
     public boolean misconfigured() {
         return findings.filter(found -> !found.differences().isEmpty()).isPresent();
+    }
+
+    /** Whether etcd has rejected a setting that writing the configuration from the cluster file would not change. */
+    public boolean rejectsSetting() {
+        return !misconfigured()
+                && findings.filter(found -> LogReason.isRefusedSetting(found.reason()))
+                        .isPresent();
+    }
+
+    /** Whether it is restarted automatically, and has exited with an error again. */
+    public boolean keepsFailing() {
+        return !diskWasFull()
+                && findings.filter(found -> !found.reason().isEmpty())
+                        .flatMap(found -> found.installation().lastExit())
+                        .filter(exit -> exit.retrying() && exit.restarts() > 0)
+                        .isPresent();
     }
 
     public MemberEvidence with(DataDirectory data) {

@@ -45,7 +45,9 @@ public record MemberInstallation(
         StartRequirements.Result start = new StartRequirements(node).check(complete);
         List<StartObstacle> obstacles = new ArrayList<>(start.obstacles());
         if (complete) {
-            obstacles.addAll(new CertificatesInUse(layout).obstacles(peers));
+            var certificates = new CertificatesInUse(layout);
+            obstacles.addAll(certificates.obstacles(peers));
+            certificates.forClients().ifPresent(obstacles::add);
         }
         if (ClusterAuthority.of(layout.spec()).stream().allMatch(authority -> authority.signsHere(pki))) {
             obstacles.replaceAll(StartObstacle::withOwnAuthority);
@@ -61,7 +63,7 @@ public record MemberInstallation(
     /** Whether nothing on its host was found to keep etcd from starting. */
     public boolean canRun() {
         return version.isPresent()
-                && obstacles.isEmpty()
+                && obstacles.stream().allMatch(each -> each.kind() == StartObstacle.Kind.SERVER_CERTIFICATE)
                 && unchecked.isEmpty()
                 && lastExit.stream().noneMatch(exit -> exit.kind() == ProcessExit.Kind.OUT_OF_MEMORY);
     }

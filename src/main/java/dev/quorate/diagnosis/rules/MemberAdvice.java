@@ -138,6 +138,9 @@ record MemberAdvice(ClusterEvidence evidence) {
         if (member.diskFull()) {
             return evidence.advise(Action.FREE_DISK_SPACE, List.of(member.name()));
         }
+        if (member.rejectsSetting()) {
+            return startStopped(); // after the step of StartRules
+        }
         return member.known().map(line -> known(member.name(), line)).orElseGet(this::startStopped);
     }
 

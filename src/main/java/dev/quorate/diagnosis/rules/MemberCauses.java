@@ -127,7 +127,7 @@ final class MemberCauses {
         return switch (obstacle.kind()) {
             case OWNER -> Kind.WRONG_OWNER;
             case PORT -> Kind.PORT_IN_USE;
-            case CERTIFICATE, OWN_CERTIFICATE -> Kind.CERTIFICATE_REJECTED;
+            case CERTIFICATE, OWN_CERTIFICATE, SERVER_CERTIFICATE -> Kind.CERTIFICATE_REJECTED;
             case STORAGE, PERMISSION, LOCK, ADDRESS, LIMIT -> Kind.HOST_OBSTACLE;
         };
     }

@@ -18,10 +18,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Rules for what {@link StartRequirements} has found, and for what the next start of a member would do. */
 final class StartRules {
+
+    /** The process runs, but does not answer this machine. */
+    private static final Set<MemberCondition> SILENT = Set.of(MemberCondition.RUNS, MemberCondition.UNSEEN);
 
     private StartRules() {}
 
@@ -29,7 +33,10 @@ final class StartRules {
     static Optional<Verdict> cannotStart(ClusterEvidence evidence) {
         Quorum best = evidence.votesAtBest();
         long blocked = evidence.members(MemberCondition::canVote).stream()
-                .filter(member -> member.votes() && !obstacles(evidence, member).isEmpty())
+                .filter(member -> member.votes()
+                        && (member.rejectsSetting()
+                                || member.keepsFailing()
+                                || !obstacles(evidence, member).isEmpty()))
                 .count();
         return best.present() && best.healthy() - blocked < best.needed()
                 ? Verdict.of(ClusterCondition.CANNOT_START, new MemberAdvice(evidence).startStopped())
@@ -58,6 +65,12 @@ final class StartRules {
                         .add(member.name());
             }
         }
+        List<String> rejecting = MemberEvidence.names(evidence.members(MemberCondition.STOPPED::equals).stream()
+                .filter(MemberEvidence::rejectsSetting)
+                .toList());
+        if (!rejecting.isEmpty()) {
+            steps.add(evidence.advise(Action.CORRECT_SETTING, rejecting));
+        }
         byCommand.forEach(
                 (command, names) -> steps.add(evidence.advise(Action.REPAIR_OWNER, names, Quoting.of(command))));
         return steps.isEmpty()
@@ -82,6 +95,7 @@ final class StartRules {
                     case STORAGE -> !member.diskFull();
                     case CERTIFICATE -> !renewed;
                     case OWN_CERTIFICATE -> false;
+                    case SERVER_CERTIFICATE -> !renewed && SILENT.contains(evidence.conditionOf(member));
                     case OWNER -> !rebuilt;
                     case PERMISSION -> !rebuilt || obstacle.commands().isEmpty();
                     case ADDRESS, LIMIT -> true;

@@ -65,6 +65,17 @@ class CertificatesInUseTest {
                 .contains("does not have the CA of the other members (etcd2)");
     }
 
+    @Test
+    void findsAServerCertificateForAnotherAddress() throws Exception {
+        assertThat(new CertificatesInUse(member(0, certificates.server())).forClients())
+                .isEmpty();
+        assertThat(new CertificatesInUse(member(0, certificates.misnamedServer()))
+                        .forClients()
+                        .orElseThrow()
+                        .what())
+                .contains("server.crt is not valid for 127.0.0.1, the host in its client URL");
+    }
+
     private List<String> obstacles(TestCertificates.Pair own) throws Exception {
         NodeLayout first = member(0, own);
         return new CertificatesInUse(first)
@@ -78,6 +89,7 @@ class CertificatesInUseTest {
         var paths = new ClusterCertificates(SPEC);
         FakeHost host = new FakeHost(member.name())
                 .withFile(paths.peer(member).certificate(), Files.readString(pair.certificate()), FileAccess.PUBLIC)
+                .withFile(paths.server(member).certificate(), Files.readString(pair.certificate()), FileAccess.PUBLIC)
                 .withFile(paths.peerAuthority(), Files.readString(pair.authority()), FileAccess.PUBLIC);
         return new NodeLayout(SPEC, member, host, MemberSettings.State.NEW, true);
     }

@@ -2,6 +2,7 @@ package dev.quorate.diagnosis.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.adapter.remote.ProcessExit;
 import dev.quorate.cluster.node.StartObstacle;
 import dev.quorate.diagnosis.advice.Action;
 import dev.quorate.diagnosis.advice.Advice;
@@ -100,6 +101,51 @@ class StartRulesTest {
 
         assertThat(diagnosis.causes()).extracting(Cause::kind).contains(Cause.Kind.FORCE_FLAG);
         assertThat(diagnosis.next()).isEqualTo("recover member etcd3 prod");
+    }
+
+    @Test
+    void aSettingThatEtcdRejectsIsCorrectedBeforeTheStart() {
+        MemberFindings rejecting = MemberFixtures.findings(
+                MemberFixtures.data(2, 9, Optional.empty()),
+                "conflicting environment variable is shadowed: ETCD_NAME",
+                List.of());
+
+        Diagnosis most = new BrokenCluster()
+                .stopped(2, 9)
+                .stopped(rejecting)
+                .stopped(rejecting)
+                .diagnosis();
+        Diagnosis one =
+                new BrokenCluster().serving().serving().stopped(rejecting).diagnosis();
+
+        assertThat(most.condition()).isEqualTo(ClusterCondition.CANNOT_START);
+        assertThat(List.of(most, one))
+                .allSatisfy(diagnosis -> assertThat(diagnosis.steps())
+                        .extracting(Advice::action)
+                        .containsExactly(Action.CORRECT_SETTING, Action.START_MEMBERS));
+    }
+
+    @Test
+    void membersThatFailAtEveryRestartAreNotSaidToBeStartable() {
+        MemberFindings standard = MemberFixtures.findings(MemberFixtures.data(2, 9, Optional.empty()), "", List.of());
+        var exit = new ProcessExit(ProcessExit.Kind.STATUS, 1, 12, true);
+        var failing = new MemberFindings(
+                standard.data(),
+                "an unknown error",
+                List.of(),
+                standard.certificates(),
+                new MemberInstallation(standard.installation().version(), 0, List.of(), List.of(), Optional.of(exit)),
+                Optional.empty(),
+                ExternalManagement.OWN);
+
+        Diagnosis diagnosis = new BrokenCluster()
+                .stopped(2, 9)
+                .stopped(failing)
+                .stopped(failing)
+                .diagnosis();
+
+        assertThat(diagnosis.condition()).isEqualTo(ClusterCondition.CANNOT_START);
+        assertThat(diagnosis.reasons()).contains("etcd2: " + exit.text());
     }
 
     private static MemberFindings blocked(Optional<DataDirectory> data) {

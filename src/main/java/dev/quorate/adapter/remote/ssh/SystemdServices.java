@@ -109,7 +109,7 @@ record SystemdServices(SshHost host) implements Services {
 
     @Override
     public Optional<ProcessExit> lastExit(String service) throws InterruptedException {
-        return exit(show(service, "Result,ExecMainCode,ExecMainStatus,NRestarts"));
+        return exit(show(service, "Result,ExecMainCode,ExecMainStatus,NRestarts,ActiveState"));
     }
 
     /** {@code ExecMainCode} is the {@code si_code} of {@code waitid(2)}. */
@@ -127,7 +127,7 @@ record SystemdServices(SshHost host) implements Services {
         };
         return kind == ProcessExit.Kind.UNKNOWN && restarts == 0
                 ? Optional.empty()
-                : Optional.of(new ProcessExit(kind, code, restarts));
+                : Optional.of(new ProcessExit(kind, code, restarts, "activating".equals(facts.get("ActiveState"))));
     }
 
     @Override

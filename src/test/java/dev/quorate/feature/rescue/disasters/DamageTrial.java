@@ -121,6 +121,9 @@ final class DamageTrial {
             }
             Optional<Step> next =
                     report.advice().stream().filter(this::isPossible).findFirst();
+            if (next.isEmpty() && serves()) {
+                return true; // systemd has restarted it during the diagnosis
+            }
             if (next.isEmpty() || !tried.add(next.get().action() + next.get().command() + present)) {
                 violations.put(
                         Violation.LOOP,
