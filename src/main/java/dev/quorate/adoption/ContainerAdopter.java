@@ -6,6 +6,7 @@ import dev.quorate.adapter.remote.Host;
 import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Refusal;
 import dev.quorate.cluster.container.HostContainers;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.model.nodeconfig.Setting;
@@ -61,16 +62,35 @@ record ContainerAdopter(Function<NodeSpec, Host> hosts, Optional<String> wanted,
             throws InterruptedException {
         List<List<FoundContainer>> found = new ParallelWork(AT_ONCE).all(nodes, node -> {
             try {
-                HostContainers containers = HostContainers.on(hosts.apply(node));
-                return containers.members().stream()
-                        .map(member -> new FoundContainer(node, member, containers.hasNativeEtcd()))
-                        .toList();
+                return searchAsAnyUser(node);
             } catch (OperatorException e) {
                 failures.put(node.address(), e);
                 return List.<FoundContainer>of();
             }
         });
         return found.stream().flatMap(List::stream).toList();
+    }
+
+    /** A user in the group docker can inspect containers without being root. */
+    private List<FoundContainer> searchAsAnyUser(NodeSpec node) throws InterruptedException {
+        try {
+            return search(node);
+        } catch (OperatorException e) {
+            List<FoundContainer> found = e.failure().refusal() == Refusal.NOT_ROOT
+                    ? search(node.withSsh(node.ssh().withoutSudo()))
+                    : List.of();
+            if (found.isEmpty()) {
+                throw e;
+            }
+            return found;
+        }
+    }
+
+    private List<FoundContainer> search(NodeSpec node) throws InterruptedException {
+        HostContainers containers = HostContainers.on(hosts.apply(node));
+        return containers.members().stream()
+                .map(member -> new FoundContainer(node, member, containers.hasNativeEtcd()))
+                .toList();
     }
 
     /** The peer URLs by member name: from the most complete data of the cluster, or else from {@code initial-cluster}. */

@@ -7,6 +7,7 @@ import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.adapter.x509.MemberCertificate;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.cluster.container.ContainerDefinition;
 import dev.quorate.cluster.container.ContainerInspector;
 import dev.quorate.cluster.container.MemberContainer;
 import dev.quorate.format.datadir.DataDirectories;
@@ -41,8 +42,6 @@ import java.util.regex.Pattern;
  * @param reached the host
  */
 record FoundContainer(NodeSpec reached, MemberContainer container, boolean besideNativeEtcd) {
-
-    private static final Pattern PUBLISHED = Pattern.compile("(?:(.+):)?(\\d+):(\\d+)(?:/tcp)?");
 
     String name() {
         return container.memberName();
@@ -223,7 +222,7 @@ record FoundContainer(NodeSpec reached, MemberContainer container, boolean besid
 
     private Optional<FoundUrl> published(FoundUrl listening) {
         return container.definition().ports().stream()
-                .map(PUBLISHED::matcher)
+                .map(ContainerDefinition.PUBLISHED::matcher)
                 .filter(port -> port.matches()
                         && port.group(3).equals(String.valueOf(listening.port().orElse(0))))
                 .flatMap(port -> FoundUrl.parse("%s://%s:%s"

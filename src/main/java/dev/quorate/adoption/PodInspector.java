@@ -38,8 +38,8 @@ record PodInspector(Host host) {
         throw others.isEmpty()
                 ? OperatorException.of(
                         ExitCode.INVALID_INPUT,
-                        host.name() + " has no systemd unit named etcd",
-                        "specify the unit that starts etcd: --unit NAME; if etcd ran in containers that have been removed, create them again without starting them: docker compose up --no-start")
+                        host.name() + " has no service and no container that runs etcd",
+                        "if its containers were removed, as by 'docker compose down', create them again without starting them: docker compose up --no-start; if a service with another name runs etcd, specify it: --unit NAME")
                 : OperatorException.of(
                         ExitCode.INVALID_INPUT, "on " + host.name() + ", " + missing.reason(), missing.remedy());
     }

@@ -226,7 +226,7 @@ class AdopterTest {
                         .adopt(
                                 List.of(NodeSpec.of("a", "10.0.0.1")),
                                 new Adopter.Request("x", new EtcdVersion(3, 5, 16), Optional.empty(), SshSpec.UNSET)))
-                .hasMessage("a has no systemd unit named etcd");
+                .hasMessage("a has no service and no container that runs etcd");
     }
 
     @Test

@@ -21,7 +21,7 @@ public record Containers(Host host) implements Services {
     private static final Duration MAX_JOB_TIME = Duration.ofMinutes(4);
 
     /** The exit statuses of an etcd that was stopped on purpose. */
-    private static final Set<String> STOPPED = Set.of("0", "143");
+    public static final Set<String> STOPPED = Set.of("0", "143");
 
     private static ContainerName named(String service) {
         return ContainerName.ofService(service).orElseThrow();

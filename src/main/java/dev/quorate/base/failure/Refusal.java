@@ -24,6 +24,8 @@ public enum Refusal {
     /** Not a refusal by etcd: its process exited after it was started. */
     PROCESS_EXITED,
 
+    /** Not a refusal by etcd: the SSH user cannot become root. */
+    NOT_ROOT,
     /** Authentication is enabled, but the client is not logged in. */
     NOT_LOGGED_IN,
     WRONG_PASSWORD,

@@ -1,11 +1,15 @@
 package dev.quorate.cluster.container;
 
 import dev.quorate.adapter.remote.ContainerName;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -80,6 +84,9 @@ public record ContainerDefinition(
             boolean disposable,
             boolean swarmTask) {}
 
+    /** One of {@link #ports}: the address and the port on the host, and the port in the container. */
+    public static final Pattern PUBLISHED = Pattern.compile("(?:(.+):)?(\\d+):(\\d+)(?:/tcp)?");
+
     /** The words of an entry point that runs the command after it. */
     private static final String WRAPPER =
             "(.*/)?((ba|da|a)?sh|.*\\.sh|.*entrypoint.*|tini|(dumb-|podman-|docker-)?init|catatonit|env|nice|--)";
@@ -105,6 +112,16 @@ public record ContainerDefinition(
     /** {@code path} as an absolute path in the container. */
     public Path inside(Path path) {
         return traits.workingDirectory().resolve(path).normalize();
+    }
+
+    /** The fixed TCP ports that it publishes on the host. */
+    public List<URI> published() {
+        return ports.stream()
+                .map(PUBLISHED::matcher)
+                .filter(Matcher::matches)
+                .map(port -> URI.create(
+                        "tcp://%s:%s".formatted(Objects.requireNonNullElse(port.group(1), "0.0.0.0"), port.group(2))))
+                .toList();
     }
 
     public boolean usesHostNetwork() {

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 public record ImageScript(Node node, boolean removesOnStop, Container container) {
     private static final ShellScript SCRIPT =
             ShellScript.file("image-script", "protect the data from the start-up script");
+    private static final String ENTRY_POINT = "entrypoint.sh";
     private static final List<String> LIST_PROCESSES = List.of("sh", "-c", "cat /proc/[0-9]*/comm 2>/dev/null; true");
 
     /** Without a quorum, the script tries for two minutes to enable authentication. */
@@ -47,9 +48,9 @@ public record ImageScript(Node node, boolean removesOnStop, Container container)
                 .strip());
     }
 
-    /** Sets aside the record that the member was removed, for which the script would delete its present data. */
+    /** Sets aside what the script has recorded about the member, and may be out of date: that it was removed, and its ID. */
     public void beforeStart() throws InterruptedException {
-        run("forget-removal");
+        run("set-aside");
     }
 
     /**
@@ -63,17 +64,22 @@ public record ImageScript(Node node, boolean removesOnStop, Container container)
         if (!ended) {
             return kept();
         }
-        if (removesOnStop) { // the hook needs the ID, which new data lacks
+        storeId();
+        return run("release", storage().copied()).lines().map(Path::of).toList();
+    }
+
+    /** The hook needs the ID, and the script writes it only for a member without data. */
+    private void storeId() throws InterruptedException {
+        List<String> files = node.host().files().list(node.dataDirectory());
+        if (!files.contains("member_id") && (removesOnStop || files.contains("member_id.old"))) {
             Optional<DataDirectory> data = node.readData();
             if (data.isPresent()) {
                 run("store-id", Long.toHexString(data.get().memberId()));
             }
         }
-        return run("release", storage().copied()).lines().map(Path::of).toList();
     }
 
-    /** The directories of {@link #keepData} that exist. */
-    public List<Path> kept() throws InterruptedException {
+    private List<Path> kept() throws InterruptedException {
         Path prefix = storage().copied();
         return node.host().files().list(Objects.requireNonNull(prefix.getParent())).stream()
                 .filter(name -> name.startsWith(prefix.getFileName().toString()))
@@ -81,9 +87,19 @@ public record ImageScript(Node node, boolean removesOnStop, Container container)
                 .toList();
     }
 
+    /** Whether the script is seen to run without an etcd. If its etcd exits, it can wait for ever, and shows no error. */
+    public boolean waitsWithoutEtcd() throws InterruptedException {
+        List<String> processes = processes();
+        return processes.contains(ENTRY_POINT) && !processes.contains("etcd");
+    }
+
     private boolean runsEtcd() throws InterruptedException {
-        List<String> processes = container.output(LIST_PROCESSES).lines().toList();
-        return processes.contains("etcd") && !processes.contains("entrypoint.sh");
+        List<String> processes = processes();
+        return processes.contains("etcd") && !processes.contains(ENTRY_POINT);
+    }
+
+    private List<String> processes() throws InterruptedException {
+        return container.output(LIST_PROCESSES).lines().toList();
     }
 
     private MemberStorage storage() throws InterruptedException {

@@ -117,6 +117,16 @@ public interface MemberRuntime {
         return Optional.empty();
     }
 
+    /** What the engine or Kubernetes reports about {@code node}, which does not serve. */
+    default List<RunProblem> runProblems(Node node) throws InterruptedException {
+        return List.of();
+    }
+
+    /** The command of the owner that gives {@code node} an empty volume, if that is how a member moves to another machine. */
+    default Optional<String> discardVolume(Node node) throws InterruptedException {
+        return Optional.empty();
+    }
+
     // Programs
 
     MemberPrograms programs(Node node);

@@ -77,8 +77,9 @@ public record OpenFiles(Node node, List<String> report) {
                     "log in as root or as a user with sudo, or stop that member first"));
         }
         if (other("none ")
-                .filter(age -> Long.parseLong(age) >= MAX_START_TIME.toSeconds())
-                .isPresent()) {
+                        .filter(age -> Long.parseLong(age) >= MAX_START_TIME.toSeconds())
+                        .isPresent()
+                && node.runtime().imageScript(node).isEmpty()) { // such a script always uses one directory
             return Optional.of(new StepState.Blocked(
                     "the process of %s has no database and no write-ahead log open, so Quorate cannot check where the data is"
                             .formatted(node.name()),

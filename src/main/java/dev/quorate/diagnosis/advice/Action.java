@@ -21,6 +21,7 @@ public enum Action {
     CHECK_HOSTS(
             "host facts{context}",
             "tests the connection to each host, because {0}; if it fails, check the network and the SSH settings in the cluster file"),
+    CHECK_TEMPORARY_PODS("host facts{context}", "shows why no temporary pod can read the volumes, and what to do"),
     READ_LOGS("host logs --explain{1}{context}", "{0}"),
     READ_LOGS_ON_HOST("", "{0}"),
     SHOW_DRIFT("cluster drift{scope}", "shows the differences first"),
@@ -55,6 +56,13 @@ public enum Action {
     MAKE_ROOM_FOR_RECOVERY(
             "",
             "free some disk space on the hosts of {members}, because the recovery writes a new copy of the data there"),
+    EXPAND_VOLUME(
+            "",
+            "expand the volume claim of {members}, or delete old data that a repair has moved aside in it; then run recover again"),
+    DISCARD_VOLUME(
+            "",
+            "delete the claim and the pod of {members}, so that the StatefulSet creates them again; then run recover again; {loss}",
+            "{0}"),
     REPAIR_NETWORK(
             "",
             "repair the network or firewall between {0} and {1}; the members then catch up"

@@ -133,7 +133,7 @@ public record EvidenceCollector(
                                         .stream(),
                                 others(endpoints, layouts))
                         .toList();
-                return evidence(assessed, endpoints, all, onHosts(assessed, layouts, answering));
+                return evidence(assessed, endpoints, all, onHosts(assessed, endpoints, layouts, answering));
             }
         }
     }
@@ -160,7 +160,8 @@ public record EvidenceCollector(
                 .toList();
     }
 
-    private SiteEvidence onHosts(AssessedCluster assessed, List<NodeLayout> layouts, List<NodeLayout> answering)
+    private SiteEvidence onHosts(
+            AssessedCluster assessed, EndpointAnswers endpoints, List<NodeLayout> layouts, List<NodeLayout> answering)
             throws InterruptedException {
         KnownCluster cluster = assessed.known().orElseThrow();
         Optional<UnfinishedRecovery> recovery = recoveries.find(cluster, answering);
@@ -168,7 +169,13 @@ public record EvidenceCollector(
                 ClusterHistory.of(cluster, assessed.unknown().isEmpty(), layouts, answering),
                 recovery,
                 new KubernetesProbe(clock, working).of(cluster.spec(), answering),
-                PeerProbes.between(answering, working));
+                PeerProbes.between(answering, working),
+                new RunProbe(working)
+                        .of(
+                                layouts.stream()
+                                        .filter(layout -> !serves(endpoints, layout))
+                                        .toList(),
+                                answering));
     }
 
     /** A host that accepts connections is slow, not gone, and its member must not be given up. */

@@ -179,6 +179,9 @@ public record ClusterEvidence(
         if (found.canVote() && found != MemberCondition.SERVES && isReplaced(member)) {
             return MemberCondition.NOT_LISTED;
         }
+        if (found == MemberCondition.RUNS && site.runs().hangs(member)) {
+            return MemberCondition.STOPPED;
+        }
         boolean hidden = state().filter(
                         seen -> member.state().filter(seen::hides).isPresent())
                 .isPresent();

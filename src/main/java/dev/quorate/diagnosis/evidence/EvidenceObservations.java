@@ -26,6 +26,8 @@ public record EvidenceObservations(ClusterEvidence evidence) {
             evidence.members().forEach(member -> all.addAll(host(member)));
             all.addAll(evidence.site().peers().observations(evidence.answering()));
             evidence.members().forEach(member -> strayFiles(member).ifPresent(all::add));
+            evidence.members()
+                    .forEach(member -> all.addAll(evidence.site().runs().unknown(member)));
         } else {
             all.addAll(withoutHost(subject -> Observation.skipped(
                     subject, "", evidence.examined() ? "the hosts are not known" : ENDPOINTS_ONLY)));

@@ -7,10 +7,11 @@ public record SiteEvidence(
         ClusterHistory history,
         Optional<UnfinishedRecovery> recovery,
         KubernetesEvidence kubernetes,
-        PeerNetwork peers) {
-
+        PeerNetwork peers,
+        RunEvidence runs) {
     /** For a cluster whose hosts were not asked. */
     public static SiteEvidence withoutHosts(PeerNetwork peers) {
-        return new SiteEvidence(ClusterHistory.NONE, Optional.empty(), KubernetesEvidence.NONE, peers);
+        return new SiteEvidence(
+                ClusterHistory.NONE, Optional.empty(), KubernetesEvidence.NONE, peers, RunEvidence.NONE);
     }
 }

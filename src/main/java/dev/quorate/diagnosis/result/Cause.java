@@ -38,6 +38,7 @@ public record Cause(Kind kind, String member, boolean observed, String text) {
         HOST_OBSTACLE,
         START_UNCHECKED,
         PROCESS_EXIT,
+        NOT_RUNNING,
         LEARNER,
         REMOVED_MEMBER,
         STARTED_ALONE,

@@ -22,6 +22,7 @@ public record Observation(Subject subject, String member, Answer answer, String 
         HOST_FILES("files on the host", true),
         PEER_CONNECTIONS("peer names and ports", false),
         STRAY_FILES("stray files", false),
+        EXIT_REASON("why it is not running", false),
         DISK_SPEED("disk speed", false),
         QUOTA("database quota", false),
         DELETIONS("recent mass deletions", false),

@@ -63,6 +63,7 @@ public final class DiagnosisRules {
             withQuorum(ServingRules::healthy),
             // What applies in addition.
             also(StartRules::obstacles),
+            also(RunRules::problems),
             then(StartRules::forceFlag),
             then(RecordRules::foundEarlier),
             then(RecoveryRules::unfinished),
@@ -81,6 +82,7 @@ public final class DiagnosisRules {
             also(RiskRules::quota),
             also(RiskRules::clocks),
             then(RiskRules::unverified),
+            then(RunRules::forPods),
             also(RecordRules::recoveryOpen),
             then(RecordRules::failedRepair),
             then(EndpointRules::procedures),

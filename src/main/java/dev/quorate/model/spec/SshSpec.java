@@ -68,6 +68,10 @@ public record SshSpec(
         return new SshSpec(user, port, identities, jump, sudo, knownHosts, Optional.of(true));
     }
 
+    public SshSpec withoutSudo() {
+        return new SshSpec(user, port, identities, jump, Optional.of(Sudo.NONE), knownHosts, acceptNew);
+    }
+
     public SshSpec withPort(int newPort) {
         return new SshSpec(user, OptionalInt.of(newPort), identities, jump, sudo, knownHosts, acceptNew);
     }

@@ -34,6 +34,7 @@ import dev.quorate.diagnosis.evidence.MemberFindings;
 import dev.quorate.diagnosis.evidence.PastData;
 import dev.quorate.diagnosis.evidence.PeerLink;
 import dev.quorate.diagnosis.evidence.PeerNetwork;
+import dev.quorate.diagnosis.evidence.RunEvidence;
 import dev.quorate.diagnosis.evidence.ServingEvidence;
 import dev.quorate.diagnosis.evidence.SiteEvidence;
 import dev.quorate.diagnosis.evidence.StrayFiles;
@@ -78,6 +79,7 @@ public final class BrokenCluster {
     private ClusterHistory history = ClusterHistory.NONE;
     private Optional<Boolean> decides = Optional.empty();
     private PeerNetwork peers = PeerNetwork.NONE;
+    RunEvidence runs = RunEvidence.NONE;
     private EvidenceSubject.Known known = EvidenceSubject.Known.HOSTS;
 
     /** A healthy member, with what its status says is wrong. */
@@ -360,7 +362,7 @@ public final class BrokenCluster {
                                 : Optional.empty()),
                 new ClientEvidence(state, refusal, Optional.empty(), endpoints, expired, serving),
                 members,
-                new SiteEvidence(history, recovery, kubernetes, peers),
+                new SiteEvidence(history, recovery, kubernetes, peers, runs),
                 new PastData(seen, highest, snapshot),
                 LocalRecords.NONE,
                 new CollectionMode(true, waited));

@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
@@ -45,6 +46,25 @@ public final class ContainerCluster implements AutoCloseable {
                   ETCD_INITIAL_CLUSTER_STATE: new
                   ETCD_QUOTA_BACKEND_BYTES: "%4$d"
                 volumes: ["%1$s:/data"]
+                ports: [%5$s]
+            """;
+
+    /** As in the Compose file that comes with Bitnami's image. */
+    @SuppressWarnings("InlineFormatString")
+    private static final String BITNAMI_SERVICE = """
+              %1$s:
+                image: %2$s
+                restart: always
+                environment:
+                  ALLOW_NONE_AUTHENTICATION: "yes"
+                  ETCD_NAME: %1$s
+                  ETCD_INITIAL_ADVERTISE_PEER_URLS: http://%1$s:2380
+                  ETCD_LISTEN_PEER_URLS: http://0.0.0.0:2380
+                  ETCD_ADVERTISE_CLIENT_URLS: http://%1$s:2379
+                  ETCD_INITIAL_CLUSTER: %3$s
+                  ETCD_INITIAL_CLUSTER_STATE: new
+                  ETCD_QUOTA_BACKEND_BYTES: "%4$d"
+                volumes: ["%1$s:/bitnami/etcd"]
                 ports: [%5$s]
             """;
 
@@ -92,6 +112,15 @@ public final class ContainerCluster implements AutoCloseable {
 
     /** @param engine docker for Compose on one host, or podman for a systemd unit on each host */
     public ContainerCluster(Path home, String engine, int size) throws IOException {
+        this(home, engine, size, OptionalInt.empty());
+    }
+
+    /** Three members under Compose, with our imitation of the image of Bitnami's chart 10 or 12. */
+    public static ContainerCluster ofBitnami(Path home, int chart) throws IOException {
+        return new ContainerCluster(home, "docker", 3, OptionalInt.of(chart));
+    }
+
+    private ContainerCluster(Path home, String engine, int size, OptionalInt chart) throws IOException {
         compose = engine.equals("docker");
         hosts = TestHosts.containers(engine, compose ? 1 : size);
         members = IntStream.rangeClosed(1, size)
@@ -99,8 +128,11 @@ public final class ContainerCluster implements AutoCloseable {
                 .toList();
         console = new HostedCluster(home, hosts, hosts.names().size());
         console.allowSsh();
-        if (compose) {
-            defineProject();
+        if (chart.isPresent()) {
+            hosts.loadImage("etcd1", "bitnami-" + chart.getAsInt());
+            defineProject(BITNAMI_SERVICE, "localhost/bitnami/etcd:" + (chart.getAsInt() == 10 ? "3.5.16" : "3.6.16"));
+        } else if (compose) {
+            defineProject(SERVICE, IMAGE);
         } else {
             members.forEach(this::defineUnit);
         }
@@ -116,10 +148,10 @@ public final class ContainerCluster implements AutoCloseable {
                 .collect(Collectors.joining(","));
     }
 
-    private void defineProject() {
+    private void defineProject(String service, String image) {
         StringBuilder text = new StringBuilder("services:\n");
-        members.forEach(name -> text.append(SERVICE.formatted(
-                name, IMAGE, peers(UnaryOperator.identity()), QUOTA, name.equals("etcd1") ? "\"2379:2379\"" : "")));
+        members.forEach(name -> text.append(service.formatted(
+                name, image, peers(UnaryOperator.identity()), QUOTA, name.equals("etcd1") ? "\"2379:2379\"" : "")));
         text.append("volumes:\n");
         members.forEach(name -> text.append("  %s: {}\n".formatted(name)));
         put("etcd1", "/srv/app/compose.yaml", text.toString());

@@ -189,6 +189,11 @@ public final class TestHosts {
         testhosts("fill", name, directory);
     }
 
+    /** Gives the engine of a host one of the images that {@code testhosts image} lists. */
+    public void loadImage(String name, String image) {
+        testhosts("image", name, image);
+    }
+
     /** Takes away what {@link #fill} put there. */
     public void empty(String name, String directory) {
         testhosts("empty", name, directory);

@@ -3,7 +3,9 @@ package dev.quorate.adapter.remote.ssh;
 import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Refusal;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +27,17 @@ final class Elevator {
             return new Elevation.None();
         }
         CommandResult probe = probe(runner);
+        try {
+            return elevation(probe, runner, end, sudo);
+        } catch (OperatorException e) {
+            Failure failure = e.failure();
+            throw failure.exitCode() == ExitCode.ERROR
+                    ? e.describedAs(new Failure(failure.what(), failure.hint(), ExitCode.ERROR, Refusal.NOT_ROOT))
+                    : e;
+        }
+    }
+
+    private Elevation elevation(CommandResult probe, Runner runner, SshHop end, Sudo sudo) throws InterruptedException {
         return switch (probe.text().strip().lines().reduce("", (_, last) -> last)) {
             case "root" -> new Elevation.None();
             case "free" -> new Elevation.Free();

@@ -7,7 +7,11 @@ import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.Services;
 import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.base.failure.Interruption;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.container.BitnamiImage;
+import dev.quorate.cluster.container.ContainerDefinition;
+import dev.quorate.cluster.container.ContainerInspector;
 import dev.quorate.cluster.container.MemberContainer;
 import dev.quorate.cluster.node.EditScope;
 import dev.quorate.cluster.node.ImageScript;
@@ -18,6 +22,7 @@ import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.OwnerTask;
+import dev.quorate.cluster.node.RunProblem;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.RenderedFile;
@@ -25,6 +30,7 @@ import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.ServiceSpec;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -120,6 +126,50 @@ public final class ContainerRuntime implements MemberRuntime {
         return MemberContainer.on(node.host(), id)
                 .filter(MemberContainer::hasStartScript)
                 .map(_ -> new ImageScript(node, false, command -> new Containers(node.host()).output(id, command)));
+    }
+
+    /** A restart policy would run the start-up script, which deletes the data of a removed member. */
+    @Override
+    public boolean stopsBeforeRemoval(Node node) {
+        try {
+            return imageScript(node).isPresent();
+        } catch (OperatorException _) {
+            return false; // the member of a host that is gone must be removable, and later steps report other failures
+        } catch (InterruptedException e) {
+            throw new Interruption(e);
+        }
+    }
+
+    @Override
+    public List<RunProblem> runProblems(Node node) throws InterruptedException {
+        return ContainerProblems.of(node.host(), containerOf(node));
+    }
+
+    /** A container that its engine keeps restarting got its published ports, and holds them from time to time. */
+    @Override
+    public List<URI> portsOnHost(Node node, List<URI> urls) throws InterruptedException {
+        Optional<ContainerDefinition> found = new ContainerInspector(node.host()).definition(containerOf(node));
+        if (found.isEmpty() || new Containers(node.host()).isJoining(containerOf(node))) {
+            return List.of();
+        }
+        if (found.get().usesHostNetwork()) {
+            return urls;
+        }
+        return node.status().inactive() ? found.get().published() : List.of();
+    }
+
+    @Override
+    public List<Path> filesOnHost(Node node, List<Path> files) throws InterruptedException {
+        if (files.isEmpty()) {
+            return files;
+        }
+        List<ContainerDefinition.Mount> mounts = new ContainerInspector(node.host())
+                .definition(containerOf(node))
+                .map(ContainerDefinition::mounts)
+                .orElse(List.of());
+        return files.stream()
+                .filter(file -> mounts.stream().anyMatch(mount -> !mount.onDemand() && file.startsWith(mount.source())))
+                .toList();
     }
 
     @Override

@@ -16,6 +16,8 @@ import dev.quorate.cluster.node.MemberStorage;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.OwnerTask;
+import dev.quorate.cluster.node.RunProblem;
+import dev.quorate.cluster.statefulset.PodProblems;
 import dev.quorate.cluster.statefulset.StatefulSetDefinition;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
@@ -28,6 +30,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Members as the pods of a StatefulSet. */
 public final class StatefulSetRuntime implements MemberRuntime {
@@ -153,6 +156,28 @@ public final class StatefulSetRuntime implements MemberRuntime {
     @Override
     public boolean parksBesideData(Node node) {
         return node.dataDirectory().equals(BitnamiImage.DATA);
+    }
+
+    @Override
+    public List<RunProblem> runProblems(Node node) throws InterruptedException {
+        PodAccess access = PodAccess.of(node);
+        return PodProblems.of(access.definition(), access.kubectl(), access.name());
+    }
+
+    /** A pod on a node that is down is only deleted by force. */
+    @Override
+    public Optional<String> discardVolume(Node node) throws InterruptedException {
+        PodAccess access = PodAccess.of(node);
+        Stream<String> claims = PodConditions.stateMounts(access.definition(), access.name()).stream()
+                .map(mount -> "pvc/" + mount.claim())
+                .distinct();
+        return Optional.of(access.kubectl()
+                .line(Stream.of(
+                                Stream.of("delete", "--force", "--wait=false"),
+                                claims,
+                                Stream.of("pod/" + access.name()))
+                        .flatMap(words -> words)
+                        .toArray(String[]::new)));
     }
 
     @Override

@@ -83,6 +83,9 @@ public final class StartMember extends InformedStep<StartMember.Found> implement
     @Override
     protected Found find() throws InterruptedException {
         State state = node.state();
+        if (state == State.RUNNING && cluster.isPresent() && !started && precautions.hangs()) {
+            state = State.DEAD;
+        }
         boolean down = state == State.DEAD || state == State.STOPPED;
         return new Found(state, down && node.joined() && !started ? refusal() : Optional.empty());
     }

@@ -18,10 +18,19 @@ final class StartPrecautions {
         this.node = node;
     }
 
+    /** Whether the container runs, but has no etcd and may never get one. */
+    boolean hangs() throws InterruptedException {
+        Optional<ImageScript> script = script(node);
+        return script.isPresent() && script.get().waitsWithoutEtcd();
+    }
+
     /** @param oldData whether its data may have writes that exist nowhere else */
     void beforeStart(boolean oldData) throws InterruptedException {
         Optional<ImageScript> script = script(node);
         if (script.isPresent()) {
+            if (script.get().waitsWithoutEtcd()) {
+                StopMember.regardlessOfQuorum(node).apply(); // without etcd it has no vote
+            }
             if (oldData) {
                 kept.add(script.get().keepData());
             }

@@ -3,7 +3,7 @@
 set -eu
 verb=$1 data=$2
 shift 2
-removal=${data%/*}/member_removal.log
+removal=${data%/*}/member_removal.log id=$data/member_id
 
 # Whether the directory $1 has links to the files that the member uses now.
 is_in_use() {
@@ -38,6 +38,7 @@ keep() {
 case $verb in
 keep | release) "$verb" "$@" ;;
 # After a removal was recorded, the script deletes whatever data the member has.
-forget-removal) [ ! -f "$removal" ] || mv -f -- "$removal" "$removal.old" ;;
-store-id) [ -s "$data/member_id" ] || echo "$1" >"$data/member_id" ;;
+# With the file member_id, it exits unless that ID is right and there is a quorum within seconds.
+set-aside) for file in "$removal" "$id"; do [ ! -f "$file" ] || mv -f -- "$file" "$file.old"; done ;;
+store-id) echo "$1" >"$id" && rm -f -- "$id.old" ;;
 esac

@@ -70,6 +70,7 @@ final class StatedCauses {
                     HIDDEN_MEMBERS,
                     LOG_ENTRY,
                     PROCESS_EXIT,
+                    NOT_RUNNING,
                     REPAIR_REFUSED,
                     START_UNCHECKED,
                     SLOW_DISK,

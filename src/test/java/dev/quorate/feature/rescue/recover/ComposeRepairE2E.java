@@ -23,10 +23,15 @@ class ComposeRepairE2E {
             String unknown = console.console()
                     .run("recover", "--hosts", console.address(1))
                     .output();
+            cluster.shell("etcd1", "usermod -aG docker ops");
+            String withoutSudo = console.console()
+                    .run("recover", "--hosts", console.address(1), "--ssh-user", "ops")
+                    .output();
             cluster.adopt();
             List<String> commands = cluster.followRecover();
 
             assertThat(unknown).contains("cluster adopt", "member replace etcd2");
+            assertThat(withoutSudo).contains("degraded").doesNotContain("no data");
             assertThat(commands).singleElement().asString().startsWith("member replace etcd2");
             assertThat(console.refused("cluster upgrade 3.7 --cluster prod --yes"))
                     .contains("change the image of one container at a time");

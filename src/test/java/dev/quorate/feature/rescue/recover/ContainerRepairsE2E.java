@@ -44,6 +44,43 @@ class ContainerRepairsE2E {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {10, 12})
+    void repairsBitnamisImage(int chart) throws Exception {
+        try (var cluster = ContainerCluster.ofBitnami(home, chart)) {
+            cluster.adopt();
+            cluster.loseVolumes("etcd3");
+            assertThat(cluster.followRecover()).singleElement().asString().startsWith("member replace etcd3");
+            cluster.awaitWrites();
+
+            cluster.loseVolumes("etcd2", "etcd3");
+            assertThat(cluster.followRecover()).singleElement().asString().startsWith("recover force-new-cluster");
+
+            assertThat(cluster.shell("etcd1", "ls " + cluster.data("etcd1"))).contains("data.parked-");
+            cluster.assertRepaired(cluster.acknowledged());
+        }
+    }
+
+    @Test
+    void keepsTheDataThatBitnamisScriptDeletesAfterAFatalStart() throws Exception {
+        try (var cluster = ContainerCluster.ofBitnami(home, 12)) {
+            cluster.adopt();
+            cluster.put(
+                    "etcd1",
+                    "/srv/port-twice.yaml",
+                    "services: {etcd3: {environment: {ETCD_LISTEN_METRICS_URLS: 'http://0.0.0.0:2380'}}}");
+            cluster.shell(
+                    "etcd1", "cd /srv/app && docker compose -f compose.yaml -f ../port-twice.yaml up --no-start etcd3");
+
+            cluster.console().console().run("cluster", "up", "prod", "--yes");
+
+            String inVolume = "cd " + cluster.data("etcd3") + " && ";
+            assertThat(cluster.shell("etcd1", inVolume + "grep -rl /app/000 ."))
+                    .contains("data.copy-before-start-")
+                    .doesNotContain("./data/");
+        }
+    }
+
     @Test
     void keepsASurvivorFromJoiningAMajorityThatStartedEmpty() throws Exception {
         try (var cluster = adopted("docker", 3)) {

@@ -1,0 +1,51 @@
+package dev.quorate.change.runtime.container;
+
+import dev.quorate.adapter.remote.ContainerName;
+import dev.quorate.adapter.remote.Containers;
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.ServiceStatus;
+import dev.quorate.cluster.node.RunProblem;
+import dev.quorate.cluster.node.RunProblem.Kind;
+import dev.quorate.kernel.output.ByteSize;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Asks the engine how the container of a member last ended. */
+final class ContainerProblems {
+    private static final String TEMPLATE = """
+            {{printf "status=%s\\ncode=%d\\nkilled=%v\\n" .State.Status .State.ExitCode .State.OOMKilled}}\
+            {{printf "restarts=%d\\nlimit=%d\\nerror=%s" .RestartCount .HostConfig.Memory .State.Error}}""";
+    private static final int LAST_LINES = 50;
+
+    private ContainerProblems() {}
+
+    /** Empty if there is no such container. The engine forgets the exit status when it starts a container again. */
+    static List<RunProblem> of(Host host, ContainerName id) throws InterruptedException {
+        Containers containers = new Containers(host);
+        Map<String, String> facts =
+                ServiceStatus.facts(containers.inspect(id, TEMPLATE).orElse("").lines());
+        String restarts = facts.getOrDefault("restarts", "0");
+        String code = facts.getOrDefault("code", "0");
+        if (!facts.getOrDefault("error", "").isEmpty()) {
+            return List.of(new RunProblem(
+                    Kind.EXITED, "%s could not start its container: %s".formatted(id.engine(), facts.get("error"))));
+        }
+        if (Boolean.parseBoolean(facts.get("killed"))) {
+            long limit = Long.parseLong(facts.getOrDefault("limit", "0"));
+            return List.of(RunProblem.outOfMemory(
+                    limit == 0 ? "" : ByteSize.text(limit),
+                    restarts,
+                    "raise the memory limit in the definition of %s, and create the container again"
+                            .formatted(id.name())));
+        }
+        if (Containers.STOPPED.contains(code)) {
+            return List.of();
+        }
+        List<RunProblem> problems = new ArrayList<>(List.of(RunProblem.exited(code, restarts)));
+        if (!code.equals(RunProblem.KILLED)) {
+            RunProblem.lastWords(containers.logTail(id.service(), LAST_LINES)).ifPresent(problems::add);
+        }
+        return problems;
+    }
+}

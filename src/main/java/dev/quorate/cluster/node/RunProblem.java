@@ -1,0 +1,80 @@
+package dev.quorate.cluster.node;
+
+import dev.quorate.base.failure.Excerpt;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * What a container engine or Kubernetes reports about a member that does not serve.
+ *
+ * @param remedy what a person must do; empty if the problem alone does not show that
+ */
+public record RunProblem(Kind kind, String what, String remedy) {
+    /** What it means for a repair. */
+    public enum Kind {
+        /** Somebody has stopped the member, and a start undoes that. */
+        STOPPED,
+        /** How its last run or its last start ended. */
+        EXITED,
+        /** The end of the log of that run. */
+        LAST_WORDS,
+        /** Its container runs without etcd, until it is started again. */
+        HUNG,
+        /** It was killed for its use of memory. */
+        OUT_OF_MEMORY,
+        /** It was killed because a probe failed, which the lack of a quorum can cause too. */
+        PROBE_FAILED,
+        /** It cannot be started until the remedy is done. */
+        BLOCKED,
+        /** The same, and its data is out of reach, possibly for ever. */
+        DATA_OUT_OF_REACH,
+        /** A check could not be made. */
+        UNKNOWN
+    }
+
+    /** The exit status after SIGKILL, of which the log says nothing. */
+    public static final String KILLED = "137";
+
+    private static final Pattern COLOR = Pattern.compile("\\e\\[[0-9;]*m");
+    private static final int MAX_LENGTH = 400;
+
+    public RunProblem {
+        what = Excerpt.of(COLOR.matcher(what).replaceAll("").strip(), MAX_LENGTH);
+    }
+
+    public RunProblem(Kind kind, String what) {
+        this(kind, what, "");
+    }
+
+    /** @param restarts how often it has been started again automatically */
+    public static RunProblem exited(String status, String restarts) {
+        return new RunProblem(Kind.EXITED, "its container last exited with status " + status + restarted(restarts));
+    }
+
+    /**
+     * @param limit empty if the container has none
+     * @param raising how to raise the limit; it is advised only if another start has not helped
+     */
+    public static RunProblem outOfMemory(String limit, String restarts, String raising) {
+        String what = "its container was killed because it ran out of memory (OOMKilled; %s)%s"
+                .formatted(limit.isEmpty() ? "it has no limit" : "its limit is " + limit, restarted(restarts));
+        String remedy = limit.isEmpty() ? "free some memory on the machine that runs it" : raising;
+        return new RunProblem(Kind.OUT_OF_MEMORY, what, restarts.equals("0") ? "" : remedy);
+    }
+
+    /** Empty if {@code log} is. */
+    public static Optional<RunProblem> lastWords(List<String> log) {
+        return log.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new RunProblem(Kind.LAST_WORDS, "the log of that run says: " + LogReason.of(log)));
+    }
+
+    private static String restarted(String restarts) {
+        return switch (restarts) {
+            case "", "0" -> "";
+            case "1" -> ", and has been restarted once";
+            default -> ", and has been restarted " + restarts + " times";
+        };
+    }
+}

@@ -1,0 +1,99 @@
+package dev.quorate.diagnosis.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.cluster.node.RunProblem;
+import dev.quorate.cluster.node.RunProblem.Kind;
+import dev.quorate.diagnosis.advice.Action;
+import dev.quorate.diagnosis.advice.Advice;
+import dev.quorate.diagnosis.evidence.RunEvidence;
+import dev.quorate.diagnosis.result.Diagnosis;
+import dev.quorate.diagnosis.result.Observation;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+class RunRulesTest {
+    private static final RunProblem NODE_DOWN =
+            new RunProblem(Kind.DATA_OUT_OF_REACH, "its node is not ready", "bring it back");
+    private static final RunProblem PROBE = new RunProblem(Kind.PROBE_FAILED, "its probe failed", "correct the probe");
+
+    private static Diagnosis withPods(BrokenCluster cluster, Map<String, List<RunProblem>> problems) {
+        cluster.runs = new RunEvidence(
+                problems, problems.keySet().stream().collect(Collectors.toMap(name -> name, "discard "::concat)));
+        return cluster.diagnosis();
+    }
+
+    @Test
+    void aNodeIsBroughtBackBeforeAVolumeIsGivenUp() {
+        Diagnosis diagnosis =
+                withPods(new BrokenCluster().serving().serving().off(), Map.of("etcd3", List.of(NODE_DOWN)));
+
+        assertThat(diagnosis.reasons()).contains("etcd3: its node is not ready");
+        assertThat(diagnosis.advice())
+                .extracting(Advice::action)
+                .containsExactly(Action.REMOVE_OBSTACLE, Action.DISCARD_VOLUME);
+        assertThat(diagnosis.advice().getLast().shell()).isEqualTo("discard etcd3");
+        assertThat(diagnosis.advice().getLast().conditional()).isTrue();
+    }
+
+    @Test
+    void withoutAQuorumTheSurvivorIsKeptBeforeAnyVolumeIsEmptied() {
+        Diagnosis diagnosis = withPods(
+                new BrokenCluster().leaderless(2, 10).off().off(),
+                Map.of("etcd2", List.of(NODE_DOWN), "etcd3", List.of(NODE_DOWN)));
+
+        assertThat(diagnosis.advice())
+                .extracting(Advice::action)
+                .containsExactly(Action.REMOVE_OBSTACLE, Action.REMOVE_OBSTACLE, Action.FORCE_NEW_CLUSTER);
+        assertThat(diagnosis.advice()).extracting(Advice::effect).noneMatch(text -> text.contains("host"));
+    }
+
+    @Test
+    void nothingIsGivenUpOnlyBecauseNoTemporaryPodCanRun() {
+        Diagnosis diagnosis = withPods(
+                new BrokenCluster().off().off().off(),
+                Map.of("etcd1", List.of(), "etcd2", List.of(), "etcd3", List.of()));
+
+        assertThat(diagnosis.advice()).extracting(Advice::action).containsExactly(Action.CHECK_TEMPORARY_PODS);
+    }
+
+    @Test
+    void aProbeIsBlamedOnlyIfTheMemberHasDataAndTheOthersHaveAQuorum() {
+        Map<String, List<RunProblem>> problems = Map.of("etcd3", List.of(PROBE));
+
+        assertThat(withPods(new BrokenCluster().serving().serving().stopped(2, 10), problems)
+                        .steps())
+                .extracting(Advice::action)
+                .containsExactly(Action.REMOVE_OBSTACLE, Action.START_MEMBERS);
+        assertThat(withPods(new BrokenCluster().serving().serving().withoutData(), problems)
+                        .steps())
+                .extracting(Advice::action)
+                .containsExactly(Action.REPLACE_MEMBER);
+        assertThat(withPods(new BrokenCluster().withoutData().withoutData().stopped(2, 10), problems)
+                        .steps())
+                .extracting(Advice::action)
+                .containsExactly(Action.FORCE_NEW_CLUSTER);
+    }
+
+    @Test
+    void aContainerWhoseScriptHangsIsStartedAgain() {
+        Diagnosis diagnosis = withPods(
+                new BrokenCluster().serving().serving().unanswering(),
+                Map.of("etcd3", List.of(new RunProblem(Kind.HUNG, "no etcd"))));
+
+        assertThat(diagnosis.steps()).extracting(Advice::action).containsExactly(Action.START_MEMBERS);
+    }
+
+    @Test
+    void aCheckThatCouldNotBeMadeIsUnknownAndNoCause() {
+        Diagnosis diagnosis = withPods(
+                new BrokenCluster().serving().serving().stopped(2, 10),
+                Map.of("etcd3", List.of(new RunProblem(Kind.UNKNOWN, "cannot list events"))));
+
+        assertThat(diagnosis.unchecked())
+                .contains(Observation.unknown(Observation.Subject.EXIT_REASON, "etcd3", "cannot list events"));
+        assertThat(diagnosis.reasons()).noneMatch(text -> text.contains("events"));
+    }
+}
