@@ -1,6 +1,8 @@
 package dev.quorate;
 
+import dev.quorate.adapter.etcd.Tunnels;
 import dev.quorate.adapter.etcd.grpc.GrpcClients;
+import dev.quorate.cluster.statefulset.StatefulSetTunnels;
 import dev.quorate.feature.admin.access.AccessFeature;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,7 +16,8 @@ public final class AuthWatchdogMain {
     public static void main(String[] arguments) throws IOException, InterruptedException {
         LibraryLog.discard();
         try {
-            AccessFeature.runWatchdog(new GrpcClients(), System.in, System.out);
+            AccessFeature.runWatchdog(
+                    new GrpcClients().through(new StatefulSetTunnels(Tunnels.NONE)), System.in, System.out);
         } finally {
             System.exit(0);
         }

@@ -12,8 +12,6 @@ import dev.quorate.cluster.container.ContainerInspector;
 import dev.quorate.cluster.container.MemberContainer;
 import dev.quorate.format.datadir.DataDirectories;
 import dev.quorate.format.datadir.DataDirectory;
-import dev.quorate.model.nodeconfig.ConfigurationForm;
-import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.spec.ConfigurationSpec;
 import dev.quorate.model.spec.ContainerSpec;
@@ -21,11 +19,8 @@ import dev.quorate.model.spec.DerivedOptions;
 import dev.quorate.model.spec.MemberOverrides;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.Ownership;
-import dev.quorate.model.spec.PortSettings;
 import dev.quorate.model.spec.ServiceSpec;
-import dev.quorate.model.spec.TlsMode;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -140,21 +135,11 @@ record FoundContainer(NodeSpec reached, MemberContainer container, boolean besid
 
     private NodeSpec spec(String member, String address, EtcdVersion version, UnaryOperator<String> edit)
             throws InterruptedException {
-        Map<Setting, String> options = new TreeMap<>();
-        container.settings().values().forEach((setting, value) -> {
+        Map<Setting, String> options = settings().options(version);
+        options.replaceAll((setting, value) -> {
             boolean path = DerivedOptions.isPath(setting) || setting.equals(Setting.WAL_DIR);
-            boolean known = new NodeSettings(Map.of(setting, value)).fit(version, ConfigurationForm.FLAGS);
-            if (known && MemberOverrides.allows(setting) && !setting.equals(Setting.FORCE_NEW_CLUSTER)) {
-                options.put(
-                        setting,
-                        edit.apply(
-                                path
-                                        ? container
-                                                .directory(setting)
-                                                .map(Path::toString)
-                                                .orElse(value)
-                                        : value));
-            }
+            return edit.apply(
+                    path ? container.directory(setting).map(Path::toString).orElse(value) : value);
         });
         var named = new ContainerName(
                 id().engine(), edit.apply(id().name()), id().unit().map(edit));
@@ -193,15 +178,12 @@ record FoundContainer(NodeSpec reached, MemberContainer container, boolean besid
                 String.valueOf(offset.group() + Long.parseLong(inside[1])));
     }
 
-    /** The first URL that other machines may reach, with TLS if there is one. */
+    private IsolatedSettings settings() {
+        return new IsolatedSettings(container.settings(), "the container " + described());
+    }
+
     private FoundUrl url(Setting setting) {
-        return container.settings().list(setting).stream()
-                .flatMap(text -> FoundUrl.parse(text).stream())
-                .min(Comparator.comparing(FoundUrl::loopback).thenComparing(url -> !url.encrypted()))
-                .orElseThrow(() -> OperatorException.of(
-                        ExitCode.INVALID_INPUT,
-                        "the container %s has no valid %s".formatted(described(), setting.flag()),
-                        "correct the container's definition"));
+        return settings().url(setting);
     }
 
     /** Where other machines reach the client port; empty if only its host does. */
@@ -250,37 +232,7 @@ record FoundContainer(NodeSpec reached, MemberContainer container, boolean besid
                         open.port().orElse(2379));
     }
 
-    /** What all members have in common. Their URLs and paths are in their own options. */
     ConfigurationSpec configuration() {
-        ConfigurationSpec defaults = ConfigurationSpec.DEFAULT;
-        return new ConfigurationSpec(
-                ConfigurationSpec.Form.FLAGS,
-                defaults.file(),
-                defaults.dataDirectory(),
-                defaults.ports(),
-                new ConfigurationSpec.Listening(
-                        ConfigurationSpec.Reach.EVERYWHERE,
-                        ConfigurationSpec.Reach.EVERYWHERE,
-                        true,
-                        "http",
-                        List.of()),
-                defaults.advertising(),
-                new ConfigurationSpec.TlsSpec(
-                        tls(PortSettings.CLIENTS, Setting.LISTEN_CLIENT_URLS),
-                        tls(PortSettings.PEERS, Setting.LISTEN_PEER_URLS),
-                        Optional.empty(),
-                        Optional.empty(),
-                        List.of()),
-                Map.of());
-    }
-
-    private TlsMode tls(PortSettings port, Setting listening) {
-        if (!url(listening).encrypted()) {
-            return TlsMode.NONE;
-        }
-        if (container.settings().get(port.certificate()).isEmpty()) {
-            return TlsMode.AUTO;
-        }
-        return container.settings().get(port.authority()).isPresent() ? TlsMode.MUTUAL : TlsMode.SERVER_ONLY;
+        return settings().configuration(ConfigurationSpec.DEFAULT.ports());
     }
 }

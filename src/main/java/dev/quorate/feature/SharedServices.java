@@ -6,6 +6,7 @@ import dev.quorate.adapter.remote.local.Supervisor;
 import dev.quorate.adapter.remote.ssh.SshHosts;
 import dev.quorate.adapter.remote.ssh.SshLimits;
 import dev.quorate.adapter.remote.ssh.SshQuestions;
+import dev.quorate.adoption.StatefulSetChoice;
 import dev.quorate.backup.destination.ContinuousBackups;
 import dev.quorate.backup.destination.SnapshotLocations;
 import dev.quorate.backup.history.ClusterPast;
@@ -30,6 +31,7 @@ import dev.quorate.cluster.hosts.LostHosts;
 import dev.quorate.cluster.hosts.SshClusterHosts;
 import dev.quorate.cluster.records.RecordWarnings;
 import dev.quorate.cluster.records.RecordedRetirements;
+import dev.quorate.cluster.statefulset.StatefulSetTunnels;
 import dev.quorate.diagnosis.result.SeenDiagnosis;
 import dev.quorate.diagnosis.rules.EndpointDiagnosis;
 import dev.quorate.session.ClusterContexts;
@@ -76,6 +78,7 @@ public final class SharedServices implements AutoCloseable {
     private final ContainerTunnels tunnels = new ContainerTunnels(this::stateDirectory, this::sshHosts);
     private final Lazy<LocalClusterHosts> allHosts = new Lazy<>(this::makeClusterHosts);
     private final Lazy<ClusterHosts> clusterHosts = new Lazy<>(() -> new LostHosts(stateDirectory(), allHosts.get()));
+    private final StatefulSetTunnels forwards = new StatefulSetTunnels(tunnels);
     private final Lazy<OperationRunner> operations = new Lazy<>(() -> makeOperations(clusterHosts()));
     private final Lazy<Passphrases> passphrases = new Lazy<>(this::makePassphrases);
 
@@ -92,7 +95,7 @@ public final class SharedServices implements AutoCloseable {
             SshQuestions questions) {
         this.environment = Map.copyOf(environment);
         this.clock = clock;
-        this.clients = clients.through(tunnels);
+        this.clients = clients.through(forwards);
         this.connections = new Lazy<>(() -> new Connections(
                 sessions(),
                 settings -> this.clients.connect(settings, new RecordedRetirements(stateDirectory())),
@@ -172,6 +175,11 @@ public final class SharedServices implements AutoCloseable {
     /** Creates clients with settings other than the session's. */
     public EtcdClientFactory clients() {
         return clients;
+    }
+
+    /** Finds the StatefulSet that a command refers to. */
+    public StatefulSetChoice statefulSets() {
+        return new StatefulSetChoice(environment, forwards, sessions(), resolver(), clients);
     }
 
     /** Clients of the session. */
@@ -275,6 +283,7 @@ public final class SharedServices implements AutoCloseable {
     @Override
     public void close() {
         allHosts.ifMade(LocalClusterHosts::close);
+        forwards.close();
         tunnels.close();
         sshHosts.ifMade(SshHosts::close);
         connections.ifMade(Connections::close);

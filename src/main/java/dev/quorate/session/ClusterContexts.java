@@ -69,6 +69,9 @@ public record ClusterContexts(ContextStore contexts, SessionResolver resolver, S
     private static SettingValues connecting(SettingValues before, EtcdSettings settings) {
         String endpoints = settings.endpoints().stream().map(String::valueOf).collect(Collectors.joining(","));
         SettingValues values = before.with(SettingName.ENDPOINTS, endpoints);
+        values = settings.route().isPresent()
+                ? values.with(SettingName.STATEFULSET, settings.route().get())
+                : values.without(SettingName.STATEFULSET);
         values = withFile(values, SettingName.CACERT, settings.tls().caCertificate());
         values = withFile(values, SettingName.CERT, settings.tls().certificate());
         values = withFile(values, SettingName.KEY, settings.tls().key());

@@ -34,7 +34,8 @@ public record SettingLayers(SettingValues line, SettingValues set, Optional<Base
 
     /** Whether environment variables are ignored for the connection and the user. */
     boolean closedToEnvironment() {
-        return base.filter(Base::saved).isPresent();
+        return base.filter(each -> each.saved() || each.values().has(SettingName.STATEFULSET))
+                .isPresent();
     }
 
     /** Switches to {@code next} and drops the connection settings that flags and {@code set} gave before. */

@@ -74,6 +74,7 @@ public enum SettingName {
             ValueTypes.TEXT.named("token").keeping(Secrecy.SECRET),
             null,
             "authentication token to use instead of a user name and password"),
+    STATEFULSET("statefulset", Part.CONNECTION, ValueTypes.TEXT, null, "the StatefulSet whose pods the endpoints are"),
     DIAL_TIMEOUT(
             "dial-timeout",
             Part.TIMING,
@@ -220,11 +221,16 @@ public enum SettingName {
 
     /** The environment variable, named as in etcdctl if etcdctl has it; empty for settings of one line. */
     public Optional<String> variable() {
-        if (part == Part.LINE) {
+        if (part == Part.LINE || isFound()) {
             return Optional.empty();
         }
         String prefix = part == Part.CONSOLE || this == COMPAT || this == EXPAND ? "QUORATE_" : "ETCDCTL_";
         return Optional.of(prefix + word.toUpperCase(Locale.ROOT).replace('-', '_'));
+    }
+
+    /** Whether only Quorate sets it, to what it has found. It is saved in a context, but has no flag and no variable. */
+    public boolean isFound() {
+        return this == STATEFULSET;
     }
 
     /** Whether the whole value is secret, so that it must never be shown or stored. */

@@ -37,7 +37,15 @@ record SettingsReader(Function<SettingName, Optional<SettingValue>> values) {
         KeepAlive keepAlive =
                 new KeepAlive(duration(SettingName.KEEPALIVE_TIME), duration(SettingName.KEEPALIVE_TIMEOUT));
         Limits limits = new Limits(bytes(SettingName.MAX_REQUEST_BYTES), bytes(SettingName.MAX_RECV_BYTES));
-        return new EtcdSettings(endpoints(), tls(), given(), timeouts, keepAlive, limits, flag(SettingName.DRY_RUN));
+        return new EtcdSettings(
+                endpoints(),
+                tls(),
+                given(),
+                timeouts,
+                keepAlive,
+                limits,
+                flag(SettingName.DRY_RUN),
+                values.apply(SettingName.STATEFULSET).map(SettingValue::word));
     }
 
     private List<Endpoint> endpoints() {

@@ -122,6 +122,11 @@ public final class CachedClients implements EtcdClientFactory, AutoCloseable {
             return client.isRetired(endpoint, header);
         }
 
+        @Override
+        public boolean tunnelOpenedAfter(long time) throws InterruptedException {
+            return client.tunnelOpenedAfter(time);
+        }
+
         /** Does nothing: the factory closes the client. */
         @Override
         public void close() {}

@@ -77,4 +77,9 @@ public interface EtcdClient extends AutoCloseable {
     default Optional<Observations> observations() {
         return Optional.empty();
     }
+
+    /** See {@link Tunnels#openedAfter}. */
+    default boolean tunnelOpenedAfter(long time) throws InterruptedException {
+        return false;
+    }
 }

@@ -10,6 +10,7 @@ import java.util.Optional;
  *
  * @param credentials the user, if the cluster has authentication enabled and the client certificate does not name one
  * @param readOnly whether calls that could change something are refused before anything is sent
+ * @param route tells the {@link Tunnels} how to reach endpoints that are inside Kubernetes
  */
 public record EtcdSettings(
         List<Endpoint> endpoints,
@@ -18,7 +19,8 @@ public record EtcdSettings(
         Timeouts timeouts,
         KeepAlive keepAlive,
         Limits limits,
-        boolean readOnly) {
+        boolean readOnly,
+        Optional<String> route) {
 
     public EtcdSettings {
         endpoints = List.copyOf(endpoints);
@@ -26,7 +28,7 @@ public record EtcdSettings(
 
     public EtcdSettings(
             List<Endpoint> endpoints, Tls tls, Optional<Identity> credentials, Timeouts timeouts, KeepAlive keepAlive) {
-        this(endpoints, tls, credentials, timeouts, keepAlive, Limits.NONE, false);
+        this(endpoints, tls, credentials, timeouts, keepAlive, Limits.NONE, false, Optional.empty());
     }
 
     /**
@@ -43,19 +45,23 @@ public record EtcdSettings(
     }
 
     public EtcdSettings withEndpoints(List<Endpoint> others) {
-        return new EtcdSettings(others, tls, credentials, timeouts, keepAlive, limits, readOnly);
+        return new EtcdSettings(others, tls, credentials, timeouts, keepAlive, limits, readOnly, route);
     }
 
     public EtcdSettings withTls(Tls other) {
-        return new EtcdSettings(endpoints, other, credentials, timeouts, keepAlive, limits, readOnly);
+        return new EtcdSettings(endpoints, other, credentials, timeouts, keepAlive, limits, readOnly, route);
     }
 
     public EtcdSettings withCredentials(Credentials known) {
-        return new EtcdSettings(endpoints, tls, Optional.of(known), timeouts, keepAlive, limits, readOnly);
+        return new EtcdSettings(endpoints, tls, Optional.of(known), timeouts, keepAlive, limits, readOnly, route);
+    }
+
+    public EtcdSettings withRoute(Optional<String> other) {
+        return new EtcdSettings(endpoints, tls, credentials, timeouts, keepAlive, limits, readOnly, other);
     }
 
     public EtcdSettings withTimeouts(Timeouts others) {
-        return new EtcdSettings(endpoints, tls, credentials, others, keepAlive, limits, readOnly);
+        return new EtcdSettings(endpoints, tls, credentials, others, keepAlive, limits, readOnly, route);
     }
 
     /**

@@ -2,6 +2,8 @@ package dev.quorate.adapter.etcd;
 
 import dev.quorate.base.failure.Failure;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 
 /** Carries connections to endpoints that this machine cannot reach directly. */
@@ -21,4 +23,22 @@ public interface Tunnels {
 
     /** Empty if {@code endpoint} is reached directly. */
     Optional<Tunnel> to(Endpoint endpoint);
+
+    /** The settings that a client uses in place of those it was given, and its own tunnels. */
+    record Prepared(EtcdSettings settings, Tunnels tunnels) {}
+
+    /** Called once for each client, before its first connection. */
+    default Prepared prepare(EtcdSettings settings) {
+        return new Prepared(settings, this);
+    }
+
+    /** The texts of TLS files that came with the route and are not on this machine, by their names in the settings. */
+    default Map<Path, String> files() {
+        return Map.of();
+    }
+
+    /** Waits for the tunnels that are being opened, and returns whether one was opened after {@code time} of {@link System#nanoTime}. */
+    default boolean openedAfter(long time) throws InterruptedException {
+        return false;
+    }
 }

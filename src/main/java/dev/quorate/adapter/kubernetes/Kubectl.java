@@ -34,9 +34,28 @@ public record Kubectl(String program, Optional<Path> kubeconfig, String context,
     public static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private static final int MAX_ERROR_LENGTH = 400;
+    private static final String INSTALL = "install kubectl, and add its directory to PATH";
 
     public Kubectl(Optional<Path> kubeconfig, String context, String namespace) {
         this("kubectl", kubeconfig, context, namespace);
+    }
+
+    /** @param context the current context of the kubeconfig if empty; it is looked up only now */
+    public static Kubectl pinned(Optional<Path> kubeconfig, Optional<String> context, String namespace)
+            throws InterruptedException {
+        if (context.isPresent()) {
+            return new Kubectl(kubeconfig, context.get(), namespace);
+        }
+        CommandResult current =
+                new Kubectl(kubeconfig, "", namespace).run(List.of("config", "current-context"), new byte[0], TIMEOUT);
+        if (!current.succeeded() || current.text().isBlank()) {
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    "cannot determine the current context of kubectl: "
+                            + Excerpt.of(current.errorText().strip(), MAX_ERROR_LENGTH),
+                    "specify the kubeconfig with --kubeconfig, or a context with --kube-context");
+        }
+        return new Kubectl(kubeconfig, current.text().strip(), namespace);
     }
 
     /** For messages: {@code namespace milvus of context prod}. */
@@ -154,7 +173,12 @@ public record Kubectl(String program, Optional<Path> kubeconfig, String context,
         try {
             return new ProcessBuilder(JobScope.commandLine(words)).start();
         } catch (IOException e) {
-            throw failure("reach Kubernetes", KubectlProblem.NOT_INSTALLED, "kubectl cannot be started");
+            throw new OperatorException(
+                    new Failure(
+                            "cannot start " + words.getFirst() + ", which Quorate uses to reach Kubernetes",
+                            INSTALL,
+                            ExitCode.ERROR),
+                    KubectlProblem.NOT_INSTALLED.asCause());
         }
     }
 
@@ -185,7 +209,7 @@ public record Kubectl(String program, Optional<Path> kubeconfig, String context,
             case NOT_LOGGED_IN -> "log in to Kubernetes again, and check with: " + line("get", "pods");
             case FORBIDDEN -> "ask for this permission; to list yours, run: " + line("auth", "can-i", "--list");
             case UNREACHABLE -> "check the connection with: " + line("get", "pods");
-            case NOT_INSTALLED -> "install kubectl, and add its directory to PATH";
+            case NOT_INSTALLED -> INSTALL;
             case NOT_FOUND, ALREADY_EXISTS, CONFLICT, OTHER -> null;
         };
         ExitCode code = problem == KubectlProblem.UNREACHABLE ? ExitCode.BAD_CONNECTION : ExitCode.ERROR;

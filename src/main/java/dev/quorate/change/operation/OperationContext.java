@@ -228,6 +228,7 @@ public record OperationContext(
     public void requireClientCertificate() {
         if (spec().tls().clients() == TlsMode.MUTUAL
                 && keepsCertificates()
+                && spec().service().route().isEmpty()
                 && settings(all).tls().certificate().isEmpty()) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,

@@ -41,6 +41,9 @@ public final class ClientSettings {
      */
     public static EtcdSettings of(
             ClusterSpec spec, ClusterDirectory clusterDirectory, PkiStore store, SavedConnection wayIn) {
+        if (spec.service().route().isPresent()) {
+            return throughRoute(spec, wayIn.to(spec.name()));
+        }
         if (!spec.tls().clients().needsCertificate()) {
             return withoutCertificates(spec, clusterDirectory.isAdopted() ? wayIn.to(spec.name()) : Optional.empty());
         }
@@ -79,6 +82,19 @@ public final class ClientSettings {
                 saved.flatMap(EtcdSettings::credentials),
                 EtcdSettings.Timeouts.DEFAULT,
                 EtcdSettings.KeepAlive.DEFAULT);
+    }
+
+    /** The files that the operator has not specified come with the route. */
+    private static EtcdSettings throughRoute(ClusterSpec spec, Optional<EtcdSettings> saved) {
+        return new EtcdSettings(
+                        endpoints(spec),
+                        withoutFiles(spec)
+                                .or(() -> saved.map(EtcdSettings::tls))
+                                .orElse(EtcdSettings.Tls.NONE),
+                        saved.flatMap(EtcdSettings::credentials),
+                        EtcdSettings.Timeouts.DEFAULT,
+                        EtcdSettings.KeepAlive.DEFAULT)
+                .withRoute(spec.service().route());
     }
 
     /** The saved endpoints, and those of members that have other addresses or ports by now. */

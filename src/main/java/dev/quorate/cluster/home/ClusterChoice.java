@@ -11,6 +11,7 @@ import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.ValueType;
 import dev.quorate.kernel.command.ValueTypes;
 import dev.quorate.kernel.command.Values;
+import dev.quorate.model.spec.StatefulSetSpec;
 import dev.quorate.model.spec.file.ClusterDocument;
 import dev.quorate.model.spec.file.ClusterFile;
 import dev.quorate.model.spec.file.ClusterFiles;
@@ -21,6 +22,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Finds the cluster that a line refers to: the one of {@code --file}, else the one it names, else the one in use, else
@@ -87,6 +89,26 @@ public final class ClusterChoice {
     /** The cluster in use, whatever the line names. */
     public KnownCluster current() {
         return KnownCluster.of(ClusterFile.read(inUse().toAbsolutePath()), stateDirectory);
+    }
+
+    /** The saved cluster that is {@code statefulSet}, preferably the one in use. Files that cannot be read are skipped. */
+    public Optional<KnownCluster> withStatefulSet(StatefulSetSpec statefulSet) {
+        return Stream.concat(sessions.current().cluster().filter(files::has).stream(), files.names().stream())
+                .flatMap(this::readable)
+                .filter(cluster -> cluster.spec()
+                        .service()
+                        .statefulSet()
+                        .filter(saved -> saved.uid().equals(statefulSet.uid()))
+                        .isPresent())
+                .findFirst();
+    }
+
+    private Stream<KnownCluster> readable(String name) {
+        try {
+            return Stream.of(KnownCluster.of(ClusterFile.read(files.of(name)), stateDirectory));
+        } catch (OperatorException _) {
+            return Stream.empty();
+        }
     }
 
     /** The file of the cluster that a line refers to if it names none. */

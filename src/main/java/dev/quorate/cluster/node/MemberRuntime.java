@@ -40,6 +40,11 @@ public interface MemberRuntime {
 
     // Where members are
 
+    /** The flags with which {@code cluster adopt} finds the members of {@code cluster}, each with a space before it. */
+    default String adoptionFlags(ClusterSpec cluster) {
+        return " --hosts " + owner().machine();
+    }
+
     /** Whether each member is on a host that Quorate logs in to by SSH, and that has systemd, accounts and a network of its own. */
     boolean hasSshHosts();
 

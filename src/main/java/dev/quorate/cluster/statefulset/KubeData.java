@@ -20,6 +20,10 @@ public final class KubeData {
         this.kubectl = kubectl;
     }
 
+    public Kubectl kubectl() {
+        return kubectl;
+    }
+
     /** The values by key; none if the ConfigMap does not exist. */
     synchronized Map<String, String> configMap(String name) {
         return configMaps.computeIfAbsent(name, _ -> data("configmap", name));

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * A StatefulSet as its owner has defined it now. The methods that resolve settings read ConfigMaps and Secrets on their first call.
@@ -45,11 +44,7 @@ public record StatefulSetDefinition(StatefulSetSpec spec, PlainValue json, Plain
         if (spec.uid()
                 .filter(uid -> !uid.equals(json.get("metadata").text("uid")))
                 .isPresent()) {
-            throw OperatorException.of(
-                    ExitCode.ERROR,
-                    "the %s is not the one that was saved: the context now leads to another Kubernetes, or the StatefulSet was created again"
-                            .formatted(spec.described()),
-                    "correct the kubeconfig; if this is the right StatefulSet, repeat 'cluster adopt' with --force, or 'connect'");
+            throw notTheSavedOne(spec);
         }
         PlainValue container = containers(json).stream()
                 .filter(each -> each.text("name").equals(spec.container()))
@@ -59,6 +54,32 @@ public record StatefulSetDefinition(StatefulSetSpec spec, PlainValue json, Plain
                         "the %s has no container %s".formatted(spec.described(), spec.container()),
                         "repeat 'cluster adopt' with --force"));
         return new StatefulSetDefinition(spec, json, container, new KubeData(kubectl));
+    }
+
+    static OperatorException notTheSavedOne(StatefulSetSpec spec) {
+        return OperatorException.of(
+                ExitCode.ERROR,
+                "the %s is not the one that was saved: the context now leads to another Kubernetes, or the StatefulSet was created again"
+                        .formatted(spec.described()),
+                "correct the kubeconfig; if this is the right StatefulSet, run 'cluster adopt NAME --namespace %s --force' or 'connect --namespace %1$s'"
+                        .formatted(spec.namespace()));
+    }
+
+    public StatefulSetDefinition withHelperImage(String image) {
+        return new StatefulSetDefinition(spec.withHelperImage(image), json, container, data);
+    }
+
+    /** Tells the operator which Secrets were read so far; empty if none was. */
+    public Optional<String> secretsNote() {
+        List<String> names = data.secretsRead();
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of("read the %s %s in %s; %s not stored on this machine"
+                        .formatted(
+                                names.size() == 1 ? "Secret" : "Secrets",
+                                String.join(", ", names),
+                                spec.kubectl().place(),
+                                names.size() == 1 ? "it is" : "they are"));
     }
 
     static List<PlainValue> containers(PlainValue statefulSet) {
@@ -88,7 +109,8 @@ public record StatefulSetDefinition(StatefulSetSpec spec, PlainValue json, Plain
         return pods(replicas());
     }
 
-    List<String> pods(int count) {
+    /** The names that its first {@code count} pods have. */
+    public List<String> pods(int count) {
         int first = number(json.get("spec").get("ordinals").text("start"), 0);
         return IntStream.range(first, first + count)
                 .mapToObj(ordinal -> spec.name() + "-" + ordinal)
@@ -111,10 +133,7 @@ public record StatefulSetDefinition(StatefulSetSpec spec, PlainValue json, Plain
 
     /** Present if etcd is started through the scripts of Bitnami's image. */
     public Optional<BitnamiImage> bitnami() {
-        List<String> command = Stream.of("command", "args")
-                .flatMap(field -> container.get(field).texts().stream())
-                .toList();
-        return BitnamiImage.of(command, in(pods(1).getFirst()).variables(_ -> false));
+        return in(pods(1).getFirst()).bitnami();
     }
 
     TemplateContainer in(String pod) {

@@ -1,12 +1,12 @@
 package dev.quorate.cluster.statefulset;
 
 import dev.quorate.adapter.document.PlainValue;
+import dev.quorate.cluster.container.BitnamiImage;
 import dev.quorate.model.nodeconfig.ConfigurationReader;
 import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.nodeconfig.ProcessManager;
 import dev.quorate.model.nodeconfig.Setting;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** A container of a StatefulSet's template, as the kubelet starts it in the pod {@code pod}. */
 record TemplateContainer(PlainValue statefulSet, PlainValue container, String pod, KubeData data) {
@@ -32,6 +33,12 @@ record TemplateContainer(PlainValue statefulSet, PlainValue container, String po
         Map<String, String> variables = variables(TemplateContainer::isSetting);
         List<String> command = command(variables);
         variables.putIfAbsent("HOSTNAME", pod);
+        Optional<BitnamiImage> bitnami = bitnami();
+        if (bitnami.filter(BitnamiImage::runsSetup).isPresent()) {
+            BitnamiImage image = new BitnamiImage(words(variables), variables);
+            command = image.etcdCommand();
+            variables = image.etcdVariables(file(BitnamiImage.CONFIGURATION).isPresent());
+        }
         NodeSettings found = new ConfigurationReader(this::file)
                 .started(command, variables, ProcessManager.KUBELET)
                 .settings();
@@ -45,14 +52,31 @@ record TemplateContainer(PlainValue statefulSet, PlainValue container, String po
         return new NodeSettings(values).resolvedIn(Path.of("/", container.text("workingDir")));
     }
 
-    /** Without a {@code command}, flags are for the entry point of the image, which is taken to be etcd. */
-    List<String> command(Map<String, String> variables) {
-        List<String> words = new ArrayList<>(container.get("command").texts());
-        words.addAll(container.get("args").texts());
+    /** Reads no key of a Secret: that a variable exists is enough to recognize the image. */
+    Optional<BitnamiImage> bitnami() {
+        Map<String, String> variables = variables(_ -> false);
+        List<String> words = words(variables);
+        container.get("env").items().forEach(variable -> variables.putIfAbsent(variable.text("name"), ""));
+        return BitnamiImage.of(words, variables);
+    }
+
+    private List<String> words(Map<String, String> variables) {
+        return Stream.of("command", "args")
+                .flatMap(field -> container.get(field).texts().stream())
+                .map(word -> expand(word, variables))
+                .toList();
+    }
+
+    /** Without a {@code command}, flags are for the entry point of the image, which is taken to be etcd. A mounted script is read. */
+    private List<String> command(Map<String, String> variables) {
+        List<String> words = words(variables);
         if (words.isEmpty() || words.getFirst().startsWith("-")) {
-            words.addFirst("etcd");
+            return Stream.concat(Stream.of("etcd"), words.stream()).toList();
         }
-        return words.stream().map(word -> expand(word, variables)).toList();
+        String program =
+                words.size() > 1 && words.getFirst().matches("(.*/)?(ba|a|da)?sh") ? words.get(1) : words.getFirst();
+        Optional<String> script = program.matches("/[^\\x00]*") ? file(Path.of(program)) : Optional.empty();
+        return script.map(text -> List.of("sh", "-c", text)).orElse(words);
     }
 
     /** @param fromSecrets the variables whose {@code secretKeyRef} is read; the other such variables are omitted */

@@ -73,6 +73,7 @@ public final class CommandFilter {
     /** Whether the line starts a program, has a request that may name any file, or changes the logging of the whole JVM. */
     private static boolean usesProcess(ParsedCommand parsed, Session session, Caller caller) {
         return parsed.pipeline().target().isPresent()
+                || session.etcd().route().isPresent()
                 || session.options().debug()
                 || caller.arguments().stream()
                         .anyMatch(word -> word.equals("--debug")

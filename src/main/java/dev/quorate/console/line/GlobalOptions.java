@@ -40,7 +40,7 @@ public final class GlobalOptions {
     private static List<Flag<?>> all() {
         List<Flag<?>> all = new ArrayList<>();
         for (SettingName name : SettingName.values()) {
-            if (name.part() == SettingName.Part.CONSOLE) {
+            if (name.part() == SettingName.Part.CONSOLE || name.isFound()) {
                 continue;
             }
             Flag<?> flag = name.flag();

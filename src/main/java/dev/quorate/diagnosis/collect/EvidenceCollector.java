@@ -101,6 +101,7 @@ public record EvidenceCollector(
             throws InterruptedException {
         try (var asked = HostAnswers.ask(layouts, working, layout -> HostEvidence.of(layout, clock))) {
             EndpointAnswers endpoints = assessed.unknown().isPresent()
+                            && cluster.spec().service().route().isEmpty()
                     ? EndpointAnswers.overSsh(layouts, clock, working)
                     : EndpointAnswers.of(assessed, clock);
             Map<String, Answer<HostEvidence>> found = await(asked, assessed, endpoints, layouts);

@@ -14,6 +14,7 @@ import dev.quorate.kernel.command.Values;
 import dev.quorate.kernel.output.Quoting;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.SshSpec;
+import dev.quorate.model.spec.StatefulSetSpec;
 import dev.quorate.model.spec.TlsMode;
 import dev.quorate.model.spec.file.ClusterDocument;
 import dev.quorate.model.spec.file.SpecWriter;
@@ -26,7 +27,7 @@ import java.util.Optional;
  * A cluster without a cluster file, known only by its endpoints or by its hosts.
  *
  * @param name that its file would get
- * @param hosts for SSH: those that the operator has named, else those of the endpoints
+ * @param hosts for SSH: those that the operator has named, else those of the endpoints; none for a StatefulSet
  * @param flags what else is needed to adopt it, each with a space before it
  * @param connection the flags that other commands need to connect to it; empty if the session has them
  */
@@ -45,10 +46,22 @@ public record UnknownCluster(String name, List<String> hosts, String flags, Stri
      * @param standing whether later lines connect in the same way
      */
     public static UnknownCluster of(String name, EtcdSettings settings, boolean standing) {
+        if (settings.route().isPresent()) {
+            return of(name, StatefulSetSpec.ofRoute(settings.route().get()), settings, false);
+        }
         List<String> hosts =
                 settings.endpoints().stream().map(Endpoint::host).distinct().toList();
         return new UnknownCluster(
                 name, hosts, ConnectionFlags.of(settings.tls()), standing ? "" : ConnectionFlags.of(settings));
+    }
+
+    /** @param replaces whether it has a cluster file that must be replaced */
+    public static UnknownCluster of(String name, StatefulSetSpec statefulSet, EtcdSettings settings, boolean replaces) {
+        return new UnknownCluster(
+                name,
+                List.of(),
+                statefulSet.flags() + ConnectionFlags.of(settings.tls()) + (replaces ? " --force" : ""),
+                "");
     }
 
     /** With what {@code values} says about its hosts. */
@@ -68,9 +81,15 @@ public record UnknownCluster(String name, List<String> hosts, String flags, Stri
             ClusterSpec spec = new HostAdopter(member -> new ReadOnlyHost(open.of(member)), values.get(UNIT), ssh)
                     .adopt(name, hosts)
                     .spec();
-            ClusterDirectory unused = new ClusterDirectory(stateDirectory.cluster(name));
-            return new KnownCluster(ClusterDocument.parse(unused.file(), SpecWriter.write(spec, name)), spec, unused);
+            return unsaved(spec, stateDirectory);
         }
+    }
+
+    /** The cluster with the file that adoption would write. */
+    public static KnownCluster unsaved(ClusterSpec spec, StateDirectory stateDirectory) {
+        ClusterDirectory unused = new ClusterDirectory(stateDirectory.cluster(spec.name()));
+        return new KnownCluster(
+                ClusterDocument.parse(unused.file(), SpecWriter.write(spec, spec.name())), spec, unused);
     }
 
     /** With what adopting {@code found} needs besides: a client certificate, if {@code settings} have none. */
@@ -88,6 +107,6 @@ public record UnknownCluster(String name, List<String> hosts, String flags, Stri
 
     /** The flags with which {@code recover} and {@code cluster adopt} reach its hosts. */
     public String reach() {
-        return " --hosts " + Quoting.of(String.join(",", hosts)) + flags;
+        return hosts.isEmpty() ? flags : " --hosts " + Quoting.of(String.join(",", hosts)) + flags;
     }
 }

@@ -74,7 +74,9 @@ record MemberAdvice(ClusterEvidence evidence) {
     Advice checkHosts() {
         return evidence.subject()
                 .unknown()
-                .map(unknown -> evidence.advise(Action.DIAGNOSE_OVER_SSH, unknown.reach()))
+                .map(unknown -> unknown.hosts().isEmpty()
+                        ? evidence.advise(Action.DIAGNOSE)
+                        : evidence.advise(Action.DIAGNOSE_OVER_SSH, unknown.reach()))
                 .orElseGet(() -> evidence.advise(Action.DIAGNOSE));
     }
 

@@ -43,15 +43,17 @@ public record MemberUrls(ClusterSpec spec) {
                 urls(listening().metricsScheme(), hosts, ports().metrics().getAsInt()));
     }
 
-    /** The URL for clients. A container often advertises one that works only inside its network, so it has its endpoint instead. */
+    /** The URL for clients. A container often advertises one that works only inside its network, so it has its endpoint instead.
+     * A pod may advertise its Service, so it has its own address. */
     public String advertiseClients(NodeSpec member) {
         if (member.container().isPresent()) {
             return member.container().get().endpointOf(member.name(), spec.name());
         }
-        return mainUrl(
-                member,
-                Setting.ADVERTISE_CLIENT_URLS,
-                url(spec.tls().clients().scheme(), named(member, advertised().clients()), ports().client()));
+        String standard =
+                url(spec.tls().clients().scheme(), named(member, advertised().clients()), ports().client());
+        return spec.service().statefulSet().isPresent()
+                ? standard
+                : mainUrl(member, Setting.ADVERTISE_CLIENT_URLS, standard);
     }
 
     /** The URL for clients on the host of {@code member}, or in the network of its container if that publishes no port. */

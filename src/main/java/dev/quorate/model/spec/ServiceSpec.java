@@ -199,6 +199,11 @@ public record ServiceSpec(
         return manager == Manager.CONTAINER;
     }
 
+    /** See {@link dev.quorate.adapter.etcd.EtcdSettings#route}. */
+    public Optional<String> route() {
+        return statefulSet.map(StatefulSetSpec::route);
+    }
+
     /** The directory for drop-ins with which an administrator extends the unit (systemd.unit(5)). */
     public Path additions() {
         return Path.of("/etc/systemd/system", unit() + ".d");

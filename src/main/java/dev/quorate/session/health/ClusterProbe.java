@@ -97,9 +97,18 @@ public final class ClusterProbe {
 
     /** Checks a cluster, and waits longer for slow members than for dead ones. */
     public static ProbeResult probe(EtcdClient client, ProbeTimeouts time) throws InterruptedException {
-        Observations.Question<ProbeResult> probe = () -> new ClusterProbe(client, time).probe();
+        Observations.Question<ProbeResult> probe = () -> throughTunnels(client, time);
         Optional<Observations> seen = client.observations();
         return seen.isPresent() ? seen.get().once(time, ProbeResult.class, probe) : probe.ask();
+    }
+
+    /** The time that it took to open a tunnel again says nothing about the member behind it. */
+    private static ProbeResult throughTunnels(EtcdClient client, ProbeTimeouts time) throws InterruptedException {
+        long start = System.nanoTime();
+        ProbeResult found = new ClusterProbe(client, time).probe();
+        boolean complete = found instanceof ClusterState state
+                && state.members().stream().allMatch(member -> member.status().isPresent());
+        return !complete && client.tunnelOpenedAfter(start) ? new ClusterProbe(client, time).probe() : found;
     }
 
     /** Like {@link #probe}, but gives members up to five seconds to end an election, which is not a fault. */

@@ -58,7 +58,8 @@ final class ChannelMaker implements AutoCloseable {
 
     /** A channel to {@code endpoint}, not yet connected. */
     synchronized ManagedChannel open(Endpoint endpoint) {
-        Optional<SslContext> tls = security.forChannel(endpoint, renamed(endpoint));
+        Optional<SslContext> tls =
+                security.forChannel(endpoint, security.behindTunnel(endpoint).or(() -> renamed(endpoint)));
         NettyStart.await();
         NettyChannelBuilder builder = to(endpoint)
                 .eventLoopGroup(eventLoop())

@@ -29,8 +29,9 @@ final class ClientKeys {
 
     private ClientKeys() {}
 
-    static PrivateKey read(Path file) {
-        List<Pem> blocks = PemFile.read(file);
+    static PrivateKey read(PemFile pem) {
+        Path file = pem.file();
+        List<Pem> blocks = pem.blocks();
         for (Pem block : blocks) {
             if (block.isEncrypted()) {
                 throw OperatorException.of(
@@ -49,7 +50,7 @@ final class ClientKeys {
                     file + " contains a certificate, not a private key; the files may have been swapped",
                     remedy);
         }
-        throw PemFile.without("private key", file, remedy);
+        throw pem.without("private key", remedy);
     }
 
     private static PrivateKey parse(Path file, byte[] pkcs8) {

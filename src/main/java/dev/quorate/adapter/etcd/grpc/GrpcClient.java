@@ -25,6 +25,7 @@ final class GrpcClient implements EtcdClient {
     private final Channels channels;
     private final Calls calls;
     private final EndpointChoice choice;
+    private final Tunnels tunnels;
     private final boolean root;
 
     GrpcClient(EtcdSettings settings, EndpointChoice choice, Tunnels tunnels) {
@@ -38,6 +39,7 @@ final class GrpcClient implements EtcdClient {
                 settings,
                 choice);
         this.choice = choice;
+        this.tunnels = tunnels;
         root = true;
     }
 
@@ -47,6 +49,7 @@ final class GrpcClient implements EtcdClient {
         channels = parent.channels;
         calls = parent.calls.at(endpoint);
         choice = parent.choice;
+        tunnels = parent.tunnels;
         root = false;
     }
 
@@ -128,6 +131,11 @@ final class GrpcClient implements EtcdClient {
     @Override
     public boolean lacksToken() {
         return calls.authentication().lacksToken();
+    }
+
+    @Override
+    public boolean tunnelOpenedAfter(long time) throws InterruptedException {
+        return tunnels.openedAfter(time);
     }
 
     @Override

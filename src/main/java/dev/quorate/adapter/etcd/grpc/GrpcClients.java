@@ -31,11 +31,16 @@ public final class GrpcClients implements EtcdClientFactory {
 
     @Override
     public EtcdClient connect(EtcdSettings settings) {
-        return new GrpcClient(settings, EndpointChoice.ANY, tunnels);
+        return connect(settings, EndpointChoice.ANY);
     }
 
     @Override
     public EtcdClient connect(EtcdSettings settings, RetiredMembers retired) {
-        return new GrpcClient(settings, new SameCluster(retired), tunnels);
+        return connect(settings, new SameCluster(retired));
+    }
+
+    private EtcdClient connect(EtcdSettings settings, EndpointChoice choice) {
+        Tunnels.Prepared prepared = tunnels.prepare(settings);
+        return new GrpcClient(prepared.settings(), choice, prepared.tunnels());
     }
 }

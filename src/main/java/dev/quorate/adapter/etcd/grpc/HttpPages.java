@@ -15,7 +15,7 @@ record HttpPages(TransportSecurity security) {
     HttpClient client(Endpoint endpoint, Duration connectTimeout) {
         HttpClient.Builder builder = HttpClient.newBuilder().connectTimeout(connectTimeout);
         if (secure(endpoint)) {
-            builder.sslContext(security.context());
+            builder.sslContext(security.context(security.behindTunnel(endpoint)));
         }
         return builder.build();
     }

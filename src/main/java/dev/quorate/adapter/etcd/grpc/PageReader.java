@@ -44,8 +44,10 @@ final class PageReader implements AutoCloseable {
     private final HttpPages pages;
     private final Duration timeout;
 
-    /** One client for endpoints with TLS, and one for those without. */
-    private final Map<Boolean, HttpClient> clients = new HashMap<>();
+    /** One client for endpoints with TLS, and one for those without. Behind tunnels, each name to verify needs its own. */
+    private final Map<Security, HttpClient> clients = new HashMap<>();
+
+    private record Security(boolean tls, Optional<String> name) {}
 
     PageReader(HttpPages pages, Duration timeout) {
         this.pages = pages;
@@ -102,7 +104,9 @@ final class PageReader implements AutoCloseable {
     }
 
     private synchronized HttpClient client(Endpoint endpoint) {
-        return clients.computeIfAbsent(pages.secure(endpoint), _ -> pages.client(endpoint, timeout));
+        return clients.computeIfAbsent(
+                new Security(pages.secure(endpoint), pages.security().behindTunnel(endpoint)),
+                _ -> pages.client(endpoint, timeout));
     }
 
     @Override

@@ -19,25 +19,33 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads the client's PEM files. Errors are worded as in etcdctl. */
-final class PemFile {
+/** One of the client's PEM files. Errors are worded as in etcdctl. */
+record PemFile(Path file, String text) {
 
     private static final String CHECK = "check the path and the file permissions";
 
-    private PemFile() {}
+    static PemFile at(Path file) {
+        return new PemFile(file, text(file));
+    }
 
-    static List<Pem> read(Path file) {
-        return Pem.readableBlocks(text(file));
+    /** Without the text, which may be a key. */
+    @Override
+    public String toString() {
+        return file.toString();
+    }
+
+    List<Pem> blocks() {
+        return Pem.readableBlocks(text);
     }
 
     /**
      * The certificates in {@code file}, in order; at least one. Damaged ones are skipped, as Go does in a bundle,
      * unless no other is left.
      */
-    static List<X509Certificate> certificates(Path file) {
+    List<X509Certificate> certificates() {
         List<X509Certificate> certificates = new ArrayList<>();
         OperatorException damage = null;
-        for (Pem block : read(file)) {
+        for (Pem block : blocks()) {
             if (block.isCertificate()) {
                 try {
                     certificates.add(certificate(file, block));
@@ -47,35 +55,35 @@ final class PemFile {
             }
         }
         if (certificates.isEmpty()) {
-            throw damage == null ? none(file) : damage;
+            throw damage == null ? none() : damage;
         }
         return certificates;
     }
 
     /** As {@link #certificates}, but the first one is the client's own and must not be damaged. */
-    static List<X509Certificate> chain(Path file) {
-        Optional<Pem> own = read(file).stream().filter(Pem::isCertificate).findFirst();
+    List<X509Certificate> chain() {
+        Optional<Pem> own = blocks().stream().filter(Pem::isCertificate).findFirst();
         if (own.isPresent()) {
             certificate(file, own.get());
         }
-        return certificates(file);
+        return certificates();
     }
 
     /** The error for a file without certificates. As in etcdctl, it says if the file has a private key instead. */
-    private static OperatorException none(Path file) {
-        if (read(file).stream().anyMatch(Pem::isKey)) {
+    private OperatorException none() {
+        if (blocks().stream().anyMatch(Pem::isKey)) {
             return OperatorException.of(
                     ExitCode.BAD_ARGUMENTS,
                     file + " contains a private key, not a certificate; the files may have been swapped",
                     "use --cert for the client certificate, --key for its private key, and --cacert for the CA"
                             + " certificate");
         }
-        return without("certificate", file, "specify a PEM file that contains a certificate");
+        return without("certificate", "specify a PEM file that contains a certificate");
     }
 
     /** @param remedy the hint, unless the content of the file suggests a better one */
-    static OperatorException without(String what, Path file, String remedy) {
-        Optional<OtherFile> other = OtherFile.of(file, text(file).getBytes(StandardCharsets.ISO_8859_1));
+    OperatorException without(String what, String remedy) {
+        Optional<OtherFile> other = OtherFile.of(file, text.getBytes(StandardCharsets.ISO_8859_1));
         return OperatorException.of(
                 ExitCode.BAD_ARGUMENTS,
                 file + " contains no " + what + other.map(OtherFile::what).orElse(""),

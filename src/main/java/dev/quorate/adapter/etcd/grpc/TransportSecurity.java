@@ -70,9 +70,9 @@ final class TransportSecurity {
         this.tunnels = tunnels;
     }
 
-    /** The tunnel that carries the connections to {@code endpoint}, in place of TLS; empty if there is none. */
+    /** The tunnel that carries the connections to {@code endpoint}; empty if there is none. */
     Optional<Tunnels.Tunnel> tunnel(Endpoint endpoint) {
-        return secure(endpoint) ? Optional.empty() : tunnels.to(endpoint);
+        return tunnels.to(endpoint);
     }
 
     boolean secure(Endpoint endpoint) {
@@ -112,7 +112,7 @@ final class TransportSecurity {
     private SslContext jdk(Optional<String> host) {
         NettyStart.await();
         return new JdkSslContext(
-                host.isEmpty() ? context() : build(trustManagers(host)),
+                context(host),
                 true,
                 Http2SecurityUtil.CIPHERS,
                 SupportedCipherSuiteFilter.INSTANCE,
@@ -144,6 +144,16 @@ final class TransportSecurity {
         return context;
     }
 
+    /** @param host the server's real name, if the connection is made to a different one */
+    SSLContext context(Optional<String> host) {
+        return host.isEmpty() ? context() : build(trustManagers(host));
+    }
+
+    /** The name that the server's certificate must have, if {@code endpoint} is reached at a tunnel's address. */
+    Optional<String> behindTunnel(Endpoint endpoint) {
+        return secure(endpoint) ? tunnel(endpoint).map(_ -> endpoint.host()) : Optional.empty();
+    }
+
     /** For inspecting a server that would fail verification: {@code trust} keeps its certificates. */
     SSLContext blindContext(TrustEveryone trust) {
         return build(new TrustManager[] {trust});
@@ -167,7 +177,7 @@ final class TransportSecurity {
         Optional<Path> bundle = bundle();
         return new ServerCertificateFaults(
                 shown,
-                bundle.map(PemFile::certificates).orElse(List.of()),
+                bundle.map(this::pem).map(PemFile::certificates).orElse(List.of()),
                 tls.caCertificate().map(Path::toString).orElse("the system trust store"),
                 host);
     }
@@ -205,7 +215,12 @@ final class TransportSecurity {
         }
         return tls.certificate()
                 .flatMap(file ->
-                        tls.key().map(key -> new PresentingKeyManager(PemFile.chain(file), ClientKeys.read(key))));
+                        tls.key().map(key -> new PresentingKeyManager(pem(file).chain(), ClientKeys.read(pem(key)))));
+    }
+
+    private PemFile pem(Path file) {
+        String text = tunnels.files().get(file);
+        return text == null ? PemFile.at(file) : new PemFile(file, text);
     }
 
     private Optional<Path> bundle() {
@@ -215,7 +230,8 @@ final class TransportSecurity {
 
     private ServerTrust trusted(Optional<String> host) {
         Optional<Path> bundle = bundle();
-        List<X509Certificate> authorities = bundle.map(PemFile::certificates).orElse(List.of());
+        List<X509Certificate> authorities =
+                bundle.map(this::pem).map(PemFile::certificates).orElse(List.of());
         SignatureStart.begin();
         try {
             TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());

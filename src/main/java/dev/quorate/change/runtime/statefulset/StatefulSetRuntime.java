@@ -77,6 +77,11 @@ public final class StatefulSetRuntime implements MemberRuntime {
     }
 
     @Override
+    public String adoptionFlags(ClusterSpec cluster) {
+        return cluster.service().statefulSet().orElseThrow().flags();
+    }
+
+    @Override
     public boolean hasSshHosts() {
         return false;
     }

@@ -164,15 +164,19 @@ final class AuthWatchdog {
             writeAll(settings.credentials().map(PipedSettings::words).orElse(List.of()), pipe);
             pipe.writeLong(settings.timeouts().dial().toMillis());
             pipe.writeLong(settings.timeouts().command().toMillis());
+            writeAll(settings.route().stream().toList(), pipe);
         }
 
         static EtcdSettings read(DataInput pipe) throws IOException {
             return new EtcdSettings(
-                    readAll(pipe).stream().map(Endpoint::new).toList(),
-                    new EtcdSettings.Tls(file(pipe), file(pipe), file(pipe), pipe.readBoolean(), pipe.readBoolean()),
-                    identity(readAll(pipe)),
-                    new EtcdSettings.Timeouts(Duration.ofMillis(pipe.readLong()), Duration.ofMillis(pipe.readLong())),
-                    EtcdSettings.KeepAlive.DEFAULT);
+                            readAll(pipe).stream().map(Endpoint::new).toList(),
+                            new EtcdSettings.Tls(
+                                    file(pipe), file(pipe), file(pipe), pipe.readBoolean(), pipe.readBoolean()),
+                            identity(readAll(pipe)),
+                            new EtcdSettings.Timeouts(
+                                    Duration.ofMillis(pipe.readLong()), Duration.ofMillis(pipe.readLong())),
+                            EtcdSettings.KeepAlive.DEFAULT)
+                    .withRoute(readAll(pipe).stream().findFirst());
         }
 
         private static List<String> words(EtcdSettings.Identity identity) {

@@ -2,6 +2,7 @@ package dev.quorate.feature.admin.cluster;
 
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adoption.Adoption;
+import dev.quorate.adoption.StatefulSetChoice;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.RandomToken;
@@ -20,6 +21,7 @@ import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.ValueTypes;
 import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.StatefulSetSpec;
 import dev.quorate.model.spec.TlsMode;
 import dev.quorate.model.spec.file.ClusterFile;
 import dev.quorate.model.spec.file.ClusterFiles;
@@ -34,6 +36,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * {@code cluster adopt}.
@@ -48,7 +51,8 @@ public record AdoptCommands(
         ClusterHosts hosts,
         BiConsumer<String, UnaryOperator<EtcdSettings>> saving,
         Function<String, EtcdSettings> offered,
-        Function<KnownCluster, List<String>> rehearsal)
+        Function<KnownCluster, List<String>> rehearsal,
+        StatefulSetChoice statefulSets)
         implements CommandGroup {
 
     static final Flag<List<String>> HOSTS = Flag.repeated(
@@ -85,6 +89,12 @@ public record AdoptCommands(
                         ClusterChoice.FILE,
                         ClusterFlags.FORCE,
                         ClusterFlags.PRINT)
+                .flags(
+                        StatefulSetChoice.NAMESPACE,
+                        StatefulSetChoice.CONTEXT,
+                        StatefulSetChoice.KUBECONFIG,
+                        StatefulSetChoice.NAME,
+                        StatefulSetChoice.HELPER_IMAGE)
                 .flags(SudoFlags.FILE, SudoFlags.ENVIRONMENT)
                 .runs(this::adopt));
     }
@@ -94,6 +104,16 @@ public record AdoptCommands(
         requireHostsToCopyFrom(invocation);
         NewCluster newCluster = new NewCluster(new ClusterFiles(stateDirectory.clusters()), RandomToken::next);
         newCluster.requireFree(invocation, name);
+        Optional<StatefulSetChoice.Chosen> statefulSet = statefulSet(invocation);
+        if (statefulSet.isPresent()) {
+            adoptStatefulSet(invocation, newCluster, statefulSet.get());
+        } else {
+            adoptHosts(invocation, newCluster, name);
+        }
+    }
+
+    private void adoptHosts(Invocation invocation, NewCluster newCluster, String name)
+            throws IOException, InterruptedException {
         Adoption adoption = new ClusterAdopter(connections, hosts).adopt(invocation);
         adoption.remarks().forEach(invocation::note);
         newCluster.write(invocation, adoption.spec(), "The cluster " + name + ", as found on its hosts.");
@@ -102,6 +122,33 @@ public record AdoptCommands(
             saveConnection(invocation, adoption.spec());
             rehearse(adoption).forEach(invocation::note);
             invocation.note(next(invocation, name));
+        }
+    }
+
+    private Optional<StatefulSetChoice.Chosen> statefulSet(Invocation invocation) throws InterruptedException {
+        Optional<Flag<?>> forSsh = Stream.<Flag<?>>of(HOSTS, ADDRESSES, UNIT, ClusterFlags.SSH_USER)
+                .filter(invocation::given)
+                .findFirst();
+        if (forSsh.isPresent() && invocation.given(StatefulSetChoice.NAMESPACE)) {
+            throw StatefulSetChoice.conflict("--" + forSsh.get().name());
+        }
+        return statefulSets.find(invocation, forSsh.isPresent() ? Optional.empty() : statefulSets.routeInUse());
+    }
+
+    /** No repair is rehearsed, because that would create pods. */
+    private void adoptStatefulSet(Invocation invocation, NewCluster newCluster, StatefulSetChoice.Chosen chosen)
+            throws IOException, InterruptedException {
+        String name = invocation.get(ClusterExchangeCommands.NEW_NAME);
+        StatefulSetSpec found = chosen.definition().spec();
+        invocation.note("found the " + found.described());
+        Adoption adoption = statefulSets.adopt(chosen, name);
+        statefulSets.noteSecrets(invocation, Optional.of(found.route()));
+        adoption.remarks().forEach(invocation::note);
+        newCluster.write(invocation, adoption.spec(), "The cluster " + name + ", as found in Kubernetes.");
+        if (!invocation.get(ClusterFlags.PRINT) && !invocation.dryRun()) {
+            remember(adoption);
+            saving.accept(name, _ -> chosen.session().etcd().withEndpoints(ClientSettings.endpoints(adoption.spec())));
+            invocation.note("next: run 'recover " + name + "' to check the cluster's health");
         }
     }
 

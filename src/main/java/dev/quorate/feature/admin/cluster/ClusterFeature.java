@@ -71,7 +71,8 @@ public record ClusterFeature(
                 cluster -> shared.clusterHosts().open(cluster),
                 this::saveConnection,
                 new ClusterChoice(shared.stateDirectory(), shared.sessions())::connectionTo,
-                cluster -> RepairRehearsal.warnings(shared.operations(), cluster));
+                cluster -> RepairRehearsal.warnings(shared.operations(), cluster),
+                shared.statefulSets());
     }
 
     private void saveConnection(String name, UnaryOperator<EtcdSettings> change) {

@@ -103,12 +103,15 @@ final class ClusterHelp {
 
         With --hosts, the command requires only SSH access to one host, so it also works if the cluster is down or other hosts are lost. If you have no client certificate, --copy-certificate copies a member's certificate and key. For kubeadm's static pods, kubeadm's health check certificate is copied even without that flag.
 
+        With --namespace, the command reads a StatefulSet with kubectl instead. It creates no pod, and also works if the cluster is down. The cluster file records the context of kubectl, so later commands use it even if the current context changes.
+
         Afterwards, run cluster drift to check that the file matches the hosts. To renew the certificates, import their CA with pki import.
 
         Examples:
           cluster adopt prod
           cluster adopt prod --host etcd1=203.0.113.1 --ssh-user root --unit etcd3
-          cluster adopt prod --hosts 10.0.0.1 --cacert ca.crt --cert client.crt --key client.key""";
+          cluster adopt prod --hosts 10.0.0.1 --cacert ca.crt --cert client.crt --key client.key
+          cluster adopt prod --namespace milvus --helper-image registry.example.com/busybox:1.37""";
 
     static final String RESTART = """
         Restarts one member at a time, followers first. The leader transfers its leadership and is restarted last. Before each restart, Quorate checks that the other members have a quorum. If a restart would cause a loss of quorum, the command stops. After each restart, Quorate waits until the member has caught up and the leader has been stable for the time given by --soak. A member that is not running is started.

@@ -34,7 +34,14 @@ public record ClusterConnector(
     Connected connect(String endpoints, Optional<String> save) throws Exception {
 
         SettingValues options = sessions.current().layers().line().only(Part.CONNECTION);
-        Session next = resolver.connectedTo(sessions.standing(), options.with(SettingName.ENDPOINTS, endpoints));
+        return connect(
+                resolver.connectedTo(sessions.standing(), options.with(SettingName.ENDPOINTS, endpoints)),
+                endpoints,
+                save);
+    }
+
+    /** @param endpoints as the operator has typed them */
+    Connected connect(Session next, String endpoints, Optional<String> save) throws Exception {
         Optional<Context> context = save.map(name -> resolver.contextOf(next, name));
         connections.forgetPassword(next);
         Session asking =

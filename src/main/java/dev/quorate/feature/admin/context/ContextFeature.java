@@ -11,8 +11,10 @@ public record ContextFeature(SharedServices shared) implements Feature {
     @Override
     public List<CommandGroup> commands() {
         return List.of(
-                new ConnectCommands(new ClusterConnector(
-                        shared.sessions(), shared.resolver(), shared.contexts(), shared.connections())),
+                new ConnectCommands(
+                        new ClusterConnector(
+                                shared.sessions(), shared.resolver(), shared.contexts(), shared.connections()),
+                        shared.statefulSets()),
                 new ContextCommands(shared.sessions(), shared.resolver(), shared.contexts()),
                 new IdentityCommands(new SessionIdentity(shared.sessions(), shared.connections(), shared.clock())),
                 new ProtectionCommands(shared.sessions(), shared.contexts(), shared.protection()),

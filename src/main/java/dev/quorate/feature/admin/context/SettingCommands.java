@@ -124,7 +124,7 @@ public record SettingCommands(Sessions sessions, SessionResolver resolver, Conne
 
     /** Secrets cannot be set, as they would stay on the screen and in the history. The context is changed with {@code use}. */
     private static boolean settable(SettingName name) {
-        return !name.secret() && name != SettingName.CONTEXT;
+        return !name.secret() && name != SettingName.CONTEXT && !name.isFound();
     }
 
     private static SettingName setting(String word) throws BadValueException {
@@ -137,6 +137,7 @@ public record SettingCommands(Sessions sessions, SessionResolver resolver, Conne
             case "context" -> throw new BadValueException("to switch to a context, run 'use NAME' instead");
             default ->
                 SettingName.of(word)
+                        .filter(SettingCommands::settable)
                         .orElseThrow(() -> new BadValueException("must be one of " + String.join(", ", WORDS)));
         };
     }

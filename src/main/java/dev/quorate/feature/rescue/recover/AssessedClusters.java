@@ -2,6 +2,7 @@ package dev.quorate.feature.rescue.recover;
 
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.adoption.StatefulSetChoice;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.home.ClusterChoice;
@@ -12,9 +13,11 @@ import dev.quorate.diagnosis.evidence.UnknownCluster;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.output.Quoting;
+import dev.quorate.model.spec.StatefulSetSpec;
 import dev.quorate.session.Session;
 import dev.quorate.session.Sessions;
 import dev.quorate.session.SettingName;
+import dev.quorate.session.SettingValues;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -40,10 +43,79 @@ final class AssessedClusters {
         this.choice = new ClusterChoice(shared.stateDirectory(), sessions);
     }
 
-    <T> T with(Invocation invocation, Work<T> work) throws Exception {
-        Optional<Session> failed = namesCluster(invocation) || hasCluster(sessions.standing())
+    <T> T with(Invocation invocation, Work<T> given) throws Exception {
+        Work<T> work = cluster -> {
+            shared.statefulSets().noteSecrets(invocation, cluster.settings().route());
+            return given.on(cluster);
+        };
+        Optional<StatefulSetChoice.Chosen> statefulSet = shared.statefulSets().find(invocation, route(invocation));
+        return statefulSet.isPresent()
+                ? inKubernetes(invocation, statefulSet.get(), work)
+                : elsewhere(invocation, work);
+    }
+
+    /** The StatefulSet that the command is about, unless its cluster file says all that is needed. */
+    private Optional<String> route(Invocation invocation) {
+        boolean bySsh = !invocation.get(UnknownCluster.HOSTS).isEmpty();
+        boolean hasNamespace = invocation.given(StatefulSetChoice.NAMESPACE);
+        if (hasNamespace && (bySsh || ClusterChoice.isNamed(invocation))) {
+            throw StatefulSetChoice.conflict(bySsh ? "--hosts" : "the name or the file of a cluster");
+        }
+        if (hasNamespace || bySsh) {
+            return Optional.empty();
+        }
+        Optional<Session> failed = failedConnection(invocation);
+        if (failed.isPresent()) {
+            return failed.get().etcd().route();
+        }
+        Optional<KnownCluster> known = known(invocation);
+        if (known.isEmpty()) {
+            return shared.statefulSets().routeInUse();
+        }
+        return invocation.given(StatefulSetChoice.HELPER_IMAGE)
+                ? known.get().spec().service().route()
+                : Optional.empty();
+    }
+
+    /** If the StatefulSet was adopted, its cluster file is used. With another helper image, it must be adopted again. */
+    private <T> T inKubernetes(Invocation invocation, StatefulSetChoice.Chosen chosen, Work<T> work) throws Exception {
+        StatefulSetSpec found = chosen.definition().spec();
+        Optional<KnownCluster> saved = choice.withStatefulSet(found);
+        boolean otherImage = invocation.given(StatefulSetChoice.HELPER_IMAGE)
+                && saved.flatMap(cluster -> cluster.spec().service().statefulSet())
+                        .filter(old -> !old.helperImage().equals(found.helperImage()))
+                        .isPresent();
+        Optional<String> savedName = saved.map(cluster -> cluster.spec().name());
+        invocation.note("found the " + found.described()
+                + savedName.map(", adopted as "::concat).orElse(""));
+        if (savedName.isPresent() && !otherImage) {
+            SettingValues line = sessions.current().layers().line();
+            Session session = shared.contexts().find(savedName.get()).isEmpty()
+                    ? sessions.current()
+                    : shared.resolver().overlay(sessions.standing(), line.with(SettingName.CONTEXT, savedName.get()));
+            return sessions.under(session, () -> connected(saved, Optional.empty(), work));
+        }
+        String name = savedName
+                .or(() -> chosen.session()
+                        .cluster()
+                        .filter(context -> !choice.files().has(context)))
+                .orElseGet(this::freeName);
+        KnownCluster cluster =
+                UnknownCluster.unsaved(shared.statefulSets().adopt(chosen, name).spec(), shared.stateDirectory());
+        UnknownCluster unknown = UnknownCluster.of(name, found, chosen.session().etcd(), otherImage);
+        return sessions.under(
+                shared.statefulSets().forCommand(chosen),
+                () -> connected(Optional.of(cluster), Optional.of(unknown), work));
+    }
+
+    private Optional<Session> failedConnection(Invocation invocation) {
+        return namesCluster(invocation) || hasCluster(sessions.standing())
                 ? Optional.empty()
                 : sessions.failedConnection();
+    }
+
+    private <T> T elsewhere(Invocation invocation, Work<T> work) throws Exception {
+        Optional<Session> failed = failedConnection(invocation);
         if (failed.isPresent()) {
             invocation.note(("checking %s, because the last connect to it failed; to check another cluster, specify its"
                             + " name or select it with use")
@@ -127,13 +199,18 @@ final class AssessedClusters {
      */
     private <T> T connected(Optional<KnownCluster> known, Supplier<UnknownCluster> withoutFile, Work<T> work)
             throws InterruptedException {
-        Optional<UnknownCluster> unknown = known.isPresent() ? Optional.empty() : Optional.of(withoutFile.get());
-        Optional<KnownCluster> other = known.filter(cluster -> !isInUse(cluster));
-        String name = other.map(cluster -> cluster.spec().name())
+        return connected(known, known.isPresent() ? Optional.empty() : Optional.of(withoutFile.get()), work);
+    }
+
+    /** @param unknown empty if {@code known} is from a cluster file */
+    private <T> T connected(Optional<KnownCluster> known, Optional<UnknownCluster> unknown, Work<T> work)
+            throws InterruptedException {
+        Optional<KnownCluster> other = known.filter(cluster -> unknown.isEmpty() && !isInUse(cluster));
+        String name = known.map(cluster -> cluster.spec().name())
                 .orElseGet(() -> known.isEmpty() && choice.hasOtherEndpoints()
                         ? sessions.current().etcd().endpoints().getFirst().authority()
                         : sessions.current().shownName());
-        String scope = known.map(this::scope).orElse("");
+        String scope = unknown.isEmpty() ? known.map(this::scope).orElse("") : "";
         EtcdSettings settings;
         EtcdClient client;
         try {

@@ -1,5 +1,6 @@
 package dev.quorate.feature.rescue.recover;
 
+import dev.quorate.adoption.StatefulSetChoice;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.home.ClusterChoice;
@@ -48,11 +49,12 @@ record RecoverCommands(AssessedClusters clusters, Assessments assessments, Evide
                         .details("""
                     Queries all members, and checks processes, disks, clocks, certificates, configuration and data on all hosts. Then reports what is wrong, which command repairs it, what data that repair loses, and what the alternatives are. This command changes nothing.
 
-                    It works without a quorum, and when members or hosts are lost. Without a cluster file it queries the endpoints or, with --hosts, uses only SSH. If only the endpoints are known, it prints the repair as numbered steps for you to follow. The exit status is 0 if the cluster is healthy.
+                    It works without a quorum, and when members or hosts are lost. Without a cluster file it queries the endpoints or, with --hosts, uses only SSH. With --namespace, it finds a StatefulSet with kubectl, and reads the volumes from temporary pods. If only the endpoints are known, it prints the repair as numbered steps for you to follow. The exit status is 0 if the cluster is healthy.
 
                       recover
                       recover prod
-                      recover --hosts 10.0.0.1,10.0.0.2 --ssh-user root""")
+                      recover --hosts 10.0.0.1,10.0.0.2 --ssh-user root
+                                  recover --namespace milvus""")
                         .flags(SNAPSHOT)
                         .runs(this::assess),
                 command("recover collect", "Saves logs, configurations and status of a cluster in one file")
@@ -71,6 +73,12 @@ record RecoverCommands(AssessedClusters clusters, Assessments assessments, Evide
                 .group("Recovery")
                 .arguments(ClusterChoice.NAME)
                 .flags(ClusterChoice.FILE, UnknownCluster.HOSTS, UnknownCluster.SSH_USER, UnknownCluster.UNIT)
+                .flags(
+                        StatefulSetChoice.NAMESPACE,
+                        StatefulSetChoice.CONTEXT,
+                        StatefulSetChoice.KUBECONFIG,
+                        StatefulSetChoice.NAME,
+                        StatefulSetChoice.HELPER_IMAGE)
                 .flags(SudoFlags.FILE, SudoFlags.ENVIRONMENT);
     }
 

@@ -29,8 +29,8 @@ final class ClientKeysTest {
         Path sec1 = convert(pair.key(), "sec1", "ec");
 
         assertThat(Files.readString(sec1)).contains("BEGIN EC PRIVATE KEY");
-        assertFits(ClientKeys.read(pair.key()), pair, "SHA256withECDSA");
-        assertFits(ClientKeys.read(sec1), pair, "SHA256withECDSA");
+        assertFits(ClientKeys.read(PemFile.at(pair.key())), pair, "SHA256withECDSA");
+        assertFits(ClientKeys.read(PemFile.at(sec1)), pair, "SHA256withECDSA");
     }
 
     @Test
@@ -40,15 +40,15 @@ final class ClientKeysTest {
         Path pkcs1 = convert(pair.key(), "pkcs1", "rsa", "-traditional");
 
         assertThat(Files.readString(pkcs1)).contains("BEGIN RSA PRIVATE KEY");
-        assertFits(ClientKeys.read(pair.key()), pair, "SHA256withRSA");
-        assertFits(ClientKeys.read(pkcs1), pair, "SHA256withRSA");
+        assertFits(ClientKeys.read(PemFile.at(pair.key())), pair, "SHA256withRSA");
+        assertFits(ClientKeys.read(PemFile.at(pkcs1)), pair, "SHA256withRSA");
     }
 
     @Test
     void readsEd25519Keys() throws Exception {
         TestCertificates.Pair pair = certificates().clientWithKey("ed", "-algorithm", "ED25519");
 
-        assertFits(ClientKeys.read(pair.key()), pair, "Ed25519");
+        assertFits(ClientKeys.read(PemFile.at(pair.key())), pair, "Ed25519");
     }
 
     @Test
@@ -56,17 +56,18 @@ final class ClientKeysTest {
         Path encrypted =
                 convert(certificates().client().key(), "encrypted", "pkey", "-aes256", "-passout", "pass:secret");
 
-        assertThatThrownBy(() -> ClientKeys.read(encrypted)).isInstanceOfSatisfying(OperatorException.class, thrown -> {
-            assertThat(thrown.failure().what()).isEqualTo("key " + encrypted + " is encrypted");
-            assertThat(thrown.failure().hint()).contains("openssl pkey -in " + encrypted);
-        });
+        assertThatThrownBy(() -> ClientKeys.read(PemFile.at(encrypted)))
+                .isInstanceOfSatisfying(OperatorException.class, thrown -> {
+                    assertThat(thrown.failure().what()).isEqualTo("key " + encrypted + " is encrypted");
+                    assertThat(thrown.failure().hint()).contains("openssl pkey -in " + encrypted);
+                });
     }
 
     @Test
     void namesTheFileWithoutAKey() {
         Path certificate = certificates().client().certificate();
 
-        assertThatThrownBy(() -> ClientKeys.read(certificate))
+        assertThatThrownBy(() -> ClientKeys.read(PemFile.at(certificate)))
                 .isInstanceOf(OperatorException.class)
                 .hasMessage(
                         certificate + " contains a certificate, not a private key; the files may have been swapped");
@@ -76,7 +77,7 @@ final class ClientKeysTest {
     void namesTheFileThatIsNotThere() {
         Path missing = directory.resolve("missing.key");
 
-        assertThatThrownBy(() -> ClientKeys.read(missing))
+        assertThatThrownBy(() -> ClientKeys.read(PemFile.at(missing)))
                 .isInstanceOf(OperatorException.class)
                 .hasMessage("open " + missing + ": no such file or directory");
     }
@@ -91,7 +92,8 @@ final class ClientKeysTest {
 
     private static void assertFits(PrivateKey key, TestCertificates.Pair pair, String algorithm)
             throws GeneralSecurityException {
-        X509Certificate certificate = PemFile.certificates(pair.certificate()).getFirst();
+        X509Certificate certificate =
+                PemFile.at(pair.certificate()).certificates().getFirst();
         Signature signing = Signature.getInstance(algorithm);
         signing.initSign(key);
         signing.update(new byte[] {1, 2, 3});

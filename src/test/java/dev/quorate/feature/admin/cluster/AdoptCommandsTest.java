@@ -3,9 +3,12 @@ package dev.quorate.feature.admin.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.quorate.adapter.etcd.Tunnels;
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.Host;
+import dev.quorate.adoption.StatefulSetChoice;
 import dev.quorate.cluster.hosts.ClusterHosts;
+import dev.quorate.cluster.statefulset.StatefulSetTunnels;
 import dev.quorate.kernel.output.OutputFormat;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
@@ -74,7 +77,13 @@ class AdoptCommandsTest {
                                 this::open,
                                 (name, _) -> saved.add(name),
                                 _ -> connections.settings(),
-                                _ -> List.of()),
+                                _ -> List.of(),
+                                new StatefulSetChoice(
+                                        Map.of(),
+                                        new StatefulSetTunnels(Tunnels.NONE),
+                                        sessions,
+                                        resolver,
+                                        _ -> cluster)),
                         words),
                 OutputFormat.SIMPLE);
         invocation.command().handler().run(invocation);

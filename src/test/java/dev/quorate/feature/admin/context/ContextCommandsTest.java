@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.adapter.etcd.Tunnels;
+import dev.quorate.adoption.StatefulSetChoice;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.cluster.statefulset.StatefulSetTunnels;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.output.OutputFormat;
@@ -61,7 +64,14 @@ class ContextCommandsTest {
         sessions = new Sessions(resolver.forOneLine());
         connections = new Connections(sessions, this::connect, new Person());
         commands = List.<CommandGroup>of(
-                        new ConnectCommands(new ClusterConnector(sessions, resolver, contexts, connections)),
+                        new ConnectCommands(
+                                new ClusterConnector(sessions, resolver, contexts, connections),
+                                new StatefulSetChoice(
+                                        Map.of(),
+                                        new StatefulSetTunnels(Tunnels.NONE),
+                                        sessions,
+                                        resolver,
+                                        _ -> connections.client())),
                         new ContextCommands(sessions, resolver, contexts),
                         new ProtectionCommands(sessions, contexts, protection),
                         new SettingCommands(sessions, resolver, connections))

@@ -230,7 +230,8 @@ class DeletionGuardIT {
                 found.timeouts(),
                 found.keepAlive(),
                 found.limits(),
-                readOnly);
+                readOnly,
+                Optional.empty());
         sessions = new Sessions(new Session(context, settings, Session.Options.DEFAULT));
         if (connections != null) {
             connections.close();
