@@ -70,7 +70,8 @@ final class HelperPod {
      * @return the user of etcd, if the shell has another one and must be started again as that user
      */
     Optional<TemporaryPods.User> start(Optional<TemporaryPods.User> user) throws InterruptedException {
-        access.create(name, manifests.helper(name, console(), MAIN.reads(ALIVE, LEASE.toSeconds()), user));
+        requireSharedClaims();
+ access.create(name, manifests.helper(name, console(), MAIN.reads(ALIVE, LEASE.toSeconds()), user));
         deleteAbandoned();
         if (!access.await(
                 NODE_TIMEOUT,
@@ -93,6 +94,20 @@ final class HelperPod {
                 ? Optional.empty()
                 : Optional.of(
                         new TemporaryPods.User(Long.parseLong(other.getFirst()), Long.parseLong(other.getLast())));
+    }
+
+    private void requireSharedClaims() {
+        for (StatefulSetDefinition.ClaimMount mount : PodConditions.stateMounts(manifests.definition(), access.name())) {
+            boolean exclusive = manifests.definition().json().get("spec").get("volumeClaimTemplates").items().stream()
+                    .filter(template -> template.get("metadata").text("name").equals(mount.volume()))
+                    .anyMatch(template -> template.get("spec").get("accessModes").texts().contains("ReadWriteOncePod"));
+            if (exclusive) {
+                throw OperatorException.of(
+                        ExitCode.ERROR,
+                        "the claim %s is ReadWriteOncePod, so no temporary pod can mount it".formatted(mount.claim()),
+                        "use claims with the access mode ReadWriteOnce");
+            }
+        }
     }
 
     private boolean isRunning(String image) throws InterruptedException {
