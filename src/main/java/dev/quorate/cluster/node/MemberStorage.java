@@ -36,6 +36,11 @@ public record MemberStorage(Node node, Path path, Kind kind, String mark) {
     }
 
     private static final ShellScript MOVE = ShellScript.file("move-content", "move the data aside");
+    /** The readlink of busybox has no {@code -m}. */
+    private static final ShellScript RESOLVE = new ShellScript(
+            "follow symbolic links",
+            "for path; do readlink -m -- \"$path\" 2>/dev/null || readlink -f -- \"$path\" || exit; done");
+
     private static final String GIVE = "chown -hR root:root -- \"$1\" && chmod u+rwX,go= -- \"$1\"";
     private static final Set<String> OF_THE_FILE_SYSTEM = Set.of("lost+found");
     /** An entry of a volume with the locks and records of Quorate. */
@@ -69,7 +74,7 @@ public record MemberStorage(Node node, Path path, Kind kind, String mark) {
             return log.map(node.dataDirectory()::relativize);
         }
         List<Path> real = node.host()
-                .run(ShellCommand.reads("readlink", "-m", "--", node.dataDirectory(), log.orElseThrow()))
+                .run(RESOLVE.reads(node.dataDirectory(), log.orElseThrow()))
                 .orThrow()
                 .text()
                 .lines()
@@ -107,7 +112,7 @@ public record MemberStorage(Node node, Path path, Kind kind, String mark) {
         if (facts.filter(found -> found.kind() == FileFacts.Kind.LINK).isEmpty()) {
             return path;
         }
-        CommandResult target = host.run(ShellCommand.reads("readlink", "-m", "--", path));
+        CommandResult target = host.run(RESOLVE.reads(path));
         return Path.of(target.orThrow().text().strip());
     }
 

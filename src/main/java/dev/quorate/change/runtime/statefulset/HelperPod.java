@@ -8,6 +8,7 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.Sha256;
 import dev.quorate.base.job.JobScope;
 import dev.quorate.cluster.statefulset.MemberPod;
+import dev.quorate.cluster.statefulset.StatefulSetDefinition;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -71,7 +72,7 @@ final class HelperPod {
      */
     Optional<TemporaryPods.User> start(Optional<TemporaryPods.User> user) throws InterruptedException {
         requireSharedClaims();
- access.create(name, manifests.helper(name, console(), MAIN.reads(ALIVE, LEASE.toSeconds()), user));
+        access.create(name, manifests.helper(name, console(), MAIN.reads(ALIVE, LEASE.toSeconds()), user));
         deleteAbandoned();
         if (!access.await(
                 NODE_TIMEOUT,
@@ -97,10 +98,12 @@ final class HelperPod {
     }
 
     private void requireSharedClaims() {
-        for (StatefulSetDefinition.ClaimMount mount : PodConditions.stateMounts(manifests.definition(), access.name())) {
+        for (StatefulSetDefinition.ClaimMount mount :
+                PodConditions.stateMounts(manifests.definition(), access.name())) {
             boolean exclusive = manifests.definition().json().get("spec").get("volumeClaimTemplates").items().stream()
                     .filter(template -> template.get("metadata").text("name").equals(mount.volume()))
-                    .anyMatch(template -> template.get("spec").get("accessModes").texts().contains("ReadWriteOncePod"));
+                    .anyMatch(template ->
+                            template.get("spec").get("accessModes").texts().contains("ReadWriteOncePod"));
             if (exclusive) {
                 throw OperatorException.of(
                         ExitCode.ERROR,

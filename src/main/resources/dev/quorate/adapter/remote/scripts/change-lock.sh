@@ -13,8 +13,9 @@ if [ "$action" != take ] && [ ! -e "$file" ]; then
     exit
 fi
 [ "$action" != take ] || mkdir -p -- "${file%/*}"
-# flock makes reading and writing one step. The file may have been deleted while it waited.
-while [ "$action" != look ]; do
+# flock makes reading and writing one step. The file may have been deleted while it waited. Some builds of busybox lack flock:
+# of two consoles that then take the lock at the same moment, one finds out when it renews the lock before its first change.
+while [ "$action" != look ] && command -v flock >/dev/null; do
     exec 9>>"$file"
     flock 9
     # shellcheck disable=SC3013

@@ -10,6 +10,13 @@ enters() {
     chroot --userspec="$user" / test -x "$1" 2>/dev/null
     [ $? -ne 1 ]
 }
+# A helper pod may have only busybox, which has no findmnt.
+mount_points() {
+    findmnt -lno TARGET 2>/dev/null || awk '{ print $2 }' /proc/mounts
+}
+mount_options() {
+    findmnt -no OPTIONS -T "$1" 2>/dev/null || awk -v path="$1/" 'index(path, $2 "/") == 1 { print $4 }' /proc/mounts
+}
 for directory; do
     present=$directory
     while [ ! -e "$present" ] && [ ! -L "$present" ]; do present=$(dirname -- "$present"); done
@@ -22,12 +29,12 @@ for directory; do
         case $real/ in "$target"/*) mountpoint -q -- "$target" || echo "unmounted $target" ;; esac
     done
     if [ -L "$directory" ] && ! enters "$(dirname -- "$real")"; then echo "closed $(dirname -- "$real")"; fi
-    if findmnt -no OPTIONS -T "$real" | tail -n 1 | tr , '\n' | grep -qx ro; then echo "read-only $directory"; fi
+    if mount_options "$real" | tail -n 1 | tr , '\n' | grep -qx ro; then echo "read-only $directory"; fi
     [ -d "$directory" ] || continue
     if [ "$(df -Pi -- "$real" | awk 'NR == 2 { print ($2 > 0 && $4 == 0) }')" = 1 ]; then echo "inodes $directory"; fi
-    findmnt -lno TARGET | while IFS= read -r target; do
+    mount_points | while IFS= read -r target; do
         case $target in "$real"/*) echo "mounted $target" ;; esac
     done
     find "$real" -xdev -mindepth 1 -maxdepth 2 '(' -name '.*' -o -name lost+found -o -name '*.parked-*' ')' -prune \
-        -o -type l -xtype d -printf 'linked %p\n'
+        -o -type l -exec test -d {} ';' -exec printf 'linked %s\n' {} ';'
 done
