@@ -21,6 +21,7 @@ public record StartObstacle(Kind kind, String what, String remedy, List<ShellCom
         PORT,
         ADDRESS,
         LIMIT,
+        COPIED_DATA,
         CERTIFICATE,
         /** The same, in a cluster whose certificates {@code cluster up} issues and installs. */
         OWN_CERTIFICATE,

@@ -175,6 +175,9 @@ public record ClusterEvidence(
                 && member.data().filter(data -> !data.startable()).isPresent()) {
             return MemberCondition.DAMAGED;
         }
+        if (member.hasCopiedData() && quorum()) { // without a quorum, the copy may be the best data that is left
+            return MemberCondition.DAMAGED;
+        }
         MemberCondition found = member.condition(clusterId());
         if (found.canVote() && found != MemberCondition.SERVES && isReplaced(member)) {
             return MemberCondition.NOT_LISTED;

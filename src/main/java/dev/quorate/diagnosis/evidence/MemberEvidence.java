@@ -130,6 +130,11 @@ public record MemberEvidence(
                         .isPresent();
     }
 
+    public boolean hasCopiedData() {
+        return findings.filter(found -> found.installation().has(StartObstacle.Kind.COPIED_DATA))
+                .isPresent();
+    }
+
     public MemberEvidence with(DataDirectory data) {
         return new MemberEvidence(name, state, listed, host, problem, findings.map(found -> found.with(data)));
     }

@@ -44,7 +44,7 @@ public record MemberFindings(
         Optional<DataDirectory> data = MemberData.of(node);
         List<String> differences = cluster.isNew() ? List.of() : differences(layout);
         MemberInstallation installation =
-                MemberInstallation.of(layout, data.isPresent() && differences.isEmpty(), cluster.pki(clock), peers);
+                MemberInstallation.of(layout, data, differences.isEmpty(), cluster.pki(clock), peers);
         // A member that fails at every start has a process for a moment.
         boolean failed = service == State.DEAD || installation.lastExit().isPresent();
         return new MemberFindings(

@@ -3,10 +3,12 @@ package dev.quorate.diagnosis.evidence;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.remote.ProcessExit;
 import dev.quorate.cluster.node.CertificatesInUse;
+import dev.quorate.cluster.node.CopiedData;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.StartObstacle;
 import dev.quorate.cluster.node.StartRequirements;
+import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.format.datadir.RaftSnapshots;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.spec.ClusterAuthority;
@@ -33,17 +35,19 @@ public record MemberInstallation(
     }
 
     /**
-     * @param configured whether it has its data and the settings of the cluster file; if not, its repair installs certificates too
+     * @param configured whether it has the settings of the cluster file; if not, its repair installs certificates too
      * @param peers the members whose hosts answer
      */
-    static MemberInstallation of(NodeLayout layout, boolean configured, PkiStore pki, List<NodeLayout> peers)
+    static MemberInstallation of(
+            NodeLayout layout, Optional<DataDirectory> data, boolean configured, PkiStore pki, List<NodeLayout> peers)
             throws InterruptedException {
         Node node = layout.node();
         long index =
                 new RaftSnapshots(node.host().files().list(node.data().resolve("snap"))).newestIndex(Long.MAX_VALUE);
-        boolean complete = configured && node.joined();
+        boolean complete = configured && data.isPresent() && node.joined();
         StartRequirements.Result start = new StartRequirements(node).check(complete);
         List<StartObstacle> obstacles = new ArrayList<>(start.obstacles());
+        data.flatMap(found -> CopiedData.in(layout, found)).ifPresent(obstacles::add);
         if (complete) {
             var certificates = new CertificatesInUse(layout);
             obstacles.addAll(certificates.obstacles(peers));

@@ -21,6 +21,7 @@ public record Cause(Kind kind, String member, boolean observed, String text) {
         CLOCK_WRONG,
         DATA_DAMAGED,
         DATA_DIFFERS,
+        COPIED_DATA,
         ALARM,
         QUOTA,
         PORT_IN_USE,

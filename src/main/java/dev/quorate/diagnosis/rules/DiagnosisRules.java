@@ -33,6 +33,7 @@ public final class DiagnosisRules {
             always(AccessRules::certificatesRejected),
             always(SplitRules::foreignEndpoints),
             // What endangers data.
+            withQuorum(StartRules::renamedByCopy),
             withQuorum(DataRules::olderData),
             withQuorum(DataRules::corrupt),
             // Why there is no quorum, from the cheapest repair to the most expensive.

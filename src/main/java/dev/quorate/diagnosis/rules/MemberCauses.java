@@ -126,6 +126,7 @@ final class MemberCauses {
     private static Kind kindOf(StartObstacle obstacle) {
         return switch (obstacle.kind()) {
             case OWNER -> Kind.WRONG_OWNER;
+            case COPIED_DATA -> Kind.COPIED_DATA;
             case PORT -> Kind.PORT_IN_USE;
             case CERTIFICATE, OWN_CERTIFICATE, SERVER_CERTIFICATE -> Kind.CERTIFICATE_REJECTED;
             case STORAGE, PERMISSION, LOCK, ADDRESS, LIMIT -> Kind.HOST_OBSTACLE;

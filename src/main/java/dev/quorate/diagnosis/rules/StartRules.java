@@ -13,6 +13,8 @@ import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.diagnosis.result.Diagnosis;
 import dev.quorate.kernel.output.Quoting;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.MemberState;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,6 +43,35 @@ final class StartRules {
         return best.present() && best.healthy() - blocked < best.needed()
                 ? Verdict.of(ClusterCondition.CANNOT_START, new MemberAdvice(evidence).startStopped())
                 : Optional.empty();
+    }
+
+    /**
+     * A member that was started with a copy of another's data has given its own name to that member, which then seems to have been
+     * removed. Every repair finds members by their names, so none is safe until the name is right again.
+     */
+    static Optional<Verdict> renamedByCopy(ClusterEvidence evidence, ClusterState state) {
+        for (MemberEvidence owner : evidence.members(MemberCondition.NOT_LISTED::equals)) {
+            Optional<String> copy = state.members().stream()
+                    .filter(listed -> owner.data()
+                            .filter(data -> data.memberId() == listed.member().id())
+                            .isPresent())
+                    .map(MemberState::name)
+                    .filter(name -> !name.equals(owner.name())
+                            && evidence.members().stream()
+                                    .anyMatch(other -> other.name().equals(name)
+                                            && other.host().isPresent()))
+                    .findFirst();
+            if (copy.isPresent()) {
+                String text =
+                        "the member list has the member ID of %1$s under the name %2$s, so %2$s was started with the data of %1$s"
+                                .formatted(owner.name(), copy.get());
+                return Verdict.of(
+                        ClusterCondition.DEGRADED,
+                        List.of(Cause.fact(Cause.Kind.COPIED_DATA, text)),
+                        List.of(evidence.advise(Action.STOP_COPY, List.of(copy.get()), owner.name())));
+            }
+        }
+        return Optional.empty();
     }
 
     /** Every other repair of such a member fails until these are done. */
@@ -94,7 +125,7 @@ final class StartRules {
                 .filter(obstacle -> switch (obstacle.kind()) {
                     case STORAGE -> !member.diskFull();
                     case CERTIFICATE -> !renewed;
-                    case OWN_CERTIFICATE -> false;
+                    case OWN_CERTIFICATE, COPIED_DATA -> false;
                     case SERVER_CERTIFICATE -> !renewed && SILENT.contains(evidence.conditionOf(member));
                     case OWNER -> !rebuilt;
                     case PERMISSION -> !rebuilt || obstacle.commands().isEmpty();

@@ -6,7 +6,9 @@ import dev.quorate.adapter.remote.ProcessExit;
 import dev.quorate.cluster.node.StartObstacle;
 import dev.quorate.diagnosis.advice.Action;
 import dev.quorate.diagnosis.advice.Advice;
+import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.ExternalManagement;
+import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.evidence.MemberFindings;
 import dev.quorate.diagnosis.evidence.MemberInstallation;
 import dev.quorate.diagnosis.result.Cause;
@@ -15,6 +17,7 @@ import dev.quorate.diagnosis.result.Diagnosis;
 import dev.quorate.format.datadir.DataDirectory;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class StartRulesTest {
@@ -148,14 +151,56 @@ class StartRulesTest {
         assertThat(diagnosis.reasons()).contains("etcd2: " + exit.text());
     }
 
+    @Test
+    void aCopyOfAnotherMembersDataIsRebuiltAndNotStarted() {
+        var copy = new StartObstacle(StartObstacle.Kind.COPIED_DATA, "/data has the data of etcd1", "");
+
+        Diagnosis diagnosis = new BrokenCluster()
+                .serving()
+                .serving()
+                .stopped(blocked(MemberFixtures.data(2, 9, Optional.empty()), copy))
+                .diagnosis();
+
+        assertThat(diagnosis.next()).isEqualTo("recover member etcd3 prod");
+    }
+
+    @Test
+    void aMemberWhoseNameACopyHasOverwrittenIsNotRebuilt() {
+        ClusterEvidence listed =
+                new BrokenCluster().serving().serving().serving().evidence();
+        var owner = new MemberEvidence(
+                "etcd4",
+                Optional.empty(),
+                false,
+                listed.members().getFirst().host(),
+                "",
+                Optional.of(MemberFixtures.findings(MemberFixtures.dataAt(3, 100, 10), "", List.of())));
+        var evidence = new ClusterEvidence(
+                listed.subject(),
+                listed.client(),
+                Stream.concat(listed.members().stream(), Stream.of(owner)).toList(),
+                listed.site(),
+                listed.past(),
+                listed.records(),
+                listed.inquiry());
+
+        assertThat(DiagnosisRules.assess(evidence).diagnosis().advice())
+                .extracting(Advice::action)
+                .containsExactly(Action.STOP_COPY);
+    }
+
     private static MemberFindings blocked(Optional<DataDirectory> data) {
+        return blocked(data, READ_ONLY);
+    }
+
+    private static MemberFindings blocked(Optional<DataDirectory> data, StartObstacle obstacle) {
         MemberFindings standard = MemberFixtures.findings(data, "", List.of());
         return new MemberFindings(
                 data,
                 "",
                 List.of(),
                 standard.certificates(),
-                new MemberInstallation(standard.installation().version(), 0, List.of(READ_ONLY)),
+                new MemberInstallation(standard.installation().version(), 0, List.of(obstacle)),
                 Optional.empty(),
                 ExternalManagement.OWN);
     }

@@ -35,8 +35,7 @@ record StoppedData(Node node, RunningCluster cluster, Duration deadline) {
                 return Optional.empty();
             }
             return switch (ClusterProbe.probe(client, deadline)) {
-                case ClusterState state ->
-                    isLedWithoutIt(state) && isAhead(client) ? Optional.of(ahead()) : Optional.empty();
+                case ClusterState state -> isLedWithoutIt(state) ? refusalOfData(client, state) : Optional.empty();
                 case ProbeResult.Nothing nothing ->
                     isMajority(
                                     EndpointQuery.slowButListening(client, nothing.replies())
@@ -90,16 +89,28 @@ record StoppedData(Node node, RunningCluster cluster, Duration deadline) {
                                 node.isCalled(member.name()) && member.status().isEmpty());
     }
 
-    /** False if either side cannot be read: that must not keep a member down. */
-    private boolean isAhead(EtcdClient client) throws InterruptedException {
+    /** Empty if either side cannot be read: that must not keep a member down. */
+    private Optional<StepState.Blocked> refusalOfData(EtcdClient client, ClusterState state)
+            throws InterruptedException {
         try {
             Optional<DataDirectory> data = node.readData();
             ResponseHeader now = client.keys().range(RangeRequest.HEALTH).header();
-            return data.filter(found -> found.clusterId() == now.clusterId() && found.revision() > now.revision())
-                    .isPresent();
+            return data.filter(found -> found.clusterId() == now.clusterId())
+                    .flatMap(found -> found.revision() > now.revision() ? Optional.of(ahead()) : copied(found, state));
         } catch (OperatorException _) {
-            return false;
+            return Optional.empty();
         }
+    }
+
+    private Optional<StepState.Blocked> copied(DataDirectory data, ClusterState state) {
+        return state.members().stream()
+                .filter(other ->
+                        other.member().id() == data.memberId() && other.healthy() && !node.isCalled(other.name()))
+                .findFirst()
+                .map(other -> new StepState.Blocked(
+                        "%s has the data and the member ID of %s, which is running"
+                                .formatted(node.name(), other.name()),
+                        "run 'recover member %s %s'".formatted(node.name(), cluster.name())));
     }
 
     private StepState.Blocked ahead() {

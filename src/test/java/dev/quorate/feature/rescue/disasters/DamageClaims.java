@@ -61,6 +61,7 @@ record DamageClaims(Damage damage, List<String> victims) {
             case PROGRAM_MISSING -> resource.has(Use.PROGRAM);
             case DATA_DAMAGED, DATA_DIFFERS, ALARM, STARTED_ALONE, SEPARATE_CLUSTER, REMOVED_MEMBER ->
                 damage.destroysData();
+            case COPIED_DATA -> damage.destroysData() && damage.way() == Way.SWAPPED;
             case CONFIGURATION_DIFFERS -> resource.has(Use.SETTINGS) || damage.way() == Way.LOWERED;
             case SETTING_REFUSED -> resource.has(Use.SETTINGS);
             case CERTIFICATE_REJECTED -> resource.has(Use.PEM) && mentions(cause);

@@ -35,7 +35,7 @@ final class DamageTrial {
         NOT_NAMED
     }
 
-    /** The member that is never damaged. */
+    /** The member from which files are copied. It is never damaged. */
     private static final String DONOR = "etcd1";
 
     private static final String RESTART_IF_RUNNING = "[ $(systemctl show -p MainPID --value etcd) = 0 ]"
@@ -162,11 +162,20 @@ final class DamageTrial {
     }
 
     private boolean isPossible(Step step) {
+        if (step.action() == Action.STOP_COPY) {
+            return true;
+        }
         return isForPerson(step) ? present && !damage.destroysData() : !step.needsOtherSnapshot();
     }
 
     /** Returns whether the members are known to serve afterwards. */
     private boolean follow(Step step) throws InterruptedException {
+        if (step.action() == Action.STOP_COPY) {
+            followed.add("by hand: " + step.action().id());
+            victims.forEach(site::kill);
+            site.shell(DONOR, "systemctl restart etcd");
+            return false;
+        }
         if (isForPerson(step)) {
             followed.add("by hand: " + step.action().id());
             undo();

@@ -36,6 +36,7 @@ class MechanicalDamageIT {
             List.of(EtcdBinaries.V3_7, EtcdBinaries.V3_6, EtcdBinaries.V3_5, EtcdBinaries.V3_4);
     private static final List<String> FORMS = List.of("variables", "yaml", "environment", "flags");
     private static final int SAMPLE = 4;
+    private static final int SAMPLE_SEED = 13;
 
     @TempDir
     private Path home;
@@ -44,7 +45,7 @@ class MechanicalDamageIT {
     void aSampleIsRepaired() throws IOException, InterruptedException {
         run(1, matrix -> {
             List<Damage> shuffled = new ArrayList<>(matrix);
-            Collections.shuffle(shuffled, new Random(1));
+            Collections.shuffle(shuffled, new Random(SAMPLE_SEED));
             return shuffled.subList(0, SAMPLE);
         });
     }
