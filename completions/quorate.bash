@@ -12,8 +12,8 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--command=' '-c=' '--set=' '--syntax=')
         ;;
     connect)
-        flags=(--save)
-        kinds=('--save=' '*=live')
+        flags=(--save --namespace --kube-context --kubeconfig --statefulset)
+        kinds=('--save=' '--namespace=' '--kube-context=' '--kubeconfig=file' '--statefulset=' '*=live')
         ;;
     use)
         flags=(--none)
@@ -288,8 +288,8 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--file=file' '1=:kubeadm environment aliases ansible ssh-config' '2=live')
         ;;
     'cluster adopt')
-        flags=(--host --hosts --copy-certificate --unit --ssh-user --accept-new --file --force --print --sudo-password-file --sudo-password-env)
-        kinds=('--host=live' '--hosts=' '--unit=' '--ssh-user=' '--file=file' '--sudo-password-file=file' '--sudo-password-env=' '1=')
+        flags=(--host --hosts --copy-certificate --unit --ssh-user --accept-new --file --force --print --namespace --kube-context --kubeconfig --statefulset --helper-image --sudo-password-file --sudo-password-env)
+        kinds=('--host=live' '--hosts=' '--unit=' '--ssh-user=' '--file=file' '--namespace=' '--kube-context=' '--kubeconfig=file' '--statefulset=' '--helper-image=' '--sudo-password-file=file' '--sudo-password-env=' '1=')
         ;;
     'cluster plan')
         flags=(--file --sudo-password-file --sudo-password-env --park --allow-outage --full)
@@ -491,12 +491,12 @@ _quorate_at() { # what may stand at a place among the command words
     recover)
         words=(collect timeline member restore force-new-cluster auth fence abort certificates)
         also=(assess)
-        flags=(--file --hosts --ssh-user --unit --sudo-password-file --sudo-password-env --snapshot)
-        kinds=('--file=file' '--hosts=' '--ssh-user=' '--unit=' '--sudo-password-file=file' '--sudo-password-env=' '--snapshot=live' '1=live')
+        flags=(--file --hosts --ssh-user --unit --namespace --kube-context --kubeconfig --statefulset --helper-image --sudo-password-file --sudo-password-env --snapshot)
+        kinds=('--file=file' '--hosts=' '--ssh-user=' '--unit=' '--namespace=' '--kube-context=' '--kubeconfig=file' '--statefulset=' '--helper-image=' '--sudo-password-file=file' '--sudo-password-env=' '--snapshot=live' '1=live')
         ;;
     'recover collect')
-        flags=(--file --hosts --ssh-user --unit --sudo-password-file --sudo-password-env --to)
-        kinds=('--file=file' '--hosts=' '--ssh-user=' '--unit=' '--sudo-password-file=file' '--sudo-password-env=' '--to=file' '1=live')
+        flags=(--file --hosts --ssh-user --unit --namespace --kube-context --kubeconfig --statefulset --helper-image --sudo-password-file --sudo-password-env --to)
+        kinds=('--file=file' '--hosts=' '--ssh-user=' '--unit=' '--namespace=' '--kube-context=' '--kubeconfig=file' '--statefulset=' '--helper-image=' '--sudo-password-file=file' '--sudo-password-env=' '--to=file' '1=live')
         ;;
     'recover timeline')
         flags=(--since --all --file)
@@ -531,8 +531,8 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--file=file' '--without=live' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '1=live')
         ;;
     'recover assess')
-        flags=(--file --hosts --ssh-user --unit --sudo-password-file --sudo-password-env --snapshot)
-        kinds=('--file=file' '--hosts=' '--ssh-user=' '--unit=' '--sudo-password-file=file' '--sudo-password-env=' '--snapshot=live' '1=live')
+        flags=(--file --hosts --ssh-user --unit --namespace --kube-context --kubeconfig --statefulset --helper-image --sudo-password-file --sudo-password-env --snapshot)
+        kinds=('--file=file' '--hosts=' '--ssh-user=' '--unit=' '--namespace=' '--kube-context=' '--kubeconfig=file' '--statefulset=' '--helper-image=' '--sudo-password-file=file' '--sudo-password-env=' '--snapshot=live' '1=live')
         ;;
     runbook)
         kinds=('1=live')

@@ -23,6 +23,7 @@ import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.ProbeTimeouts;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -30,11 +31,10 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Adopts a StatefulSet from its template, its pods and its claims. It creates no pod, and no member has to respond.
+ * Adopts a StatefulSet from its template. It creates no pod, and no member has to respond.
  *
  * @param state of the cluster; asked only if Kubernetes does not tell enough
  */
@@ -86,36 +86,27 @@ record StatefulSetAdopter(StatefulSetDefinition definition, Supplier<Optional<Cl
                                 .formatted(definition.image(), version));
     }
 
-    /**
-     * The pods that are members. Scaling down does not remove a member, so a pod of {@code initial-cluster} counts as long as it has
-     * a claim, unless the cluster no longer lists it.
-     */
-    private List<String> pods() throws InterruptedException {
-        List<String> running = definition.pods(Math.max(1, definition.replicas()));
-        long configured = definition.settings(running.getFirst()).list(Setting.INITIAL_CLUSTER).stream()
-                .map(entry -> entry.split("=", 2)[0])
-                .distinct()
-                .count();
-        if (configured <= running.size()) {
-            return running;
-        }
-        Set<String> claims = definition.data().kubectl().list("persistentvolumeclaims").stream()
-                .map(claim -> claim.get("metadata").text("name"))
-                .collect(Collectors.toSet());
-        List<String> pods = new ArrayList<>(definition.pods((int) configured));
-        while (pods.size() > running.size() && !isStoppedMember(pods.getLast(), claims)) {
+    /** Scaling down does not remove a member, so a pod of {@code initial-cluster} counts unless the cluster no longer lists it. */
+    private List<String> pods() {
+        int replicas = Math.max(1, definition.replicas());
+        List<String> configured =
+                definition.settings(definition.pods(1).getFirst()).list(Setting.INITIAL_CLUSTER).stream()
+                        .map(entry -> entry.substring(entry.indexOf('=') + 1))
+                        .toList();
+        List<String> pods = new ArrayList<>(definition.pods(Math.max(replicas, configured.size())));
+        while (pods.size() > replicas && !isMember(pods.getLast(), configured)) {
             pods.removeLast();
         }
         return pods;
     }
 
-    private boolean isStoppedMember(String pod, Set<String> claims) {
-        List<String> urls = definition.settings(pod).list(Setting.INITIAL_ADVERTISE_PEER_URLS);
-        return state.get()
-                .map(cluster -> cluster.listed().stream()
-                        .anyMatch(member -> member.peerUrls().stream().anyMatch(urls::contains)))
-                .orElseGet(
-                        () -> definition.claimMounts(pod).stream().anyMatch(mount -> claims.contains(mount.claim())));
+    private boolean isMember(String pod, List<String> configuredUrls) {
+        List<String> own = definition.settings(pod).list(Setting.INITIAL_ADVERTISE_PEER_URLS);
+        return !Collections.disjoint(own, configuredUrls)
+                && state.get()
+                        .map(cluster -> cluster.listed().stream()
+                                .anyMatch(member -> !Collections.disjoint(own, member.peerUrls())))
+                        .orElse(true);
     }
 
     private IsolatedSettings settings(String pod) {

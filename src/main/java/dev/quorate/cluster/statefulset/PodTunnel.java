@@ -3,6 +3,7 @@ package dev.quorate.cluster.statefulset;
 import dev.quorate.adapter.document.PlainValue;
 import dev.quorate.adapter.etcd.LoopbackTunnel;
 import dev.quorate.adapter.kubernetes.Kubectl;
+import dev.quorate.adapter.kubernetes.KubectlProblem;
 import dev.quorate.adapter.kubernetes.PortForward;
 import dev.quorate.base.concurrent.Daemons;
 import dev.quorate.base.failure.Excerpt;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +44,7 @@ final class PodTunnel implements LoopbackTunnel.FarEnd, AutoCloseable {
 
         record Opened(PortForward forward, long at) implements Attempt {}
 
-        record Failed(Failure failure, long at) implements Attempt {}
+        record Failed(OperatorException failure, long at) implements Attempt {}
     }
 
     PodTunnel(StatefulSetSpec spec, Kubectl kubectl, String pod, int port) {
@@ -58,6 +60,10 @@ final class PodTunnel implements LoopbackTunnel.FarEnd, AutoCloseable {
             latest = new FutureTask<>(this::attempt);
             Daemons.start("forward to " + pod, latest);
         }
+    }
+
+    private synchronized Optional<FutureTask<Attempt>> latest() {
+        return Optional.ofNullable(latest);
     }
 
     private synchronized FutureTask<Attempt> current() {
@@ -87,7 +93,7 @@ final class PodTunnel implements LoopbackTunnel.FarEnd, AutoCloseable {
             }
             return new Attempt.Opened(forward, System.nanoTime());
         } catch (OperatorException e) {
-            return new Attempt.Failed(e.failure(), System.nanoTime());
+            return new Attempt.Failed(e, System.nanoTime());
         }
     }
 
@@ -122,19 +128,31 @@ final class PodTunnel implements LoopbackTunnel.FarEnd, AutoCloseable {
 
     /** Waits for a forward that is being opened, and returns whether one was opened after {@code time}. */
     boolean openedAfter(long time) throws InterruptedException {
-        FutureTask<Attempt> attempt;
-        synchronized (this) {
-            attempt = latest;
-        }
-        return attempt != null
-                && result(attempt) instanceof Attempt.Opened opened
+        Optional<FutureTask<Attempt>> attempt = latest();
+        return attempt.isPresent()
+                && result(attempt.get()) instanceof Attempt.Opened opened
                 && opened.at() - time > 0
                 && opened.forward().isAlive();
     }
 
+    /**
+     * Waits for the forward that was begun.
+     *
+     * @throws OperatorException if Kubernetes refuses this user, which says nothing about the member
+     */
+    void requirePermitted() throws InterruptedException {
+        if (result(latest().orElseThrow()) instanceof Attempt.Failed(OperatorException failure, long _)
+                && KubectlProblem.of(failure)
+                        .filter(Set.of(KubectlProblem.FORBIDDEN, KubectlProblem.NOT_LOGGED_IN)::contains)
+                        .isPresent()) {
+            throw new OperatorException(failure.failure(), failure);
+        }
+    }
+
     private PortForward forward() throws InterruptedException {
         return switch (result(current())) {
-            case Attempt.Failed failed -> throw new OperatorException(failed.failure());
+            case Attempt.Failed failed ->
+                throw new OperatorException(failed.failure().failure(), failed.failure());
             case Attempt.Opened opened
             when opened.forward().wasRefused() && !opened.forward().isAlive() ->
                 throw OperatorException.of(

@@ -28,16 +28,11 @@ public record PodUrls(StatefulSetDefinition definition) {
      */
     public Endpoint endpoint(String pod) {
         Endpoint listening = listening(pod);
-        String host = Stream.of(Setting.ADVERTISE_CLIENT_URLS, Setting.INITIAL_ADVERTISE_PEER_URLS)
-                .flatMap(setting -> urls(pod, setting))
+        String host = advertised(pod)
                 .map(Endpoint::host)
-                .filter(name -> podNamedIn(name).equals(Optional.of(pod)))
+                .filter(name -> firstLabel(name).equals(pod))
                 .findFirst()
-                .orElse("%s.%s.%s.svc.cluster.local"
-                        .formatted(
-                                pod,
-                                definition.json().get("spec").text("serviceName"),
-                                definition.spec().namespace()));
+                .orElse(inCluster(pod) + "cluster.local");
         return new Endpoint("%s://%s:%d".formatted(listening.secure() ? "https" : "http", host, listening.port()));
     }
 
@@ -59,11 +54,31 @@ public record PodUrls(StatefulSetDefinition definition) {
                 .filter(url -> url.fault().isEmpty() && url.socket().isEmpty());
     }
 
+    private String inCluster(String pod) {
+        return "%s.%s.%s.svc."
+                .formatted(
+                        pod,
+                        definition.json().get("spec").text("serviceName"),
+                        definition.spec().namespace());
+    }
+
+    private static String firstLabel(String host) {
+        return host.split("\\.", 2)[0];
+    }
+
+    private Stream<Endpoint> advertised(String pod) {
+        return Stream.of(Setting.ADVERTISE_CLIENT_URLS, Setting.INITIAL_ADVERTISE_PEER_URLS)
+                .flatMap(setting -> urls(pod, setting));
+    }
+
+    /** The pod that advertises {@code host}, or has it as its name in the cluster's DNS, in any of the short forms. */
     private Optional<String> podNamedIn(String host) {
-        String label = host.split("\\.", 2)[0];
-        return label.matches(Pattern.quote(definition.spec().name()) + "-\\d{1,9}")
-                ? Optional.of(label)
-                : Optional.empty();
+        String pod = firstLabel(host);
+        boolean named = pod.matches(Pattern.quote(definition.spec().name()) + "-\\d{1,9}")
+                && (host.startsWith(inCluster(pod))
+                        || (host.contains(".") && inCluster(pod).startsWith(host + "."))
+                        || advertised(pod).anyMatch(url -> url.host().equals(host)));
+        return named ? Optional.of(pod) : Optional.empty();
     }
 
     /** The pods that {@code url} may lead to: one, or all for the URL of a Service, or none if it is not a URL of these members. */
@@ -74,9 +89,8 @@ public record PodUrls(StatefulSetDefinition definition) {
         return podNamedIn(url.host())
                 .map(List::of)
                 .orElseGet(() -> pods().stream()
-                        .filter(pod -> Stream.of(Setting.ADVERTISE_CLIENT_URLS, Setting.INITIAL_ADVERTISE_PEER_URLS)
-                                .flatMap(setting -> urls(pod, setting))
-                                .anyMatch(own -> own.authority().equals(url.authority())))
+                        .filter(pod ->
+                                advertised(pod).anyMatch(own -> own.authority().equals(url.authority())))
                         .toList());
     }
 

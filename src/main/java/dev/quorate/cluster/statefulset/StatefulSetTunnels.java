@@ -99,9 +99,10 @@ public final class StatefulSetTunnels implements Tunnels, AutoCloseable {
             needed.forEach(PodTunnel::begin);
             PodLogin login = new PodLogin(definition.in(definition.pods(1).getFirst()));
             EtcdSettings complete = login.complete(settings);
-            Tunnels tunnels = new ToPods(urls, login.files());
-            tunnels.openedAfter(System.nanoTime());
-            return new Prepared(complete, tunnels);
+            for (PodTunnel forward : needed) {
+                forward.requirePermitted();
+            }
+            return new Prepared(complete, new ToPods(urls, login.files()));
         } catch (InterruptedException e) {
             throw new Interruption(e);
         }

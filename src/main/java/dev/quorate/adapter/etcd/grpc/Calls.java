@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
@@ -186,6 +187,12 @@ final class Calls {
     <Q, A> A attempt(Rpc<Q, A> rpc, Q request, ReadyChannel channel, Deadline deadline)
             throws CallFailedException, InterruptedException {
         Metadata headers = headers(rpc);
+        if (tellsState(rpc)) {
+            Optional<CallFailedException> noLeader = authentication.logInAtOnce(channel, deadline);
+            if (noLeader.isPresent()) {
+                return withoutLogin(rpc, request, channel, deadline, noLeader.get());
+            }
+        }
         authentication.authenticate(headers, channel, deadline);
         long sent = System.nanoTime();
         try {
@@ -195,6 +202,22 @@ final class Calls {
                 channels.suspect(channel.endpoint());
             }
             throw e;
+        }
+    }
+
+    /** The calls that show a cluster without a quorum. Most releases answer them for anybody. */
+    private static boolean tellsState(Rpc<?, ?> rpc) {
+        return !rpc.needsLeader()
+                && Set.of("Maintenance.Status", "Cluster.MemberList").contains(rpc.name());
+    }
+
+    private static <Q, A> A withoutLogin(
+            Rpc<Q, A> rpc, Q request, ReadyChannel channel, Deadline deadline, CallFailedException noLeader)
+            throws CallFailedException, InterruptedException {
+        try {
+            return UnaryCall.send(channel, rpc.method(), request, headers(rpc), deadline);
+        } catch (CallFailedException e) {
+            throw TokenAuthentication.needsLogin(e) ? noLeader : e;
         }
     }
 }

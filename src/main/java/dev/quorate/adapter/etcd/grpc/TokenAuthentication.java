@@ -86,6 +86,42 @@ final class TokenAuthentication {
         return !Objects.equals(known, before);
     }
 
+    /**
+     * Makes the first login, unless it would wait for a leader.
+     *
+     * @return the refusal of a member that has no leader; empty if there is a token now, or none is needed
+     */
+    Optional<CallFailedException> logInAtOnce(ReadyChannel channel, Deadline deadline)
+            throws CallFailedException, InterruptedException {
+        if (credentials.isEmpty() || tokens.containsKey(key(channel.endpoint()))) {
+            return Optional.empty();
+        }
+        synchronized (logins.computeIfAbsent(channel.endpoint(), _ -> new Object())) {
+            try {
+                if (!tokens.containsKey(key(channel.endpoint()))) {
+                    keep(fetch(channel, onlyWithLeader(), deadline), channel);
+                }
+                return Optional.empty();
+            } catch (CallFailedException e) {
+                if (e.says("etcdserver: no leader")) {
+                    return Optional.of(e);
+                }
+                throw e;
+            }
+        }
+    }
+
+    private static Metadata onlyWithLeader() {
+        Metadata headers = new Metadata();
+        headers.put(Calls.HAS_LEADER, "true");
+        return headers;
+    }
+
+    /** Whether {@code failure} is the refusal of a call that had no token. */
+    static boolean needsLogin(CallFailedException failure) {
+        return REFUSALS_WITHOUT_ONE.stream().anyMatch(failure::says);
+    }
+
     /** A login needs a quorum. So a call that a member can answer alone uses the token in doubt if there is no new one. */
     private Login logIn(ReadyChannel channel, Deadline deadline, boolean needsLeader)
             throws CallFailedException, InterruptedException {
@@ -97,10 +133,8 @@ final class TokenAuthentication {
             if (!known.doubted) {
                 return known;
             }
-            Metadata headers = new Metadata();
-            headers.put(Calls.HAS_LEADER, "true");
             try {
-                return keep(fetch(channel, headers, needsLeader ? deadline : half(deadline)), channel);
+                return keep(fetch(channel, onlyWithLeader(), needsLeader ? deadline : half(deadline)), channel);
             } catch (CallFailedException e) {
                 if (needsLeader) {
                     throw e;
@@ -141,7 +175,7 @@ final class TokenAuthentication {
      */
     synchronized boolean renewable(CallFailedException failure) {
         boolean stale = REFUSALS_OF_A_TOKEN.stream().anyMatch(failure::says);
-        boolean turnedOn = lacksToken() && REFUSALS_WITHOUT_ONE.stream().anyMatch(failure::says);
+        boolean turnedOn = lacksToken() && needsLogin(failure);
         return (stale || turnedOn) && discard();
     }
 

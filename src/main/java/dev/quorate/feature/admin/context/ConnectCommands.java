@@ -36,10 +36,10 @@ public record ConnectCommands(ClusterConnector connector, StatefulSetChoice stat
                 .details("""
                     The values of --cacert, --cert, --key, --user and --password-file apply to this command and all later commands. No settings of the previous cluster are kept. Quorate prompts for the password and never stores it. With --password-file, only the file name is stored.
 
-                                With --namespace instead of endpoints, Quorate uses kubectl to find the StatefulSet that runs etcd, and forwards the ports of its pods. It reads the TLS files and the root password from the Secrets that the pods use, unless you specify your own. Secrets are never stored; a saved context reads them again.
+                    With --namespace instead of endpoints, Quorate uses kubectl to find the StatefulSet that runs etcd, and forwards the ports of its pods. It reads the TLS files and the root password from the Secrets that the pods use, unless you specify your own. Secrets are never stored; a saved context reads them again.
 
                       connect 10.0.0.1,10.0.0.2,10.0.0.3 --cacert ca.pem --cert me.pem --key me-key.pem --save prod
-                                  connect --namespace milvus --kube-context prod""")
+                      connect --namespace milvus --kube-context prod""")
                 .arguments(ENDPOINTS)
                 .flags(
                         SAVE,

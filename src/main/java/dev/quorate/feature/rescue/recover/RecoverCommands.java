@@ -54,7 +54,7 @@ record RecoverCommands(AssessedClusters clusters, Assessments assessments, Evide
                       recover
                       recover prod
                       recover --hosts 10.0.0.1,10.0.0.2 --ssh-user root
-                                  recover --namespace milvus""")
+                      recover --namespace milvus""")
                         .flags(SNAPSHOT)
                         .runs(this::assess),
                 command("recover collect", "Saves logs, configurations and status of a cluster in one file")

@@ -4,6 +4,7 @@ import static dev.quorate.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.etcd.Bytes;
+import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.etcd.KeyRange;
@@ -13,6 +14,7 @@ import dev.quorate.adapter.etcd.RangeRequest;
 import dev.quorate.adapter.etcd.WatchRequest;
 import dev.quorate.adapter.etcd.WatchResponse;
 import dev.quorate.adapter.etcd.Watches.Watch;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.EtcdCluster;
 import dev.quorate.testing.etcd.EtcdServer;
@@ -182,6 +184,26 @@ final class LoginAgainIT {
             pair.server(1).kill();
 
             assertThat(snapshotSize(both)).isPositive();
+        }
+    }
+
+    /** Newer releases tell only a user who is logged in; then the error is the lost quorum, not a member that hangs. */
+    @Test
+    void theLastMemberIsHeardByAClientThatCannotLogIn() {
+        try (EtcdCluster pair = withAuthentication(version, 2)) {
+            pair.server(1).kill();
+            Endpoint last = pair.endpoints().getFirst();
+            await("an answer without a leader").untilAsserted(() -> {
+                try (EtcdClient late = as(pair.settings().withEndpoints(List.of(last)), "root")) {
+                    String heard;
+                    try {
+                        heard = "leader " + late.maintenance().status(last).leader();
+                    } catch (OperatorException e) {
+                        heard = e.failure().what();
+                    }
+                    assertThat(heard).matches("leader 0|etcdserver: no leader.*");
+                }
+            });
         }
     }
 
