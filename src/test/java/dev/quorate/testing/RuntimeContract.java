@@ -33,6 +33,13 @@ public record RuntimeContract(NodeLayout layout) {
         check(_ -> {});
     }
 
+    /** For a runtime that cannot pause a member. */
+    public void checkWithoutPause() throws InterruptedException {
+        knowsTheMember(layout.node());
+        staysStoppedWithItsDataAndProgramsInReach(layout.node());
+        startsAndCrashes(layout.node());
+    }
+
     /** Leaves the member running. */
     public void check(WhileStopped more) throws InterruptedException {
         Node node = layout.node();

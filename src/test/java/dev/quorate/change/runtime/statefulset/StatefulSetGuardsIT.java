@@ -1,0 +1,181 @@
+package dev.quorate.change.runtime.statefulset;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.quorate.testing.Program;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.TestMethodOrder;
+
+/** What a repair refuses, and how it stops and starts pods. The tests share one release, and each undoes its change. */
+@Tag("hosts")
+@Tag("long")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class StatefulSetGuardsIT {
+    private static final String PODS = "{range .items[*]}{.metadata.name} {.metadata.uid} {.metadata.finalizers};{end}";
+
+    @TempDir
+    private static Path home;
+
+    private static StatefulSetNode node;
+    private static HelmRelease release;
+
+    @BeforeAll
+    static void install() {
+        node = StatefulSetNode.start();
+        release = new HelmRelease(node, Chart.GUIDE);
+        release.install(3, Map.of("GOMAXPROCS", "1"));
+        patch("{\"spec\":{\"updateStrategy\":{\"type\":\"OnDelete\",\"rollingUpdate\":null}}}");
+        adopt("shop", node.kubeconfig(), StatefulSetNode.HELPER_IMAGE);
+    }
+
+    @AfterAll
+    static void remove() {
+        release.close();
+    }
+
+    @Test
+    void keepsTheContractOfARuntime() throws Exception {
+        try (var hosts = hosts();
+                var open = hosts.open(known().spec())) {
+            new RuntimeContract(known().layouts(open::of).get(1)).checkWithoutPause();
+        }
+        release.awaitReady();
+
+        assertThat(release.field("pods", "{.items[*].metadata.name}")).isEqualTo("etcd-0 etcd-1 etcd-2");
+    }
+
+    @Test
+    void refusesAStatefulSetOfAnOperator() {
+        patch("""
+                {"metadata":{"ownerReferences":[{"apiVersion":"example.com/v1","kind":"EtcdCluster","name":"main","uid":"1"}]}}""");
+        try {
+            assertRefused("member replace etcd-1 shop --yes", "belongs to EtcdCluster main");
+        } finally {
+            patch("{\"metadata\":{\"ownerReferences\":null}}");
+        }
+    }
+
+    @Test
+    void refusesAHookThatRemovesTheMember() {
+        String hook = "{\"spec\":{\"template\":{\"spec\":{\"containers\":[{\"name\":\"etcd\",\"lifecycle\":%s}]}}}}";
+        patch(hook.formatted("{\"preStop\":{\"exec\":{\"command\":[\"sh\",\"-c\",\"etcdctl member remove $ID\"]}}}"));
+        try {
+            assertRefused("cluster restart shop --yes", "the preStop hook of the StatefulSet removes a member");
+        } finally {
+            patch(hook.formatted("null"));
+        }
+    }
+
+    @Test
+    void namesTheContextAndHowToPauseArgo() {
+        patch("""
+                {"metadata":{"annotations":{"argocd.argoproj.io/tracking-id":"search:apps/StatefulSet:search/etcd"}},
+                 "spec":{"persistentVolumeClaimRetentionPolicy":{"whenScaled":"Delete"}}}""");
+        Program.Result plan = run("member replace etcd-1 shop --dry-run");
+        patch("""
+                {"metadata":{"annotations":{"argocd.argoproj.io/tracking-id":null}},
+                 "spec":{"persistentVolumeClaimRetentionPolicy":{"whenScaled":"Retain"}}}""");
+
+        assertThat(plan.status()).as(plan.text()).isZero();
+        assertThat(plan.text())
+                .contains("of context " + release.kubectl("config", "current-context"))
+                .contains("argocd app set search --sync-policy none", "its retention policy would delete the claims");
+    }
+
+    @Test
+    void namesAMissingPermission() throws IOException {
+        release.kubectl("create", "role", "reader", "--verb=get,list,create,delete",
+                "--resource=pods,pods/exec,pods/log,pods/portforward,statefulsets,persistentvolumeclaims,services,events,secrets,configmaps");
+        release.kubectl("create", "rolebinding", "reader", "--role=reader", "--user=reader");
+        Path kubeconfig = Files.writeString(
+                home.resolve("reader"), Files.readString(node.kubeconfig()).replace("\n  user:\n", "\n  user:\n    as: reader\n"));
+        adopt("reader", kubeconfig, StatefulSetNode.HELPER_IMAGE);
+
+        assertRefused("member replace etcd-1 reader --yes", "you are not permitted to patch pods");
+    }
+
+    @Test
+    void refusesAHelperImageThatCannotRun() {
+        adopt("shell-less", node.kubeconfig(), release.field("statefulset/etcd", "{.spec.template.spec.containers[0].image}"));
+
+        assertRefused("member replace etcd-1 shell-less --yes", "--helper-image");
+    }
+
+    @Test
+    void keepsAStoppedPodWhenSomebodyScalesDown() throws Exception {
+        try (var hosts = hosts();
+                var open = hosts.open(known().spec())) {
+            Node last = known().layouts(open::of).getLast().node();
+            last.services().stop(last.service());
+            release.kubectl("scale", "statefulset/etcd", "--replicas=2");
+
+            assertThatThrownBy(() -> last.services().start(last.service())).hasMessageContaining("scaled to 2");
+            assertThat(release.field("pod/etcd-2", "{.metadata.finalizers}")).contains(MemberPod.HOLD);
+
+            release.kubectl("scale", "statefulset/etcd", "--replicas=3");
+            last.services().start(last.service());
+        }
+        release.awaitReady();
+    }
+
+    @Test
+    void startsAStatefulSetThatIsScaledToZero() {
+        release.kubectl("scale", "statefulset/etcd", "--replicas=0");
+        Waits.await("no pods").until(() -> release.field("pods", "{.items[*].metadata.name}"), String::isEmpty);
+
+        Program.Result result = run("cluster up shop --yes");
+
+        assertThat(result.status()).as(result.text()).isZero();
+        assertThat(release.field("statefulset/etcd", "{.spec.replicas}")).isEqualTo("3");
+        release.awaitReady();
+    }
+
+    /** The deletion of a claim cannot be undone. */
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void keepsAPodWhoseClaimWasDeleted() {
+        release.kubectl("delete", "persistentvolumeclaim", "etcd-data-etcd-1", "--wait=false");
+
+        assertRefused("member replace etcd-1 shop --yes", "somebody has deleted the claim etcd-data-etcd-1");
+    }
+
+    private static void assertRefused(String line, String reason) {
+        String pods = release.field("pods", PODS);
+
+        Program.Result result = run(line);
+
+        assertThat(result.text()).contains(reason);
+        assertThat(result.status()).isNotZero();
+        assertThat(release.field("pods", PODS)).isEqualTo(pods);
+    }
+
+    private static void adopt(String name, Path kubeconfig, String helperImage) {
+        Program.Result result = run("cluster adopt %s --kubeconfig %s --namespace %s --helper-image %s"
+                .formatted(name, kubeconfig, release.namespace(), helperImage));
+        assertThat(result.status()).as(result.text()).isZero();
+    }
+
+    private static void patch(String patch) {
+        release.kubectl("patch", "statefulset/etcd", "--patch=" + patch);
+    }
+
+    private static Program.Result run(String line) {
+        return HostedCluster.console(home).with("PATH", System.getenv("PATH")).run("-c", line);
+    }
+
+    private static StateDirectory state() {
+        return new StateDirectory(home.resolve("quorate"));
+    }
+
+    private static KnownCluster known() {
+        return KnownCluster.of(ClusterFile.read(new ClusterDirectory(state().cluster("shop")).file()), state());
+    }
+
+    private static LocalClusterHosts hosts() {
+        return new LocalClusterHosts(state(), Sleeper.real(), _ -> {
+            throw new AssertionError("a StatefulSet has no SSH hosts");
+        });
+    }
+}
