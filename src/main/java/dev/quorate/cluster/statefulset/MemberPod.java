@@ -115,9 +115,19 @@ public record MemberPod(PlainValue json, String container) {
                 .findFirst();
     }
 
+    /** Why a container has exited, in a pod whose containers are not restarted. */
+    public Optional<String> exitReason() {
+        return containerStatuses()
+                .map(each -> each.get("state").get("terminated"))
+                .filter(PlainValue::exists)
+                .map(MemberPod::reason)
+                .findFirst();
+    }
+
     /** What Kubernetes says about a pod that is not running. */
     public String waitingReason() {
         return startFailure()
+                .or(this::exitReason)
                 .or(() -> conditions()
                         .filter(each -> each.text("type").equals("PodScheduled")
                                 && each.text("status").equals("False"))

@@ -74,12 +74,10 @@ final class HelperPod {
         requireSharedClaims();
         access.create(name, manifests.helper(name, console(), MAIN.reads(ALIVE, LEASE.toSeconds()), user));
         deleteAbandoned();
-        if (!access.await(
-                NODE_TIMEOUT,
-                () -> access.get(name).filter(MemberPod::waitsForNode).isEmpty())) {
+        if (!access.await(NODE_TIMEOUT, () -> !poll().waitsForNode())) {
             throw access.failure(name, "was not accepted by a node within %d s".formatted(NODE_TIMEOUT.toSeconds()));
         }
-        if (!access.await(START_TIMEOUT, () -> isRunning(manifests.helperImage()))) {
+        if (!access.await(START_TIMEOUT, () -> poll().runsAllContainers())) {
             throw access.failure(name, "did not start within %d s".formatted(START_TIMEOUT.toSeconds()));
         }
         List<String> other = access.kubectl()
@@ -113,23 +111,23 @@ final class HelperPod {
         }
     }
 
-    private boolean isRunning(String image) throws InterruptedException {
+    /** @throws OperatorException if the pod will never run */
+    private MemberPod poll() throws InterruptedException {
         Optional<MemberPod> found = access.get(name);
         if (found.isEmpty()
                 || found.get().hasFinished()
-                || found.get().hasExited()
-                || found.get().startFailure().isPresent()) {
+                || found.get().startFailure().or(found.get()::exitReason).isPresent()) {
             throw OperatorException.of(
                     ExitCode.ERROR,
                     "cannot run a temporary pod with the image %s beside %s: %s"
                             .formatted(
-                                    image,
+                                    manifests.helperImage(),
                                     access.name(),
                                     found.map(MemberPod::waitingReason).orElse("it was deleted")),
                     "choose an image with sh and the tools of busybox that this Kubernetes can run: repeat 'cluster adopt' with --force and --helper-image IMAGE");
         }
         node = found.get().node();
-        return found.get().runsAllContainers();
+        return found.get();
     }
 
     /** Deletes the helper pods of this member whose consoles have exited. */

@@ -28,7 +28,8 @@ import java.util.stream.Stream;
  */
 record PodAccess(StatefulSetSpec spec, String name, Sleeper pause) {
 
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(400);
+    /** Each poll starts kubectl, which takes a tenth of a second of CPU time. */
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     /** The host of such a member has the name of its pod. */
     static PodAccess of(Node node) {

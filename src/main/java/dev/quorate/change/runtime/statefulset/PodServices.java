@@ -47,10 +47,10 @@ record PodServices(PodAccess access, int members, PodHost host) implements Servi
     }
 
     private void stop(int gracePeriod) throws InterruptedException {
-        JoinInTemporaryPod.deletePod(access);
-        if (status("").inactive()) {
+        if (status(access.name()).inactive()) {
             return;
         }
+        JoinInTemporaryPod.deletePod(access);
         RemovalHook hook = prepareDeletion();
         if (!access.await(TIMEOUT, () -> holdAndDelete(gracePeriod))) {
             throw access.failure(access.name(), "did not stop within %d s".formatted(TIMEOUT.toSeconds()));

@@ -3,10 +3,33 @@ package dev.quorate.change.runtime.statefulset;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.quorate.testing.Program;
+import dev.quorate.Program;
+import dev.quorate.base.time.Sleeper;
+import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.hosts.LocalClusterHosts;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.statefulset.MemberPod;
+import dev.quorate.model.spec.file.ClusterFile;
+import dev.quorate.session.StateDirectory;
+import dev.quorate.testing.RuntimeContract;
+import dev.quorate.testing.Waits;
+import dev.quorate.testing.hosts.Chart;
+import dev.quorate.testing.hosts.HelmRelease;
+import dev.quorate.testing.hosts.HostedCluster;
+import dev.quorate.testing.hosts.StatefulSetNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What a repair refuses, and how it stops and starts pods. The tests share one release, and each undoes its change. */
 @Tag("hosts")
@@ -86,11 +109,16 @@ class StatefulSetGuardsIT {
 
     @Test
     void namesAMissingPermission() throws IOException {
-        release.kubectl("create", "role", "reader", "--verb=get,list,create,delete",
+        release.kubectl(
+                "create",
+                "role",
+                "reader",
+                "--verb=get,list,create,delete",
                 "--resource=pods,pods/exec,pods/log,pods/portforward,statefulsets,persistentvolumeclaims,services,events,secrets,configmaps");
         release.kubectl("create", "rolebinding", "reader", "--role=reader", "--user=reader");
         Path kubeconfig = Files.writeString(
-                home.resolve("reader"), Files.readString(node.kubeconfig()).replace("\n  user:\n", "\n  user:\n    as: reader\n"));
+                home.resolve("reader"),
+                Files.readString(node.kubeconfig()).replace("\n  user:\n", "\n  user:\n    as: reader\n"));
         adopt("reader", kubeconfig, StatefulSetNode.HELPER_IMAGE);
 
         assertRefused("member replace etcd-1 reader --yes", "you are not permitted to patch pods");
@@ -98,7 +126,10 @@ class StatefulSetGuardsIT {
 
     @Test
     void refusesAHelperImageThatCannotRun() {
-        adopt("shell-less", node.kubeconfig(), release.field("statefulset/etcd", "{.spec.template.spec.containers[0].image}"));
+        adopt(
+                "shell-less",
+                node.kubeconfig(),
+                release.field("statefulset/etcd", "{.spec.template.spec.containers[0].image}"));
 
         assertRefused("member replace etcd-1 shell-less --yes", "--helper-image");
     }
