@@ -3,6 +3,8 @@ package dev.quorate.cluster.container;
 import dev.quorate.adapter.remote.ContainerName;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -47,11 +49,24 @@ public record HostContainers(List<MemberContainer> members, boolean hasNativeEtc
                     .definition(new ContainerName(container.get(1), name, unit))
                     .ifPresent(found -> all.put(name, found));
         }
+        if (all.isEmpty() && ofKind(lines, "native").isEmpty()) {
+            requireListed(host, ofKind(lines, "unlisted"));
+        }
         return new HostContainers(
                 all.values().stream()
                         .flatMap(found -> MemberContainer.of(host, found).stream())
                         .toList(),
                 !ofKind(lines, "native").isEmpty());
+    }
+
+    private static void requireListed(Host host, List<List<String>> unlisted) {
+        if (!unlisted.isEmpty()) {
+            String engine = unlisted.getFirst().get(1);
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    "%s cannot list the containers on %s".formatted(engine, host.name()),
+                    "run '%s ps -a' on that host to see why; if its daemon is stopped, start it".formatted(engine));
+        }
     }
 
     private static boolean starts(List<String> words, String container) {

@@ -40,7 +40,7 @@ status() {
         [ "$state" != paused ] || began="T ${began#* }"
         echo "MainPID=$pid"
         echo "Stat=${began% *}"
-        echo "Age=$(ps -o etimes= -p "$pid" 2>/dev/null || echo 0)"
+        echo "Age=$((($(cut -d ' ' -f 1 /proc/uptime | tr -d .) - ${began#* }) / 100))"
     done
     [ -z "$unit" ] || systemctl show -p ActiveState -p SubState -- "$unit" || exit
     echo "Now=$(date +%s)"

@@ -2,6 +2,7 @@
 # Lists what may be an etcd in a container of root on this host. It starts no daemon.
 #
 #   container ENGINE NAME    a container whose image or command mentions etcd
+#   unlisted ENGINE          the engine fails to list its containers, and files of containers mention etcd
 #   unit UNIT WORD...        a unit that starts a container, with the words of the unit and of its script
 #   native UNIT              a unit of etcd that starts no container, and is enabled or active
 export LC_ALL=C
@@ -13,7 +14,11 @@ if command -v podman >/dev/null && [ -d /var/lib/containers/storage ]; then engi
 [ -n "$engines" ] || exit 0
 
 for engine in $engines; do
-    "$engine" ps -a --no-trunc --format '{{.Names}} {{.Image}} {{.Command}}' 2>/dev/null | grep etcd |
+    if ! listed=$("$engine" ps -a --no-trunc --format '{{.Names}} {{.Image}} {{.Command}}' 2>/dev/null); then
+        ! grep -q -s etcd /var/lib/docker/containers/*/config.v2.json /var/lib/containers/storage/overlay-containers/containers.json ||
+            echo "unlisted $engine"
+    fi
+    printf '%s\n' "$listed" | grep etcd |
         grep -v -e '^k8s_' -e '^[^ ]*-quorate-join ' | sed "s/ .*//; s/^/container $engine /"
 done
 
