@@ -31,6 +31,12 @@ public final class LogReason {
 
     private static final Pattern CLEAN_EXIT = Pattern.compile("\\.service: (Deactivated successfully|Succeeded)");
 
+    private static final Pattern FAILED_EXIT =
+            Pattern.compile("\\.service: Main process exited, code=exited, status=[1-9]");
+
+    /** A line that has a level, or one of systemd. */
+    private static final Pattern NOT_PLAIN = Pattern.compile("^\\{| [A-Z] \\| |^Start(ing|ed) |\\.service: ");
+
     private static final Pattern ERROR = Pattern.compile("\"error\":\"|: Control process exited");
 
     private static final Pattern FIELD =
@@ -79,7 +85,18 @@ public final class LogReason {
     private static Optional<String> grave(List<String> run) {
         return last(run, FATAL)
                 .or(() -> last(run.reversed(), PANIC))
-                .or(() -> last(run, FRAME).map(_ -> CRASH));
+                .or(() -> last(run, FRAME).map(_ -> CRASH))
+                .or(() -> beforeFailure(run));
+    }
+
+    /** etcd 3.4 sends its lines to the journal without their level. So does a script that starts etcd. */
+    private static Optional<String> beforeFailure(List<String> run) {
+        int exit = lastIndex(run, FAILED_EXIT.asPredicate());
+        return exit < 1
+                ? Optional.empty()
+                : Optional.of(run.get(exit - 1))
+                        .filter(line ->
+                                !line.isBlank() && !NOT_PLAIN.matcher(line).find());
     }
 
     /** Whether {@code reason}, which etcd gave when it exited, points to its data and not to its host or its settings. */

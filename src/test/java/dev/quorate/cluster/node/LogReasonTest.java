@@ -135,4 +135,16 @@ class LogReasonTest {
         assertThat(LogReason.blamesData(LogReason.of(List.of("\tproc.go:216 +0x4a5"))))
                 .isFalse();
     }
+
+    @Test
+    void withoutLevelsTheLineBeforeAFailedExitIsTheReason() {
+        String error = "listen tcp 10.0.0.1:2380: bind: cannot assign requested address";
+        String exit = "etcd.service: Main process exited, code=exited, status=1/FAILURE";
+
+        assertThat(LogReason.fatal(List.of("Starting etcd.service - etcd...", "etcd Version: 3.4.23", error, exit)))
+                .contains(error);
+        assertThat(LogReason.fatal(List.of("Starting etcd.service - etcd...", exit)))
+                .isEmpty();
+        assertThat(LogReason.fatal(List.of(START, exit))).isEmpty();
+    }
 }
