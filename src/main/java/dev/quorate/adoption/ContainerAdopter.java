@@ -99,7 +99,9 @@ record ContainerAdopter(Function<NodeSpec, Host> hosts, Optional<String> wanted,
         Map<String, String> configured = first.configuredPeers();
         List<DataDirectory> data = new ArrayList<>();
         for (FoundContainer member : among(first, all, configured).values()) {
-            member.data().ifPresent(data::add);
+            if (!member.withoutRoot()) {
+member.data().ifPresent(data::add);
+}
         }
         Map<String, String> peers = new TreeMap<>(configured);
         data.stream()
@@ -154,10 +156,9 @@ record ContainerAdopter(Function<NodeSpec, Host> hosts, Optional<String> wanted,
                 remarks.add(("%s: no container was found on %s. Its settings are assumed to match those of %s; when the"
                                 + " host is available, adopt the cluster again with --force")
                         .formatted(member.name(), member.address(), first.name()));
-            } else {
-                container
-                        .container()
-                        .limitation()
+            } else if (container.withoutRoot()) {
+remarks.add("%s can be inspected, but a repair needs root or sudo on %s".formatted(member.name(), member.address()));
+} else { container.container().limitation()
                         .ifPresent(limit ->
                                 remarks.add("%s can be inspected and backed up, but not repaired or restarted: %s"
                                         .formatted(member.name(), limit.reason())));

@@ -1,5 +1,6 @@
 package dev.quorate.adoption;
 
+import dev.quorate.model.spec.SshSpec;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.remote.ContainerName;
 import dev.quorate.adapter.remote.ServiceStatus;
@@ -69,8 +70,13 @@ record FoundContainer(NodeSpec reached, MemberContainer container, boolean besid
                                         container.definition().image())));
     }
 
-    Optional<DataDirectory> data() throws InterruptedException {
-        Path directory = container.directory(Setting.DATA_DIR).orElseThrow();
+    /** Whether it was found without becoming root. */
+boolean withoutRoot() {
+return reached.ssh().sudo().equals(Optional.of(SshSpec.Sudo.NONE));
+}
+
+Optional<DataDirectory> data() throws InterruptedException {
+Path directory = container.directory(Setting.DATA_DIR).orElseThrow();
         return DataDirectories.on(container.host())
                 .read(directory, container.directory(Setting.WAL_DIR).orElse(directory.resolve("member/wal")));
     }
@@ -224,6 +230,9 @@ record FoundContainer(NodeSpec reached, MemberContainer container, boolean besid
                 && !container.definition().hasAlias(advertised.host())
                 && (advertised.isAddress() || open.encrypted());
         String own = open.everywhere() ? reached.address() : open.host();
+if (own.equals("127.0.0.1") && open.encrypted() && !withoutRoot() && !container.hasCertificateFor(own) && container.hasCertificateFor("localhost")) {
+own = "localhost";
+}
         String host = usable ? advertised.host() : own;
         return "%s://%s:%d"
                 .formatted(

@@ -90,7 +90,12 @@ public interface MemberRuntime {
         return false;
     }
 
-    // Life cycle
+    /** The output of etcdctl with {@code arguments}, run in the container of {@code node} against its etcd; empty text if that fails. */
+default String askInside(Node node, List<String> arguments) throws InterruptedException {
+return "";
+}
+
+// Life cycle
 
     Services services(Host host);
 

@@ -64,7 +64,7 @@ public final class DiagnosisRules {
             withQuorum(ServingRules::healthy),
             // What applies in addition.
             also(StartRules::obstacles),
-            also(RunRules::problems),
+            then(RunRules::problems),
             then(StartRules::forceFlag),
             then(RecordRules::foundEarlier),
             then(RecoveryRules::unfinished),

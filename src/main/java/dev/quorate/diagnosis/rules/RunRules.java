@@ -24,7 +24,7 @@ record RunRules(ClusterEvidence evidence) {
             Set.of(Action.FREE_DISK_SPACE, Action.FREE_DISK_SPACE_IN_TIME, Action.MAKE_ROOM_FOR_RECOVERY);
 
     /** What must be done first comes before the other advice, which would fail or not last. */
-    static Optional<Verdict> problems(ClusterEvidence evidence) {
+    static Optional<Verdict> problems(ClusterEvidence evidence, Diagnosis soFar) {
         var rules = new RunRules(evidence);
         List<Cause> causes = new ArrayList<>();
         List<Advice> steps = new ArrayList<>();
@@ -36,11 +36,11 @@ record RunRules(ClusterEvidence evidence) {
                 }
             }
         }
-        return Verdict.ifAny(
-                ClusterCondition.HEALTHY,
-                causes,
-                Advice.inOrder(steps),
-                steps.isEmpty() ? Verdict.Placement.AFTER : Verdict.Placement.BEFORE);
+        if (steps.isEmpty()) {
+return Verdict.ifAny(ClusterCondition.HEALTHY, causes, steps, Verdict.Placement.AFTER);
+}
+boolean onlyUnreadable = soFar.advice().stream().allMatch(step -> step.action() == Action.MAKE_READABLE);
+return Verdict.of(ClusterCondition.HEALTHY, causes, Advice.inOrder(steps), onlyUnreadable ? Verdict.Placement.INSTEAD : Verdict.Placement.BEFORE);
     }
 
     private static Optional<Cause> cause(MemberEvidence member, RunProblem problem) {

@@ -1,5 +1,8 @@
 package dev.quorate.change.runtime.container;
 
+import dev.quorate.adapter.remote.ShellScript;
+import java.util.Optional;
+import dev.quorate.cluster.node.Node;
 import dev.quorate.adapter.remote.ContainerName;
 import dev.quorate.adapter.remote.Containers;
 import dev.quorate.adapter.remote.Host;
@@ -20,7 +23,17 @@ final class ContainerProblems {
 
     private ContainerProblems() {}
 
-    /** Empty if there is no such container. The engine forgets the exit status when it starts a container again. */
+    /** Present if the user of the host may run the engine, but is not root and cannot read the data of {@code node}. */
+static Optional<RunProblem> withoutRoot(Node node) throws InterruptedException {
+String script = "[ \"$(id -u)\" = 0 ] || [ -r \"$1\" ] || echo closed";
+boolean closed = !node.host().run(new ShellScript("check the access to the data", script).reads(node.dataDirectory())).orThrow().text().isBlank();
+return closed
+? Optional.of(new RunProblem(Kind.BLOCKED, "only root can read its volume, and the SSH user does not use sudo",
+"repeat 'cluster adopt' with --force, and with an --ssh-user who is root or may use sudo"))
+: Optional.empty();
+}
+
+/** Empty if there is no such container. The engine forgets the exit status when it starts a container again. */
     static List<RunProblem> of(Host host, ContainerName id) throws InterruptedException {
         Containers containers = new Containers(host);
         Map<String, String> facts =

@@ -106,7 +106,13 @@ public final class ContainerRuntime implements MemberRuntime {
     }
 
     @Override
-    public Services services(Host host) {
+public String askInside(Node node, List<String> arguments) throws InterruptedException {
+Optional<MemberContainer> found = MemberContainer.on(node.host(), containerOf(node));
+return found.isEmpty() ? "" : new Containers(node.host()).output(containerOf(node), found.get().etcdctl(arguments));
+}
+
+@Override
+public Services services(Host host) {
         return host.services(Containers::new);
     }
 
@@ -142,7 +148,7 @@ public final class ContainerRuntime implements MemberRuntime {
 
     @Override
     public List<RunProblem> runProblems(Node node) throws InterruptedException {
-        return ContainerProblems.of(node.host(), containerOf(node));
+        return Stream.concat(ContainerProblems.of(node.host(), containerOf(node)).stream(), ContainerProblems.withoutRoot(node).stream()).toList();
     }
 
     /** A container that its engine keeps restarting got its published ports, and holds them from time to time. */
