@@ -100,8 +100,8 @@ record ContainerAdopter(Function<NodeSpec, Host> hosts, Optional<String> wanted,
         List<DataDirectory> data = new ArrayList<>();
         for (FoundContainer member : among(first, all, configured).values()) {
             if (!member.withoutRoot()) {
-member.data().ifPresent(data::add);
-}
+                member.data().ifPresent(data::add);
+            }
         }
         Map<String, String> peers = new TreeMap<>(configured);
         data.stream()
@@ -157,8 +157,12 @@ member.data().ifPresent(data::add);
                                 + " host is available, adopt the cluster again with --force")
                         .formatted(member.name(), member.address(), first.name()));
             } else if (container.withoutRoot()) {
-remarks.add("%s can be inspected, but a repair needs root or sudo on %s".formatted(member.name(), member.address()));
-} else { container.container().limitation()
+                remarks.add("%s can be inspected, but a repair needs root or sudo on %s"
+                        .formatted(member.name(), member.address()));
+            } else {
+                container
+                        .container()
+                        .limitation()
                         .ifPresent(limit ->
                                 remarks.add("%s can be inspected and backed up, but not repaired or restarted: %s"
                                         .formatted(member.name(), limit.reason())));

@@ -1,6 +1,5 @@
 package dev.quorate.adoption;
 
-import dev.quorate.model.spec.SshSpec;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.remote.ContainerName;
 import dev.quorate.adapter.remote.ServiceStatus;
@@ -21,6 +20,7 @@ import dev.quorate.model.spec.MemberOverrides;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.Ownership;
 import dev.quorate.model.spec.ServiceSpec;
+import dev.quorate.model.spec.SshSpec;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -71,12 +71,12 @@ record FoundContainer(NodeSpec reached, MemberContainer container, boolean besid
     }
 
     /** Whether it was found without becoming root. */
-boolean withoutRoot() {
-return reached.ssh().sudo().equals(Optional.of(SshSpec.Sudo.NONE));
-}
+    boolean withoutRoot() {
+        return reached.ssh().sudo().equals(Optional.of(SshSpec.Sudo.NONE));
+    }
 
-Optional<DataDirectory> data() throws InterruptedException {
-Path directory = container.directory(Setting.DATA_DIR).orElseThrow();
+    Optional<DataDirectory> data() throws InterruptedException {
+        Path directory = container.directory(Setting.DATA_DIR).orElseThrow();
         return DataDirectories.on(container.host())
                 .read(directory, container.directory(Setting.WAL_DIR).orElse(directory.resolve("member/wal")));
     }
@@ -230,9 +230,13 @@ Path directory = container.directory(Setting.DATA_DIR).orElseThrow();
                 && !container.definition().hasAlias(advertised.host())
                 && (advertised.isAddress() || open.encrypted());
         String own = open.everywhere() ? reached.address() : open.host();
-if (own.equals("127.0.0.1") && open.encrypted() && !withoutRoot() && !container.hasCertificateFor(own) && container.hasCertificateFor("localhost")) {
-own = "localhost";
-}
+        if (own.equals("127.0.0.1")
+                && open.encrypted()
+                && !withoutRoot()
+                && !container.hasCertificateFor(own)
+                && container.hasCertificateFor("localhost")) {
+            own = "localhost";
+        }
         String host = usable ? advertised.host() : own;
         return "%s://%s:%d"
                 .formatted(

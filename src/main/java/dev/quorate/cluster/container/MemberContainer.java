@@ -1,12 +1,11 @@
 package dev.quorate.cluster.container;
 
-import java.util.ArrayList;
-import dev.quorate.adapter.x509.HostRules;
-import dev.quorate.adapter.x509.PemFiles;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.remote.ContainerName;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.adapter.x509.HostRules;
+import dev.quorate.adapter.x509.PemFiles;
 import dev.quorate.base.failure.Interruption;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.ConfigurationReader;
@@ -15,6 +14,7 @@ import dev.quorate.model.nodeconfig.ProcessManager;
 import dev.quorate.model.nodeconfig.Setting;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -99,27 +99,28 @@ public record MemberContainer(Host host, ContainerDefinition definition, NodeSet
     }
 
     /** The command that asks its etcd from inside the container. Nobody else can answer there, so the name in the certificate is not checked. */
-public List<String> etcdctl(List<String> arguments) {
-String url = settings.list(Setting.LISTEN_CLIENT_URLS).getFirst().replace("//0.0.0.0:", "//127.0.0.1:");
-List<String> words = new ArrayList<>(List.of(definition.program() + "ctl", "--endpoints=" + url));
-if (url.startsWith("https:")) {
-words.add("--insecure-skip-tls-verify");
-settings.get(Setting.CERT_FILE).ifPresent(file -> words.add("--cert=" + file));
-settings.get(Setting.KEY_FILE).ifPresent(file -> words.add("--key=" + file));
-}
-words.addAll(arguments);
-return words;
-}
+    public List<String> etcdctl(List<String> arguments) {
+        String url = settings.list(Setting.LISTEN_CLIENT_URLS).getFirst().replace("//0.0.0.0:", "//127.0.0.1:");
+        List<String> words = new ArrayList<>(List.of(definition.program() + "ctl", "--endpoints=" + url));
+        if (url.startsWith("https:")) {
+            words.add("--insecure-skip-tls-verify");
+            settings.get(Setting.CERT_FILE).ifPresent(file -> words.add("--cert=" + file));
+            settings.get(Setting.KEY_FILE).ifPresent(file -> words.add("--key=" + file));
+        }
+        words.addAll(arguments);
+        return words;
+    }
 
-/** Whether it has a server certificate on a volume, and that is valid for {@code name}. */
-public boolean hasCertificateFor(String name) {
-return onHost(Setting.CERT_FILE)
-.flatMap(file -> text(host, file))
-.flatMap(text -> PemFiles.chain(text.getBytes(StandardCharsets.UTF_8)))
-.filter(chain -> chain.leaf().names().stream().anyMatch(each -> HostRules.covers(each, name))).isPresent();
-}
+    /** Whether it has a server certificate on a volume, and that is valid for {@code name}. */
+    public boolean hasCertificateFor(String name) {
+        return onHost(Setting.CERT_FILE)
+                .flatMap(file -> text(host, file))
+                .flatMap(text -> PemFiles.chain(text.getBytes(StandardCharsets.UTF_8)))
+                .filter(chain -> chain.leaf().names().stream().anyMatch(each -> HostRules.covers(each, name)))
+                .isPresent();
+    }
 
-/** The directories with etcd's state that are on no volume, as the container sees them. */
+    /** The directories with etcd's state that are on no volume, as the container sees them. */
     public List<Path> withoutVolume() {
         return Stream.of(Setting.DATA_DIR, Setting.WAL_DIR)
                 .flatMap(setting -> settings.path(setting).stream())

@@ -91,11 +91,11 @@ public interface MemberRuntime {
     }
 
     /** The output of etcdctl with {@code arguments}, run in the container of {@code node} against its etcd; empty text if that fails. */
-default String askInside(Node node, List<String> arguments) throws InterruptedException {
-return "";
-}
+    default String askInside(Node node, List<String> arguments) throws InterruptedException {
+        return "";
+    }
 
-// Life cycle
+    // Life cycle
 
     Services services(Host host);
 

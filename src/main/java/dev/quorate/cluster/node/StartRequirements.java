@@ -186,12 +186,18 @@ public record StartRequirements(Node node) {
         return holders.stream()
                 .filter(holder -> !own.equals(holder.pid()) && !holder.unit().equals(Optional.of(node.service())))
                 .map(holder -> takenBy(holder, taken.getFirst().getPort()))
-.distinct().toList(); }
+                .distinct()
+                .toList();
+    }
 
-/** An engine has a process of its own that listens for a container. */
-private static StartObstacle takenBy(Listeners.Holder holder, int port) {
-return holder.name().matches("docker-proxy|conmon")
-? new StartObstacle(Kind.PORT, "its port " + port + " is published by another container", "stop the container that publishes port " + port)
-: new StartObstacle(Kind.PORT, "its port is in use by " + holder + "; stop that process first", "stop " + holder);
-}
+    /** An engine has a process of its own that listens for a container. */
+    private static StartObstacle takenBy(Listeners.Holder holder, int port) {
+        return holder.name().matches("docker-proxy|conmon")
+                ? new StartObstacle(
+                        Kind.PORT,
+                        "its port " + port + " is published by another container",
+                        "stop the container that publishes port " + port)
+                : new StartObstacle(
+                        Kind.PORT, "its port is in use by " + holder + "; stop that process first", "stop " + holder);
+    }
 }

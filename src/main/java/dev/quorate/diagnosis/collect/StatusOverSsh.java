@@ -52,9 +52,15 @@ final class StatusOverSsh {
                                 .orElse(0L)
                         : "");
         words.addAll(new ClusterCertificates(layout.spec()).etcdctlFlags(layout.member()));
-        Optional<EndpointStatus> status = parse(layout.host().run(ASK.reads(words.toArray())).text());
-// Only root can run the programs of a container from its host, and its certificate may lack the host's address.
-return status.isPresent() ? status : parse(layout.runtime().askInside(layout.node(), List.of("endpoint", "status", "--write-out=fields", "--command-timeout=3s")));
+        Optional<EndpointStatus> status =
+                parse(layout.host().run(ASK.reads(words.toArray())).text());
+        // Only root can run the programs of a container from its host, and its certificate may lack the host's address.
+        return status.isPresent()
+                ? status
+                : parse(layout.runtime()
+                        .askInside(
+                                layout.node(),
+                                List.of("endpoint", "status", "--write-out=fields", "--command-timeout=3s")));
     }
 
     private static Endpoint endpoint(NodeLayout layout) {

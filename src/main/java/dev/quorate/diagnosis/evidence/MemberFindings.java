@@ -43,7 +43,7 @@ public record MemberFindings(
         Node node = layout.node();
         Optional<DataDirectory> data = MemberData.of(node);
         // Quorate writes no files for a container or a pod, and its management reports another definition.
-List<String> differences = cluster.isNew() || layout.runtime().isIsolated() ? List.of() : differences(layout);
+        List<String> differences = cluster.isNew() || layout.runtime().isIsolated() ? List.of() : differences(layout);
         MemberInstallation installation =
                 MemberInstallation.of(layout, data, differences.isEmpty(), cluster.pki(clock), peers);
         // A member that fails at every start has a process for a moment.

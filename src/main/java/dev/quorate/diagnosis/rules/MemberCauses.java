@@ -110,7 +110,8 @@ final class MemberCauses {
                 .unchecked()
                 .forEach(what -> causes.add(Cause.fact(Kind.START_UNCHECKED, name, "Quorate could not check " + what)));
         found.installation().lastExit().ifPresent(exit -> causes.add(Cause.fact(Kind.PROCESS_EXIT, name, exit.text())));
-        if (found.installation().version().isEmpty() && found.management().obstacle().isEmpty()) {
+        if (found.installation().version().isEmpty()
+                && found.management().obstacle().isEmpty()) {
             causes.add(Cause.fact(Kind.PROGRAM_MISSING, name, "its etcd binary is missing or cannot be run"));
         }
         if (!found.differences().isEmpty()) {

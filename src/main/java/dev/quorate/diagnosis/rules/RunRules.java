@@ -12,6 +12,7 @@ import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.diagnosis.result.Diagnosis;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -37,10 +38,14 @@ record RunRules(ClusterEvidence evidence) {
             }
         }
         if (steps.isEmpty()) {
-return Verdict.ifAny(ClusterCondition.HEALTHY, causes, steps, Verdict.Placement.AFTER);
-}
-boolean onlyUnreadable = soFar.advice().stream().allMatch(step -> step.action() == Action.MAKE_READABLE);
-return Verdict.of(ClusterCondition.HEALTHY, causes, Advice.inOrder(steps), onlyUnreadable ? Verdict.Placement.INSTEAD : Verdict.Placement.BEFORE);
+            return Verdict.ifAny(ClusterCondition.HEALTHY, causes, steps, Verdict.Placement.AFTER);
+        }
+        boolean onlyUnreadable = soFar.advice().stream().allMatch(step -> step.action() == Action.MAKE_READABLE);
+        return Verdict.of(
+                ClusterCondition.HEALTHY,
+                causes,
+                Advice.inOrder(steps),
+                onlyUnreadable ? Verdict.Placement.INSTEAD : Verdict.Placement.BEFORE);
     }
 
     private static Optional<Cause> cause(MemberEvidence member, RunProblem problem) {
@@ -105,7 +110,9 @@ return Verdict.of(ClusterCondition.HEALTHY, causes, Advice.inOrder(steps), onlyU
                                 : each)
                         .toList(),
                 step.further());
-        if (step.action() == Action.START_HOSTS || step.action() == Action.CHECK_HOSTS) {
+        boolean unreached = step.action() == Action.MAKE_READABLE
+                && Collections.disjoint(step.members(), evidence.names(MemberCondition.UNREADABLE));
+        if (unreached || step.action() == Action.START_HOSTS || step.action() == Action.CHECK_HOSTS) {
             return step.members().stream().map(this::reach);
         }
         if (step.action() == Action.REPLACE_HOST || step.action() == Action.RESTORE_ON_NEW_HOSTS) {

@@ -2,18 +2,18 @@ package dev.quorate.cluster.container;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Files;
-import dev.quorate.testing.etcd.TestCertificates;
-import dev.quorate.adapter.remote.FileAccess;
-import org.junit.jupiter.api.io.TempDir;
 import dev.quorate.adapter.remote.ContainerName;
+import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.testing.FakeHost;
+import dev.quorate.testing.etcd.TestCertificates;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -157,19 +157,29 @@ class MemberContainerTest {
     }
 
     @Test
-void knowsTheNamesInItsCertificateAndDoesNotNeedThemInside(@TempDir Path directory) throws Exception {
-String certificate = Files.readString(new TestCertificates(directory).misnamedServer().certificate());
-FakeHost host = new FakeHost("host").withFile(Path.of("/srv/volumes/etcd/a.crt"), certificate, FileAccess.PUBLIC);
-ContainerDefinition definition = inspected("word=/bin/etcd", "word=--cert-file=/etcd/a.crt", "word=--listen-client-urls=https://0.0.0.0:2379", VOLUME).orElseThrow().definition();
-MemberContainer member = MemberContainer.of(host, definition).orElseThrow();
+    void knowsTheNamesInItsCertificateAndDoesNotNeedThemInside(@TempDir Path directory) throws Exception {
+        String certificate = Files.readString(
+                new TestCertificates(directory).misnamedServer().certificate());
+        FakeHost host =
+                new FakeHost("host").withFile(Path.of("/srv/volumes/etcd/a.crt"), certificate, FileAccess.PUBLIC);
+        ContainerDefinition definition = inspected(
+                        "word=/bin/etcd",
+                        "word=--cert-file=/etcd/a.crt",
+                        "word=--listen-client-urls=https://0.0.0.0:2379",
+                        VOLUME)
+                .orElseThrow()
+                .definition();
+        MemberContainer member = MemberContainer.of(host, definition).orElseThrow();
 
-assertThat(member.hasCertificateFor("etcd.example")).isTrue();
-assertThat(member.hasCertificateFor("127.0.0.1")).isFalse();
-assertThat(member.etcdctl(List.of("version"))).startsWith("/bin/etcdctl", "--endpoints=https://127.0.0.1:2379").contains("--cert=/etcd/a.crt");
-}
+        assertThat(member.hasCertificateFor("etcd.example")).isTrue();
+        assertThat(member.hasCertificateFor("127.0.0.1")).isFalse();
+        assertThat(member.etcdctl(List.of("version")))
+                .startsWith("/bin/etcdctl", "--endpoints=https://127.0.0.1:2379")
+                .contains("--cert=/etcd/a.crt");
+    }
 
-@Test
-void refusesATaskOfSwarmAndAPrivateUserNamespace() {
+    @Test
+    void refusesATaskOfSwarmAndAPrivateUserNamespace() {
         assertThat(limitation("word=etcd", "word=--data-dir=/etcd", VOLUME, "label com.docker.swarm.service.id=k2"))
                 .contains("Docker Swarm");
         assertThat(limitation("word=etcd", "word=--data-dir=/etcd", VOLUME, "userns=private"))

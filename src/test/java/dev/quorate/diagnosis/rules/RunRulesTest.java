@@ -2,6 +2,10 @@ package dev.quorate.diagnosis.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.backup.snapshot.LastSnapshot;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.Refusal;
 import dev.quorate.cluster.node.RunProblem;
 import dev.quorate.cluster.node.RunProblem.Kind;
 import dev.quorate.diagnosis.advice.Action;
@@ -9,6 +13,8 @@ import dev.quorate.diagnosis.advice.Advice;
 import dev.quorate.diagnosis.evidence.RunEvidence;
 import dev.quorate.diagnosis.result.Diagnosis;
 import dev.quorate.diagnosis.result.Observation;
+import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -48,6 +54,22 @@ class RunRulesTest {
                 .extracting(Advice::action)
                 .containsExactly(Action.REMOVE_OBSTACLE, Action.REMOVE_OBSTACLE, Action.FORCE_NEW_CLUSTER);
         assertThat(diagnosis.advice()).extracting(Advice::effect).noneMatch(text -> text.contains("host"));
+    }
+
+    @Test
+    void aRefusedLoginDoesNotMakeAnOlderSnapshotBetterThanASurvivor() {
+        BrokenCluster cluster = new BrokenCluster()
+                .withoutData()
+                .leaderless(2, 10)
+                .withoutData()
+                .refusing(new Failure("user name is empty", null, ExitCode.ERROR, Refusal.NOT_LOGGED_IN))
+                .saved(new LastSnapshot(Path.of("old.db"), Instant.EPOCH, 1));
+
+        Diagnosis diagnosis = withPods(cluster, Map.of("etcd1", List.of(), "etcd2", List.of(), "etcd3", List.of()));
+
+        assertThat(diagnosis.advice())
+                .extracting(Advice::action)
+                .containsExactly(Action.FORCE_NEW_CLUSTER, Action.RESTORE);
     }
 
     @Test

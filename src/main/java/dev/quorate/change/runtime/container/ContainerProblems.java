@@ -1,18 +1,18 @@
 package dev.quorate.change.runtime.container;
 
-import dev.quorate.adapter.remote.ShellScript;
-import java.util.Optional;
-import dev.quorate.cluster.node.Node;
 import dev.quorate.adapter.remote.ContainerName;
 import dev.quorate.adapter.remote.Containers;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ServiceStatus;
+import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.RunProblem;
 import dev.quorate.cluster.node.RunProblem.Kind;
 import dev.quorate.kernel.output.ByteSize;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Asks the engine how the container of a member last ended. */
 final class ContainerProblems {
@@ -24,16 +24,22 @@ final class ContainerProblems {
     private ContainerProblems() {}
 
     /** Present if the user of the host may run the engine, but is not root and cannot read the data of {@code node}. */
-static Optional<RunProblem> withoutRoot(Node node) throws InterruptedException {
-String script = "[ \"$(id -u)\" = 0 ] || [ -r \"$1\" ] || echo closed";
-boolean closed = !node.host().run(new ShellScript("check the access to the data", script).reads(node.dataDirectory())).orThrow().text().isBlank();
-return closed
-? Optional.of(new RunProblem(Kind.BLOCKED, "only root can read its volume, and the SSH user does not use sudo",
-"repeat 'cluster adopt' with --force, and with an --ssh-user who is root or may use sudo"))
-: Optional.empty();
-}
+    static Optional<RunProblem> withoutRoot(Node node) throws InterruptedException {
+        String script = "[ \"$(id -u)\" = 0 ] || [ -r \"$1\" ] || echo closed";
+        boolean closed = !node.host()
+                .run(new ShellScript("check the access to the data", script).reads(node.dataDirectory()))
+                .orThrow()
+                .text()
+                .isBlank();
+        return closed
+                ? Optional.of(new RunProblem(
+                        Kind.BLOCKED,
+                        "only root can read its volume, and the SSH user does not use sudo",
+                        "repeat 'cluster adopt' with --force, and with an --ssh-user who is root or may use sudo"))
+                : Optional.empty();
+    }
 
-/** Empty if there is no such container. The engine forgets the exit status when it starts a container again. */
+    /** Empty if there is no such container. The engine forgets the exit status when it starts a container again. */
     static List<RunProblem> of(Host host, ContainerName id) throws InterruptedException {
         Containers containers = new Containers(host);
         Map<String, String> facts =

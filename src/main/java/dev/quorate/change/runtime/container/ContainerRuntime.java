@@ -106,13 +106,16 @@ public final class ContainerRuntime implements MemberRuntime {
     }
 
     @Override
-public String askInside(Node node, List<String> arguments) throws InterruptedException {
-Optional<MemberContainer> found = MemberContainer.on(node.host(), containerOf(node));
-return found.isEmpty() ? "" : new Containers(node.host()).output(containerOf(node), found.get().etcdctl(arguments));
-}
+    public String askInside(Node node, List<String> arguments) throws InterruptedException {
+        Optional<MemberContainer> found = MemberContainer.on(node.host(), containerOf(node));
+        return found.isEmpty()
+                ? ""
+                : new Containers(node.host())
+                        .output(containerOf(node), found.get().etcdctl(arguments));
+    }
 
-@Override
-public Services services(Host host) {
+    @Override
+    public Services services(Host host) {
         return host.services(Containers::new);
     }
 
@@ -148,7 +151,10 @@ public Services services(Host host) {
 
     @Override
     public List<RunProblem> runProblems(Node node) throws InterruptedException {
-        return Stream.concat(ContainerProblems.of(node.host(), containerOf(node)).stream(), ContainerProblems.withoutRoot(node).stream()).toList();
+        return Stream.concat(
+                        ContainerProblems.of(node.host(), containerOf(node)).stream(),
+                        ContainerProblems.withoutRoot(node).stream())
+                .toList();
     }
 
     /** A container that its engine keeps restarting got its published ports, and holds them from time to time. */

@@ -17,6 +17,7 @@ import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Starts a member, or resumes it if it was paused. The members of a new cluster are started together, because none is ready
@@ -149,7 +150,8 @@ public final class StartMember extends InformedStep<StartMember.Found> implement
         if (started && (found.state() == State.DEAD || found.state() == State.STOPPED)) {
             throw new StartRequirements(node)
                     .explain(new OperatorException(new Failure(
-                            node.name() + " has exited: " + LogReason.of(node),
+                            node.name() + " has exited: " + LogReason.of(node)
+                                    + notes().stream().map("; "::concat).collect(Collectors.joining()),
                             null,
                             ExitCode.ERROR,
                             Refusal.PROCESS_EXITED)));
