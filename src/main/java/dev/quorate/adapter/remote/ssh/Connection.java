@@ -60,8 +60,8 @@ final class Connection implements LoginTransport {
     }
 
     @Override
-    public HostProcess start(String line) throws IOException, InterruptedException {
-        return RemoteProcess.start(this, line);
+    public HostProcess start(String line, Runnable makeRoom) throws IOException, InterruptedException {
+        return RemoteProcess.start(this, line, makeRoom);
     }
 
     @Override

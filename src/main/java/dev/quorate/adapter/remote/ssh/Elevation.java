@@ -38,8 +38,8 @@ sealed interface Elevation {
 
     default String line(ShellCommand command) {
         return switch (this) {
-            case None _ -> "exec " + enter(ENTER, command);
-            case Free _ -> "exec sudo -n -- " + enter(ENTER, command);
+            case None _ -> "exec " + entering(command);
+            case Free _ -> "exec sudo -n -- " + entering(command);
             case Password _ -> "exec sudo -k -S -p '' -- " + enter(SKIP + ENTER, command);
         };
     }
@@ -49,6 +49,11 @@ sealed interface Elevation {
             case None _, Free _ -> own;
             case Password(char[] secret) -> new SequenceInputStream(new ByteArrayInputStream(prelude(secret)), own);
         };
+    }
+
+    /** The words that run {@code command} as the current user, after they have reported its process group. */
+    static String entering(ShellCommand command) {
+        return enter(ENTER, command);
     }
 
     private static String enter(String script, ShellCommand command) {

@@ -23,7 +23,7 @@ final class Elevator {
 
     /** @throws OperatorException if root is needed but the user cannot become root */
     Elevation elevation(Runner runner, SshHop end, Sudo sudo) throws InterruptedException {
-        if (sudo == Sudo.NONE) {
+        if (sudo == Sudo.NONE || end.user().equals("root")) {
             return new Elevation.None();
         }
         CommandResult probe = probe(runner);
@@ -83,7 +83,7 @@ final class Elevator {
     private Elevation ofGiven(Runner runner, SshHop end, List<SudoPasswords.Given> given) throws InterruptedException {
         for (SudoPasswords.Given each : given) {
             Elevation.Password password = new Elevation.Password(each.secret());
-            if (right(runner.run(ShellCommand.reads("true"), password), end)) {
+            if (right(runner.runInSession(ShellCommand.reads("true"), password), end)) {
                 return password;
             }
         }
@@ -132,7 +132,7 @@ final class Elevator {
         public boolean opensWith(char[] secret) throws InterruptedException {
             Elevation.Password password = new Elevation.Password(secret);
             tried = Optional.of(password);
-            return right(runner.run(ShellCommand.reads("true"), password), end);
+            return right(runner.runInSession(ShellCommand.reads("true"), password), end);
         }
 
         @Override

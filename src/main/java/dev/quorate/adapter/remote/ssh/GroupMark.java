@@ -2,7 +2,10 @@ package dev.quorate.adapter.remote.ssh;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.OptionalLong;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -18,14 +21,14 @@ final class GroupMark {
     private final Consumer<byte[]> rest;
     private final ByteArrayOutputStream held = new ByteArrayOutputStream();
     private volatile OptionalLong group = OptionalLong.empty();
-    private boolean passing;
+    private final CountDownLatch searching = new CountDownLatch(1);
 
     GroupMark(Consumer<byte[]> rest) {
         this.rest = rest;
     }
 
     void take(byte[] bytes) {
-        if (passing) {
+        if (searching.getCount() == 0) {
             rest.accept(bytes);
             return;
         }
@@ -48,9 +51,14 @@ final class GroupMark {
 
     /** Called at the end of the stream: passes on what was held back, since it was not the mark. */
     void finish() {
-        if (!passing) {
+        if (searching.getCount() > 0) {
             release(held.toString(StandardCharsets.ISO_8859_1));
         }
+    }
+
+    /** Waits until the group is known, or is known not to come. */
+    void await(Duration timeout) throws InterruptedException {
+        var _ = searching.await(timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     OptionalLong group() {
@@ -58,7 +66,7 @@ final class GroupMark {
     }
 
     private void release(String text) {
-        passing = true;
+        searching.countDown();
         if (!text.isEmpty()) {
             rest.accept(text.getBytes(StandardCharsets.ISO_8859_1));
         }

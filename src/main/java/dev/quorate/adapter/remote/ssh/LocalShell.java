@@ -1,5 +1,6 @@
 package dev.quorate.adapter.remote.ssh;
 
+import dev.quorate.base.concurrent.Daemons;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
@@ -10,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeoutException;
 
 /**
@@ -29,7 +31,7 @@ record LocalShell(SshHop end) implements LoginTransport {
     public void close() {}
 
     @Override
-    public HostProcess start(String line) {
+    public HostProcess start(String line, Runnable makeRoom) {
         Path home = end.tokens().home();
         String user = SshTokens.localUser();
         ProcessBuilder builder = new ProcessBuilder("/bin/sh", "-c", "umask 022; exec setsid sh -c \"$1\"", "sh", line)
@@ -69,7 +71,13 @@ record LocalShell(SshHop end) implements LoginTransport {
             return process.exitValue();
         }
 
+        /** In the background, because closing the input waits for a write that is blocked. */
         @Override
-        public void close() {}
+        public void close() {
+            Daemons.start("shell close", new FutureTask<>(() -> {
+                input().close();
+                return process;
+            }));
+        }
     }
 }

@@ -27,8 +27,9 @@ final class MarkedStream {
         this.stream = stream;
     }
 
+    /** No reply ends with its first character, so a stream inside another marked stream is never held back. */
     static String randomMark() {
-        return UUID.randomUUID().toString();
+        return "@" + UUID.randomUUID().toString();
     }
 
     /** What precedes the next {@code mark}. Reading it throws {@link EOFException} if the stream ends without the mark. */

@@ -20,6 +20,9 @@ final class ProcessStreams {
 
     private static final int PIECE = 32 * 1024;
 
+    /** How long an interruption waits for the process group of a command that was only just sent, so that it can be ended. */
+    private static final Duration GROUP_TIMEOUT = Duration.ofSeconds(1);
+
     private final CommandOutput sink;
     private final GroupMark mark;
 
@@ -44,7 +47,12 @@ final class ProcessStreams {
         CompletableFuture<Void> reading =
                 both(start(() -> pass(process.output(), this::output)), start(() -> passErrors(process.errors())));
         var _ = start(() -> feed(input, process.input()));
-        await(reading, limit);
+        try {
+            await(reading, limit);
+        } catch (InterruptedException e) {
+            mark.await(GROUP_TIMEOUT);
+            throw e;
+        }
         return process.status(limit);
     }
 

@@ -44,7 +44,7 @@ record ProgramTransport(String host, Function<String, ProcessBuilder> program) i
     }
 
     @Override
-    public HostProcess start(String line) throws IOException, InterruptedException {
+    public HostProcess start(String line, Runnable makeRoom) throws IOException, InterruptedException {
         Process process;
         try {
             process = program.apply(WRAPPER.formatted(ShellCommand.quote(line))).start();

@@ -29,12 +29,13 @@ final class RemoteProcess implements HostProcess {
         this.command = command;
     }
 
-    static RemoteProcess start(Connection connection, String line) throws IOException, InterruptedException {
+    static RemoteProcess start(Connection connection, String line, Runnable makeRoom)
+            throws IOException, InterruptedException {
         connection.places().acquire();
         Session session = null;
         RemoteProcess started = null;
         try {
-            session = open(connection);
+            session = open(connection, makeRoom);
             started = new RemoteProcess(connection, begin(session, line));
             return started;
         } finally {
@@ -45,7 +46,7 @@ final class RemoteProcess implements HostProcess {
     }
 
     /** Tries again if the server refuses a session: it still counts a session for a moment after it was closed. */
-    private static Session open(Connection connection) throws IOException, InterruptedException {
+    private static Session open(Connection connection, Runnable makeRoom) throws IOException, InterruptedException {
         for (int tries = 1; ; tries++) {
             try {
                 return CommandChannel.open(connection.client());
@@ -53,6 +54,7 @@ final class RemoteProcess implements HostProcess {
                 if (tries == MAX_OPENINGS) {
                     throw e;
                 }
+                makeRoom.run();
                 Sleeper.real().sleep(BETWEEN_OPENINGS);
             } catch (IOException e) {
                 throw new NotBegunException(e);

@@ -9,32 +9,83 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.TimeoutException;
 
 /** Runs commands on one connection. A command that is interrupted or takes too long is also ended on the host. */
-record Runner(Transport connection) {
+record Runner(Transport connection, ShellPool shells) implements AutoCloseable {
 
     private static final Duration ENDING = Duration.ofSeconds(4);
 
     /** {@code $1} is the process group. The {@code kill} of dash does not accept {@code --}. */
     private static final ShellScript END = ShellScript.file("end-command", "stop a command");
 
+    Runner(Transport connection) {
+        this(connection, new ShellPool(connection));
+    }
+
+    /** Runs a command in a long-lived shell if there is one for it, else in a session of its own. */
     CommandResult run(ShellCommand command, Elevation elevation) throws InterruptedException {
         var kept = new CollectedOutput();
-        int status = stream(command, elevation, new ByteArrayInputStream(command.input()), kept);
+        OptionalInt status = supervised(command, elevation, kept, streams -> inShell(command, elevation, streams));
+        return status.isPresent() ? result(command, status.getAsInt(), kept) : runInSession(command, elevation);
+    }
+
+    /** Unlike a shell, a session closes its input, so sudo does not wait for another password after a wrong one. */
+    CommandResult runInSession(ShellCommand command, Elevation elevation) throws InterruptedException {
+        var kept = new CollectedOutput();
+        return result(command, stream(command, elevation, new ByteArrayInputStream(command.input()), kept), kept);
+    }
+
+    private CommandResult result(ShellCommand command, int status, CollectedOutput kept) {
         return new CommandResult(connection.host(), command, status, kept.output(), kept.errors());
     }
 
     int stream(ShellCommand command, Elevation elevation, InputStream input, CommandOutput output)
             throws InterruptedException {
+        return supervised(command, elevation, output, streams -> {
+            try (HostProcess process = connection.start(elevation.line(command), shells::makeRoom)) {
+                return streams.transfer(process, elevation.input(input), command.limit());
+            }
+        });
+    }
+
+    /** Empty if there is no shell, or if the shell was lost before it confirmed a command that only reads. */
+    private OptionalInt inShell(ShellCommand command, Elevation elevation, ProcessStreams streams)
+            throws IOException, InterruptedException, TimeoutException {
+        Optional<CommandShell> shell = shells.take(command, elevation);
+        if (shell.isEmpty()) {
+            return OptionalInt.empty();
+        }
+        OptionalInt status = OptionalInt.empty();
+        try {
+            status = OptionalInt.of(shell.get().run(command, streams));
+        } catch (IOException e) {
+            if (command.access() == ShellCommand.Access.CHANGES
+                    || streams.group().isPresent()) {
+                throw e;
+            }
+        } finally {
+            shell.ifPresent(status.isPresent() ? shells::keep : shells::discard);
+        }
+        return status;
+    }
+
+    /** One attempt to run a command. */
+    @FunctionalInterface
+    private interface Attempt<T> {
+        T with(ProcessStreams streams) throws IOException, InterruptedException, TimeoutException;
+    }
+
+    private <T> T supervised(ShellCommand command, Elevation elevation, CommandOutput output, Attempt<T> attempt)
+            throws InterruptedException {
         var streams = new ProcessStreams(output);
-        try (HostProcess process = connection.start(elevation.line(command))) {
-            return streams.transfer(process, elevation.input(input), command.limit());
+        try {
+            return attempt.with(streams);
         } catch (InterruptedException e) {
             kill(streams, elevation);
             throw e;
@@ -44,13 +95,19 @@ record Runner(Transport connection) {
                     ExitCode.ERROR,
                     "'%s' did not finish within %d s on %s and was stopped"
                             .formatted(command, command.limit().toSeconds(), connection.host()));
-        } catch (OutputLimitException e) {
+        } catch (CollectedOutput.OutputLimitException e) {
             kill(streams, elevation);
             throw new OperatorException(tooMuch(command), e);
         } catch (IOException e) {
             Interruptions.rethrow(e);
             throw new OperatorException(lost(command, e), e);
         }
+    }
+
+    @Override
+    public void close() {
+        shells.close();
+        connection.close();
     }
 
     private Failure tooMuch(ShellCommand command) {
@@ -95,57 +152,11 @@ record Runner(Transport connection) {
 
     private void end(long group, Elevation elevation) {
         ShellCommand kill = END.changes(group);
-        try (HostProcess killing = connection.start(elevation.line(kill))) {
+        try (HostProcess killing = connection.start(elevation.line(kill), shells::makeRoom)) {
             new ProcessStreams(new CollectedOutput())
                     .transfer(killing, elevation.input(InputStream.nullInputStream()), ENDING);
         } catch (IOException | InterruptedException | TimeoutException _) {
             return;
-        }
-    }
-
-    /** Keeps the output of a command up to a limit, so that a host that writes without end cannot exhaust this machine's memory. */
-    private static final class CollectedOutput implements CommandOutput {
-
-        /** Bytes per stream: far more than any file read from a host, and small enough for several hosts at once. */
-        static final int LIMIT = 16 << 20;
-
-        private final ByteArrayOutputStream output = new ByteArrayOutputStream();
-        private final ByteArrayOutputStream errors = new ByteArrayOutputStream();
-
-        @Override
-        public void output(byte[] bytes) {
-            keep(output, bytes);
-        }
-
-        @Override
-        public void errors(byte[] bytes) {
-            keep(errors, bytes);
-        }
-
-        /** @throws UncheckedIOException caused by an {@link OutputLimitException}, which ends the command */
-        private static void keep(ByteArrayOutputStream kept, byte[] bytes) {
-            if (kept.size() + bytes.length > LIMIT) {
-                throw new UncheckedIOException(new OutputLimitException());
-            }
-            kept.writeBytes(bytes);
-        }
-
-        byte[] output() {
-            return output.toByteArray();
-        }
-
-        byte[] errors() {
-            return errors.toByteArray();
-        }
-    }
-
-    /** A command wrote more output than is kept. */
-    private static final class OutputLimitException extends IOException {
-
-        private static final long serialVersionUID = 1;
-
-        OutputLimitException() {
-            super("too much output");
         }
     }
 }

@@ -1,6 +1,5 @@
 package dev.quorate.adapter.remote.ssh;
 
-import dev.quorate.adapter.remote.CommandOutput;
 import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.NewFile;
@@ -11,7 +10,6 @@ import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.Sha256;
 import dev.quorate.base.job.ByteProgress;
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -46,10 +44,9 @@ record SshFileWriter(SshHost host) {
             words.addAll(wanted(file.path(), file.access(), sum, file.content().length));
             contents.writeBytes(file.content());
         }
-        run(
-                files.stream().map(NewFile::path).toList(),
-                WRITE.changes(words.toArray()),
-                new ByteArrayInputStream(contents.toByteArray()));
+        List<Path> paths = files.stream().map(NewFile::path).toList();
+        ShellCommand command = writing(paths, WRITE.changes(words.toArray()));
+        requireWritten(paths, host.run(command.withInput(contents.toByteArray())));
     }
 
     private static List<Object> wanted(Path path, FileAccess access, String sum, long bytes) {
@@ -79,37 +76,30 @@ record SshFileWriter(SshHost host) {
         }
     }
 
+    private static ShellCommand writing(List<Path> paths, ShellCommand script) {
+        return script.called("write " + paths.getFirst()).within(SshFiles.MAX_TRANSFER_TIME);
+    }
+
     private void run(List<Path> paths, ShellCommand script, InputStream content) throws InterruptedException {
-        ShellCommand command = script.called("write " + paths.getFirst()).within(SshFiles.MAX_TRANSFER_TIME);
-        var written = new ByteArrayOutputStream();
-        var errors = new ByteArrayOutputStream();
-        int status = host.stream(command, content, new Told(written, errors));
-        if (status == 0) {
+        ShellCommand command = writing(paths, script);
+        var kept = new CollectedOutput();
+        int status = host.stream(command, content, kept);
+        requireWritten(paths, new CommandResult(host.name(), command, status, kept.output(), kept.errors()));
+    }
+
+    private void requireWritten(List<Path> paths, CommandResult result) {
+        if (result.succeeded()) {
             return;
         }
-        Path path = paths.get(Math.min(written.size(), paths.size() - 1));
-        if (status == CHECKSUM_DIFFERS) {
+        Path path = paths.get(Math.min(result.output().length, paths.size() - 1));
+        if (result.status() == CHECKSUM_DIFFERS) {
             throw OperatorException.of(
                     ExitCode.IO,
                     "%s on %s was damaged in transfer: its SHA-256 checksum does not match"
                             .formatted(path, host.name()),
                     "run the command again; if the error repeats, check the host's disk and network");
         }
-        var result = new CommandResult(host.name(), command, status, new byte[0], errors.toByteArray());
         throw new OperatorException(FileFailures.of("cannot write %s on %s".formatted(path, host.name()), result));
-    }
-
-    /** Collects the output of a command. */
-    private record Told(ByteArrayOutputStream output, ByteArrayOutputStream errors) implements CommandOutput {
-        @Override
-        public void output(byte[] bytes) {
-            output.writeBytes(bytes);
-        }
-
-        @Override
-        public void errors(byte[] bytes) {
-            errors.writeBytes(bytes);
-        }
     }
 
     private static String localSum(Path local) {

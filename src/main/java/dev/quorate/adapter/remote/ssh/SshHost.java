@@ -135,7 +135,7 @@ final class SshHost implements Host {
 
     synchronized void close() {
         if (access != null) {
-            access.connection().close();
+            access.runner().close();
             access = null;
         }
     }

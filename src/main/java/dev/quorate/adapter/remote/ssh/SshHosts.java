@@ -41,14 +41,14 @@ public final class SshHosts implements AutoCloseable {
 
     private SshHost.Access connect(SshSettings settings) throws InterruptedException {
         LoginTransport connection = connector.connect(settings);
+        Runner runner = new Runner(connection);
         SshHost.Access access = null;
         try {
-            Runner runner = new Runner(connection);
             access = new SshHost.Access(runner, elevator.elevation(runner, connection.end(), settings.sudo()));
             return access;
         } finally {
             if (access == null) {
-                connection.close();
+                runner.close();
             }
         }
     }

@@ -16,10 +16,11 @@ interface Transport extends AutoCloseable {
     /**
      * Starts a line in the host's shell.
      *
+     * @param makeRoom called each time the host refuses because too many lines run
      * @throws NotBegunException if the connection was lost before the line was sent
      * @throws IOException if the connection was lost later
      */
-    HostProcess start(String line) throws IOException, InterruptedException;
+    HostProcess start(String line, Runnable makeRoom) throws IOException, InterruptedException;
 
     @Override
     void close();

@@ -7,8 +7,12 @@
  * the operator is asked: an unknown key ends the first connection and is shown, and a second connection is made if the
  * operator accepts it.
  *
+ * <p>A session costs several round trips, a login shell and sudo. So ordinary commands go to long-lived shells
+ * ({@code ShellPool}), and cost one round trip. Streams, large inputs and every command for which no shell is available run in a
+ * session of their own.
+ *
  * <p>If a login would lead back to this machine ({@code ThisMachine}) and is not set up, only the {@code Transport} differs: the same command lines run
- * in a local shell, with the same sudo, files and services.
+ * in a local shell, with the same sudo, files and services. {@code ProgramHost} does the same through a program such as kubectl.
  *
  * <p>{@code ssh -G} resolves the configuration of a host, so that it means what it means to {@code ssh}; a reader of our own
  * serves machines without OpenSSH. Both yield {@code SshOptions}. A setting that changes the route or the trust is applied or

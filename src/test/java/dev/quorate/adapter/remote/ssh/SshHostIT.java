@@ -163,6 +163,23 @@ class SshHostIT {
     }
 
     @Test
+    void commandsShareOneSessionAndGiveItUpIfTheServerAllowsNoSecond() throws Exception {
+        Path logins = home.resolve("logins");
+        String counting = "ForceCommand echo login >>%s; eval \"$SSH_ORIGINAL_COMMAND\"".formatted(logins);
+        try (var strict = OpenSshServer.start(home.resolve("strict"), "MaxSessions 1", counting)) {
+            Host limited = connections.host(new LoopbackLogin(strict, home).settings());
+            ShellCommand large = ShellCommand.reads("wc", "-c").withInput(new byte[100_000]);
+
+            limited.files().write(home.resolve("small"), bytes("x"), FileAccess.PRIVATE);
+            assertThat(limited.files().read(home.resolve("small"))).isEqualTo(bytes("x"));
+            assertThat(logins).hasContent("login");
+
+            assertThat(limited.run(large).text()).isEqualTo("100000\n");
+            assertThat(limited.run(ShellCommand.reads("echo", "again")).text()).isEqualTo("again\n");
+        }
+    }
+
+    @Test
     void writesSeveralFilesAtOnceEachWithItsContentAndAccess() throws Exception {
         byte[] secret = new byte[70_000];
         new Random(1).nextBytes(secret);

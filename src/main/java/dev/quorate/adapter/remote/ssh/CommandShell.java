@@ -1,0 +1,155 @@
+package dev.quorate.adapter.remote.ssh;
+
+import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.adapter.remote.ShellScript;
+import java.io.ByteArrayInputStream;
+import java.io.FilterOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * A shell on a host that runs one command after another, each in one round trip.
+ *
+ * <p>A request is one line of shell text that contains the command's input. It is in braces, so a request that arrives
+ * incomplete is a syntax error and runs nothing. After any failure the shell must be closed, because the rest of a reply
+ * may still arrive.
+ */
+final class CommandShell implements AutoCloseable {
+
+    /** Shells read their requests slowly, so a larger input is faster in a session of its own. */
+    private static final int MAX_INPUT_BYTES = 32 * 1024;
+
+    private static final String READY = "quorate-shell-ready";
+
+    /** printf must be part of the shell: otherwise an input, which may be a secret, would be among the arguments of a process. */
+    private static final ShellScript START = new ShellScript(
+            "start a shell",
+            "[ \"$(command -v printf)\" = printf ] && setsid cat </dev/null || exit; echo %1$s; echo %1$s >&2; exec sh -s"
+                    .formatted(READY));
+
+    private static final ShellScript SERVE = ShellScript.file("serve-command", "run commands");
+
+    private final HostProcess process;
+    private final Elevation elevation;
+    private final MarkedStream output;
+    private final MarkedStream errors;
+    private String definitions = SERVE.text();
+    private long answeredAt;
+
+    private CommandShell(HostProcess process, Elevation elevation) {
+        this.process = process;
+        this.elevation = elevation;
+        this.output = new MarkedStream(process.output());
+        this.errors = new MarkedStream(process.errors());
+    }
+
+    static CommandShell start(Transport transport, Elevation elevation, Runnable makeRoom)
+            throws IOException, InterruptedException {
+        return new CommandShell(transport.start(elevation.line(START.reads()), makeRoom), elevation);
+    }
+
+    /** A shell drops a NUL in its text without a word. */
+    static boolean accepts(ShellCommand command) {
+        return command.input().length <= MAX_INPUT_BYTES
+                && command.words().stream().noneMatch(word -> word.indexOf('\0') >= 0);
+    }
+
+    /** Discards what login scripts print. */
+    void awaitReady(Duration timeout) throws IOException, InterruptedException, TimeoutException {
+        new ProcessStreams(new CollectedOutput())
+                .transfer(new Reply(READY + "\n", () -> 0), elevation.input(InputStream.nullInputStream()), timeout);
+        answeredAt = System.nanoTime();
+    }
+
+    int run(ShellCommand command, ProcessStreams streams) throws IOException, InterruptedException, TimeoutException {
+        String mark = MarkedStream.randomMark();
+        String request = "%s{ serve %s '%s' %s; }\n"
+                .formatted(definitions, mark, format(command.input()), Elevation.entering(command));
+        definitions = "";
+        int status = streams.transfer(
+                new Reply(mark, errors::status),
+                new ByteArrayInputStream(request.getBytes(StandardCharsets.UTF_8)),
+                command.limit());
+        answeredAt = System.nanoTime();
+        return status;
+    }
+
+    Elevation elevation() {
+        return elevation;
+    }
+
+    Duration silence() {
+        return Duration.ofNanos(System.nanoTime() - answeredAt);
+    }
+
+    /** A format for which printf prints exactly {@code bytes}. */
+    private static String format(byte[] bytes) {
+        var format = new StringBuilder();
+        for (byte each : bytes) {
+            if (each >= ' ' && each <= '~' && "'\\%-".indexOf(each) < 0) {
+                format.append((char) each);
+            } else {
+                format.append('\\').append(each >> 6 & 3).append(each >> 3 & 7).append(each & 7);
+            }
+        }
+        return format.toString();
+    }
+
+    @Override
+    public void close() {
+        process.close();
+    }
+
+    /** Reads the exit status of a reply. */
+    @FunctionalInterface
+    private interface Status {
+        int read() throws IOException;
+    }
+
+    /** The shell's streams for one request. */
+    private final class Reply implements HostProcess {
+
+        private final String mark;
+        private final Status status;
+
+        Reply(String mark, Status status) {
+            this.mark = mark;
+            this.status = status;
+        }
+
+        @Override
+        public OutputStream input() {
+            return new FilterOutputStream(process.input()) {
+                @Override
+                public void write(byte[] bytes, int offset, int length) throws IOException {
+                    out.write(bytes, offset, length);
+                }
+
+                @Override
+                public void close() {}
+            };
+        }
+
+        @Override
+        public InputStream output() {
+            return output.until(mark);
+        }
+
+        @Override
+        public InputStream errors() {
+            return errors.until(mark);
+        }
+
+        @Override
+        public int status(Duration timeout) throws IOException {
+            return status.read();
+        }
+
+        @Override
+        public void close() {}
+    }
+}
