@@ -27,7 +27,7 @@ public final class Certificate {
     }
 
     /** Wraps a certificate that this package created or decoded. */
-    static Certificate of(X509Certificate x509) {
+    public static Certificate of(X509Certificate x509) {
         return new Certificate(x509);
     }
 

@@ -31,13 +31,16 @@ final class PodTunnel implements LoopbackTunnel.FarEnd, AutoCloseable {
     /** How long a failure is reported again without asking Kubernetes. Clients try several times a second. */
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
-    private final StatefulSetSpec spec;
+    private static final Duration FAILURE_TIME = Duration.ofSeconds(5);
+
+private final StatefulSetSpec spec;
     private final Kubectl kubectl;
     private final String pod;
     private final int port;
     private @Nullable FutureTask<Attempt> latest;
     private volatile @Nullable PortForward running;
-    private volatile boolean closed;
+    private volatile Attempt.@Nullable Failed lastFailure;
+private volatile boolean closed;
 
     /** The result of opening a forward, and when it was known, by {@link System#nanoTime}. */
     private sealed interface Attempt {
@@ -66,21 +69,23 @@ final class PodTunnel implements LoopbackTunnel.FarEnd, AutoCloseable {
         return Optional.ofNullable(latest);
     }
 
-    private synchronized FutureTask<Attempt> current() {
-        begin();
-        return Objects.requireNonNull(latest);
-    }
+    /** While a pod that was down a moment ago is checked again, clients get that failure at once. Otherwise the pod would seem to hang. */
+private Attempt current() throws InterruptedException {
+ begin();
+ FutureTask<Attempt> attempt = latest().orElseThrow();
+ Attempt.Failed before = lastFailure;
+ return !attempt.isDone() && before != null && isWithin(FAILURE_TIME, before.at()) ? before : result(attempt);
+}
 
     private static boolean isOutdated(Attempt attempt) {
         return switch (attempt) {
             case Attempt.Opened opened ->
-                !opened.forward().isAlive() && !(opened.forward().wasRefused() && isRecent(opened.at()));
-            case Attempt.Failed failed -> !isRecent(failed.at());
+                !opened.forward().isAlive() && !(opened.forward().wasRefused() && isWithin(RETRY_DELAY, opened.at()));
+            case Attempt.Failed failed -> !isWithin(RETRY_DELAY, failed.at());
         };
     }
 
-    private static boolean isRecent(long time) {
-        return System.nanoTime() - time < RETRY_DELAY.toNanos();
+    private static boolean isWithin(Duration age, long time) { return System.nanoTime() - time < age.toNanos();
     }
 
     private Attempt attempt() throws InterruptedException {
@@ -88,12 +93,15 @@ final class PodTunnel implements LoopbackTunnel.FarEnd, AutoCloseable {
             requireRunning();
             PortForward forward = PortForward.open(kubectl, pod, port);
             running = forward;
+lastFailure = null;
             if (closed) {
                 forward.close();
             }
             return new Attempt.Opened(forward, System.nanoTime());
         } catch (OperatorException e) {
-            return new Attempt.Failed(e, System.nanoTime());
+            var failed = new Attempt.Failed(e, System.nanoTime());
+lastFailure = failed;
+return failed;
         }
     }
 
@@ -150,7 +158,7 @@ final class PodTunnel implements LoopbackTunnel.FarEnd, AutoCloseable {
     }
 
     private PortForward forward() throws InterruptedException {
-        return switch (result(current())) {
+        return switch (current()) {
             case Attempt.Failed failed ->
                 throw new OperatorException(failed.failure().failure(), failed.failure());
             case Attempt.Opened opened

@@ -1,5 +1,8 @@
 package dev.quorate.feature.admin.pki;
 
+import java.util.function.Predicate;
+import dev.quorate.kernel.command.Values;
+import dev.quorate.adapter.x509.Certificate;
 import dev.quorate.adapter.x509.CertificateProfile;
 import dev.quorate.base.time.DurationText;
 import dev.quorate.kernel.command.Argument;
@@ -58,7 +61,7 @@ final class CertificateCommands implements CommandGroup {
     }
 
     /** The ways to certificates that are on the hosts. */
-    record HostAccess(Supplier<KubeadmPki> kubeadm, CertificatesOnHosts.Source certificates) {}
+    record HostAccess(Supplier<KubeadmPki> kubeadm, CertificatesOnHosts.Source certificates, Supplier<MountedCertificates> mounted) {}
 
     private final Stores stores;
     private final HostAccess hosts;
@@ -101,12 +104,14 @@ final class CertificateCommands implements CommandGroup {
             invocation.print(result.view());
             return;
         }
-        if (stores.isOfKubeadm(invocation)) {
-            hosts.kubeadm().get().print(invocation, _ -> true);
-            return;
-        }
-        invocation.print(new StoredCertificates(stores.existing(invocation), stores.clock()).all());
-    }
+        if (isOfOwner(invocation)) { printOfOwner(invocation, _ -> true); return; }
+invocation.print(new StoredCertificates(stores.existing(invocation), stores.clock()).all()); }
+
+private boolean isOfOwner(Values values) { return stores.isOfKubeadm(values) || stores.isInSecrets(values); }
+
+private boolean printOfOwner(Invocation invocation, Predicate<Certificate> test) throws InterruptedException {
+ return stores.isInSecrets(invocation) ? hosts.mounted().get().print(invocation, test) : hosts.kubeadm().get().print(invocation, test);
+}
 
     private CommandSpec expiring() {
         return CommandSpec.named("pki expiring", "Lists certificates that expire soon, including the CA certificate")
@@ -119,11 +124,8 @@ final class CertificateCommands implements CommandGroup {
     private void expiring(Invocation invocation) throws InterruptedException {
         Duration time = invocation.get(PkiFlags.WITHIN);
         Instant limit = stores.clock().instant().plus(time);
-        if (!stores.isOfKubeadm(invocation)) {
-            expiringInStore(invocation, time);
-        } else if (!hosts.kubeadm()
-                .get()
-                .print(invocation, each -> !each.validity().notAfter().isAfter(limit))) {
+        if (!isOfOwner(invocation)) { expiringInStore(invocation, time);
+        } else if (!printOfOwner(invocation, each -> !each.validity().notAfter().isAfter(limit))) {
             noteNone(invocation, time);
         }
     }

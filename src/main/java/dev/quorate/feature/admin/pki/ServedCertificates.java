@@ -34,7 +34,7 @@ record ServedCertificates(KnownMembers members, Clock clock) {
         List<Endpoint> endpoints =
                 ports.stream().map(KnownMembers.Port::endpoint).toList();
         List<Reply<CertificateChain>> replies =
-                EndpointQuery.ask(endpoints, FOR_ALL, endpoint -> Handshake.chain(endpoint, TIMEOUT));
+                EndpointQuery.ask(endpoints, FOR_ALL, endpoint -> members.chain(endpoint, TIMEOUT));
         Instant now = clock.instant();
         List<CertificateListView.Row> rows = new ArrayList<>();
         List<String> remarks = new ArrayList<>();

@@ -56,7 +56,7 @@ final class PkiConsole {
                         () -> {
                             throw new AssertionError("no static pods in this test");
                         },
-                        () -> CertificatesOnHosts.NONE));
+                        () -> CertificatesOnHosts.NONE, () -> { throw new AssertionError("no StatefulSet in this test"); }));
     }
 
     private static EtcdClient unreachable(EtcdSettings settings) {
