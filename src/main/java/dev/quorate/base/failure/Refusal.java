@@ -33,6 +33,8 @@ public enum Refusal {
     NOT_PERMITTED,
     /** There is no such user: the one that the request names, or the one of the client certificate. */
     UNKNOWN_USER,
+    /** The member has no leader. A login needs one too. */
+    NO_LEADER,
     /** Members cannot be changed yet: not all have been connected for five seconds (etcd's {@code HealthInterval}). */
     MEMBERS_NOT_CONNECTED,
     /** Members cannot be changed yet: too few of them have started. */

@@ -15,7 +15,6 @@ import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
@@ -33,14 +32,14 @@ final class PodTunnel implements LoopbackTunnel.FarEnd, AutoCloseable {
 
     private static final Duration FAILURE_TIME = Duration.ofSeconds(5);
 
-private final StatefulSetSpec spec;
+    private final StatefulSetSpec spec;
     private final Kubectl kubectl;
     private final String pod;
     private final int port;
     private @Nullable FutureTask<Attempt> latest;
     private volatile @Nullable PortForward running;
     private volatile Attempt.@Nullable Failed lastFailure;
-private volatile boolean closed;
+    private volatile boolean closed;
 
     /** The result of opening a forward, and when it was known, by {@link System#nanoTime}. */
     private sealed interface Attempt {
@@ -70,12 +69,12 @@ private volatile boolean closed;
     }
 
     /** While a pod that was down a moment ago is checked again, clients get that failure at once. Otherwise the pod would seem to hang. */
-private Attempt current() throws InterruptedException {
- begin();
- FutureTask<Attempt> attempt = latest().orElseThrow();
- Attempt.Failed before = lastFailure;
- return !attempt.isDone() && before != null && isWithin(FAILURE_TIME, before.at()) ? before : result(attempt);
-}
+    private Attempt current() throws InterruptedException {
+        begin();
+        FutureTask<Attempt> attempt = latest().orElseThrow();
+        Attempt.Failed before = lastFailure;
+        return !attempt.isDone() && before != null && isWithin(FAILURE_TIME, before.at()) ? before : result(attempt);
+    }
 
     private static boolean isOutdated(Attempt attempt) {
         return switch (attempt) {
@@ -85,7 +84,8 @@ private Attempt current() throws InterruptedException {
         };
     }
 
-    private static boolean isWithin(Duration age, long time) { return System.nanoTime() - time < age.toNanos();
+    private static boolean isWithin(Duration age, long time) {
+        return System.nanoTime() - time < age.toNanos();
     }
 
     private Attempt attempt() throws InterruptedException {
@@ -93,15 +93,15 @@ private Attempt current() throws InterruptedException {
             requireRunning();
             PortForward forward = PortForward.open(kubectl, pod, port);
             running = forward;
-lastFailure = null;
+            lastFailure = null;
             if (closed) {
                 forward.close();
             }
             return new Attempt.Opened(forward, System.nanoTime());
         } catch (OperatorException e) {
             var failed = new Attempt.Failed(e, System.nanoTime());
-lastFailure = failed;
-return failed;
+            lastFailure = failed;
+            return failed;
         }
     }
 

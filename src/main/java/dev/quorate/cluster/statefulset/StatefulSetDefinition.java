@@ -132,9 +132,11 @@ public record StatefulSetDefinition(StatefulSetSpec spec, PlainValue json, Plain
     }
 
     /** The text of a file in {@code pod}; empty unless it comes from a ConfigMap or a Secret. */
-public Optional<String> file(String pod, Path path) { return in(pod).file(path); }
+    public Optional<String> file(String pod, Path path) {
+        return in(pod).file(path);
+    }
 
-/** Present if etcd is started through the scripts of Bitnami's image. */
+    /** Present if etcd is started through the scripts of Bitnami's image. */
     public Optional<BitnamiImage> bitnami() {
         return in(pods(1).getFirst()).bitnami();
     }

@@ -65,7 +65,9 @@ final class PeerProbes {
     static PeerNetwork fromHere(AssessedCluster assessed, EndpointAnswers endpoints) throws InterruptedException {
         boolean refused =
                 endpoints.together().flatMap(result -> result.refusal()).isPresent();
-        if (assessed.client().isEmpty() || refused || assessed.settings().route().isPresent()) {
+        if (assessed.client().isEmpty()
+                || refused
+                || assessed.settings().route().isPresent()) {
             return PeerNetwork.NONE;
         }
         var probe = new LocalPeerProbe(

@@ -26,12 +26,20 @@ public sealed interface ProbeResult permits ClusterState, ProbeResult.Nothing {
             replies = List.copyOf(replies);
         }
 
+        /** Whether a member answered, but requires a login, which it cannot accept without a leader. */
+        public boolean lacksLeader() {
+            return replies.stream()
+                    .flatMap(reply -> reply.failure().stream())
+                    .anyMatch(failure -> failure.refusal() == Refusal.NO_LEADER);
+        }
+
         /** The failures of endpoints that accept connections and do not hang, but cannot be used, as with a wrong CA. */
         public List<Failure> failedHandshakes(EtcdClient client) {
             return replies.stream()
                     .filter(reply -> reply instanceof Reply.Failed && client.listens(reply.endpoint()))
                     .flatMap(reply -> reply.failure().stream())
-                    .filter(failure -> failure.refusal() != Refusal.UNANSWERED)
+                    .filter(failure ->
+                            failure.refusal() != Refusal.UNANSWERED && failure.refusal() != Refusal.NO_LEADER)
                     .toList();
         }
 

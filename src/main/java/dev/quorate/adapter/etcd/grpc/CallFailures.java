@@ -116,7 +116,8 @@ final class CallFailures {
                         + " has no leader, so the cluster has lost quorum or is electing a leader",
                 "run recover to see which members are down and what to do; you can still read keys with"
                         + " get --consistency=s",
-                ExitCode.BAD_CONNECTION);
+                ExitCode.BAD_CONNECTION,
+                Refusal.NO_LEADER);
     }
 
     private Failure unanswered(Rpc<?, ?> rpc, CallFailedException failure) throws InterruptedException {

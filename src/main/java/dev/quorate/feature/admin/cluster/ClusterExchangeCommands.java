@@ -111,8 +111,8 @@ public final class ClusterExchangeCommands implements CommandGroup {
 
     private void export(Invocation invocation) throws IOException {
         ClusterSpec spec = choice.read(invocation).spec();
-Export.requireReachable(spec);
-ClusterDirectory kept = new ClusterDirectory(stateDirectory.cluster(spec.name()));
+        Export.requireReachable(spec);
+        ClusterDirectory kept = new ClusterDirectory(stateDirectory.cluster(spec.name()));
         PkiStore store = PkiStore.at(kept.pki(), Clock.systemUTC());
         String text = invocation
                 .get(WHAT)

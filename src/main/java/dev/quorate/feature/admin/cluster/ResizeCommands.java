@@ -64,7 +64,7 @@ record ResizeCommands(MemberChanges changes) implements CommandGroup {
     private void shrink(Invocation invocation) throws Exception {
         KnownCluster cluster = changes.choice().cluster(invocation);
         NodeSpec member = cluster.member(invocation.get(MemberChanges.MEMBER));
-MemberOwner.require(OwnerTask.REMOVE, cluster.spec());
+        MemberOwner.require(OwnerTask.REMOVE, cluster.spec());
         PlanOptions options = PlanOptions.of(changes.passphrases().get().once(invocation));
         changes.operations().get().run(invocation, cluster, new ShrinkCluster(member, options, changes.snapshots()));
         changes.updateConnection(invocation, changes.choice().cluster(invocation));

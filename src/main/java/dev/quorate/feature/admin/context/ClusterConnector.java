@@ -4,6 +4,8 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.kernel.output.Quoting;
+import dev.quorate.model.spec.StatefulSetSpec;
+import dev.quorate.session.ConnectionFlags;
 import dev.quorate.session.Connections;
 import dev.quorate.session.Context;
 import dev.quorate.session.ContextStore;
@@ -69,9 +71,26 @@ public record ClusterConnector(
                         "to switch to the context, run: use " + Quoting.of(typed));
             case ProbeResult.Nothing nothing -> {
                 sessions.failedToConnect(wanted);
-                throw silent(nothing.replies());
+                if (nothing.lacksLeader()) {
+                    throw OperatorException.of(
+                            ExitCode.BAD_CONNECTION,
+                            "a member responded, but it has no leader, so it cannot accept a login",
+                            recovery(wanted));
+                }
+                OperatorException silent = silent(nothing.replies());
+                throw wanted.etcd().route().isEmpty()
+                        ? silent
+                        : silent.describedAs(silent.failure().withHint(recovery(wanted)));
             }
         };
+    }
+
+    private static String recovery(Session wanted) {
+        return "to find out why, run: recover"
+                + wanted.etcd()
+                        .route()
+                        .map(route -> StatefulSetSpec.ofRoute(route).flags())
+                        .orElseGet(() -> ConnectionFlags.of(wanted.etcd()));
     }
 
     private static OperatorException silent(List<Reply<?>> replies) {

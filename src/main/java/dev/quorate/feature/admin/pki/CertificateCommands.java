@@ -1,7 +1,5 @@
 package dev.quorate.feature.admin.pki;
 
-import java.util.function.Predicate;
-import dev.quorate.kernel.command.Values;
 import dev.quorate.adapter.x509.Certificate;
 import dev.quorate.adapter.x509.CertificateProfile;
 import dev.quorate.base.time.DurationText;
@@ -11,6 +9,7 @@ import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.kernel.command.Values;
 import dev.quorate.kernel.finding.FindingsView;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.pki.StoreRevocations;
@@ -22,6 +21,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -61,7 +61,10 @@ final class CertificateCommands implements CommandGroup {
     }
 
     /** The ways to certificates that are on the hosts. */
-    record HostAccess(Supplier<KubeadmPki> kubeadm, CertificatesOnHosts.Source certificates, Supplier<MountedCertificates> mounted) {}
+    record HostAccess(
+            Supplier<KubeadmPki> kubeadm,
+            CertificatesOnHosts.Source certificates,
+            Supplier<MountedCertificates> mounted) {}
 
     private final Stores stores;
     private final HostAccess hosts;
@@ -104,14 +107,22 @@ final class CertificateCommands implements CommandGroup {
             invocation.print(result.view());
             return;
         }
-        if (isOfOwner(invocation)) { printOfOwner(invocation, _ -> true); return; }
-invocation.print(new StoredCertificates(stores.existing(invocation), stores.clock()).all()); }
+        if (isOfOwner(invocation)) {
+            printOfOwner(invocation, _ -> true);
+            return;
+        }
+        invocation.print(new StoredCertificates(stores.existing(invocation), stores.clock()).all());
+    }
 
-private boolean isOfOwner(Values values) { return stores.isOfKubeadm(values) || stores.isInSecrets(values); }
+    private boolean isOfOwner(Values values) {
+        return stores.isOfKubeadm(values) || stores.isInSecrets(values);
+    }
 
-private boolean printOfOwner(Invocation invocation, Predicate<Certificate> test) throws InterruptedException {
- return stores.isInSecrets(invocation) ? hosts.mounted().get().print(invocation, test) : hosts.kubeadm().get().print(invocation, test);
-}
+    private boolean printOfOwner(Invocation invocation, Predicate<Certificate> test) throws InterruptedException {
+        return stores.isInSecrets(invocation)
+                ? hosts.mounted().get().print(invocation, test)
+                : hosts.kubeadm().get().print(invocation, test);
+    }
 
     private CommandSpec expiring() {
         return CommandSpec.named("pki expiring", "Lists certificates that expire soon, including the CA certificate")
@@ -124,7 +135,8 @@ private boolean printOfOwner(Invocation invocation, Predicate<Certificate> test)
     private void expiring(Invocation invocation) throws InterruptedException {
         Duration time = invocation.get(PkiFlags.WITHIN);
         Instant limit = stores.clock().instant().plus(time);
-        if (!isOfOwner(invocation)) { expiringInStore(invocation, time);
+        if (!isOfOwner(invocation)) {
+            expiringInStore(invocation, time);
         } else if (!printOfOwner(invocation, each -> !each.validity().notAfter().isAfter(limit))) {
             noteNone(invocation, time);
         }

@@ -1,15 +1,15 @@
 package dev.quorate.feature.admin.pki;
 
-import java.time.Duration;
-import dev.quorate.adapter.x509.Certificate;
-import dev.quorate.change.certificate.Handshake;
-import dev.quorate.adapter.x509.CertificateChain;
-import dev.quorate.base.failure.ExitCode;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.Member;
+import dev.quorate.adapter.x509.Certificate;
+import dev.quorate.adapter.x509.CertificateChain;
+import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.certificate.Handshake;
 import dev.quorate.session.Connections;
 import dev.quorate.session.Sessions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -32,13 +32,19 @@ record KnownMembers(Sessions sessions, Connections connections) {
     }
 
     /** What {@code endpoint} serves. Only the client reaches a pod, and it reports only the server's own certificate. */
-CertificateChain chain(Endpoint endpoint, Duration timeout) {
- if (sessions.current().etcd().route().isEmpty()) { return Handshake.chain(endpoint, timeout); }
- return connections.client().serverCertificate(endpoint).map(served -> new CertificateChain(List.of(Certificate.of(served))))
-   .orElseThrow(() -> OperatorException.of(ExitCode.BAD_CONNECTION, endpoint + " has served no certificate"));
-}
+    CertificateChain chain(Endpoint endpoint, Duration timeout) {
+        if (sessions.current().etcd().route().isEmpty()) {
+            return Handshake.chain(endpoint, timeout);
+        }
+        return connections
+                .client()
+                .serverCertificate(endpoint)
+                .map(served -> new CertificateChain(List.of(Certificate.of(served))))
+                .orElseThrow(
+                        () -> OperatorException.of(ExitCode.BAD_CONNECTION, endpoint + " has served no certificate"));
+    }
 
-/** A port where a member serves a certificate. */
+    /** A port where a member serves a certificate. */
     record Port(String member, String role, Endpoint endpoint) {}
 
     List<Port> ports() {

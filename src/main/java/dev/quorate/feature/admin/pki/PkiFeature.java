@@ -28,7 +28,9 @@ public record PkiFeature(SharedServices shared) implements Feature {
                         shared.passphrases(),
                         this::install,
                         new CertificateCommands.HostAccess(
-                                () -> new KubeadmPki(shared), () -> CertificatesOnHosts.of(shared), () -> new MountedCertificates(shared))),
+                                () -> new KubeadmPki(shared),
+                                () -> CertificatesOnHosts.of(shared),
+                                () -> new MountedCertificates(shared))),
                 new RotationCommands(shared));
     }
 

@@ -3,7 +3,6 @@ package dev.quorate.feature.admin.pki;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.x509.Certificate;
 import dev.quorate.adapter.x509.CertificateChain;
-import dev.quorate.change.certificate.Handshake;
 import dev.quorate.session.EndpointQuery;
 import dev.quorate.session.Reply;
 import java.time.Clock;

@@ -29,10 +29,12 @@ record Stores(Sessions sessions, StateDirectory stateDirectory, Clock clock) {
     /** @throws OperatorException if it is that of a cluster that has none and needs none */
     PkiStore of(Values values) {
         if (isInSecrets(values)) {
- throw OperatorException.of(ExitCode.INVALID_INPUT, "the members of this cluster are StatefulSet pods, so their certificates are in Secrets, which Quorate does not change",
-  "use 'pki list' or 'pki expiring'; to renew a certificate, update its Secret; to work with a separate PKI, add --directory");
-}
-PkiStore store = at(values);
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "the members of this cluster are StatefulSet pods, so their certificates are in Secrets, which Quorate does not change",
+                    "use 'pki list' or 'pki expiring'; to renew a certificate, update its Secret; to work with a separate PKI, add --directory");
+        }
+        PkiStore store = at(values);
         if (isOfKubeadm(values)) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
@@ -64,9 +66,12 @@ PkiStore store = at(values);
     }
 
     /** Whether the command means a cluster that runs as a StatefulSet. */
-boolean isInSecrets(Values values) { return !values.given(PkiFlags.DIRECTORY) && sessions.current().etcd().route().isPresent(); }
+    boolean isInSecrets(Values values) {
+        return !values.given(PkiFlags.DIRECTORY)
+                && sessions.current().etcd().route().isPresent();
+    }
 
-/** Whether the line means a cluster whose members are kubeadm's static pods. */
+    /** Whether the line means a cluster whose members are kubeadm's static pods. */
     boolean isOfKubeadm(Values values) {
         return keptFile(values)
                 .map(ClusterFile::read)

@@ -10,6 +10,7 @@ import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.Tree;
 import dev.quorate.kernel.output.View;
 import dev.quorate.session.Reply;
+import dev.quorate.session.health.ProbeResult;
 import dev.quorate.session.health.Role;
 import java.time.Instant;
 import java.util.List;
@@ -24,7 +25,24 @@ record UnreachableReport(
         Optional<String> cluster, List<Reply<?>> replies, Diagnosis diagnosis, Optional<Instant> expired)
         implements StatusReport {
 
-    static final String VERDICT = "unknown: no endpoint responded";
+    private boolean lacksLeader() {
+        return new ProbeResult.Nothing(replies).lacksLeader();
+    }
+
+    private String verdict() {
+        return lacksLeader()
+                ? "unknown: a member responded, but it has no leader, so it cannot accept a login"
+                : "unknown: no endpoint responded";
+    }
+
+    private String failure() {
+        if (lacksLeader()) {
+            return "no member that responded has a leader, so the cluster has probably lost its quorum";
+        }
+        return replies.size() == 1
+                ? "the endpoint did not respond"
+                : "none of the " + replies.size() + " endpoints responded";
+    }
 
     @Override
     public View view() {
@@ -47,9 +65,7 @@ record UnreachableReport(
                 .orElse("check the endpoints; to see where they are configured, run context explain");
         throw OperatorException.of(
                 diagnosis.outage().exitCode(),
-                replies.size() == 1
-                        ? "the endpoint did not respond"
-                        : "none of the " + replies.size() + " endpoints responded",
+                failure(),
                 expired.map(time -> "your client certificate expired at " + AdviceText.time(time) + "; run recover")
                         .orElse(hint));
     }
@@ -71,7 +87,7 @@ record UnreachableReport(
             Tree.Builder fields = Tree.fields();
             report.cluster().ifPresent(name -> fields.put("cluster", name));
             return fields.put("quorum", Tree.fields().put("present", false).build())
-                    .put("verdict", UnreachableReport.VERDICT)
+                    .put("verdict", report.verdict())
                     .put("next", report.diagnosis().next())
                     .put("diagnosis", report.diagnosis().tree())
                     .put(
@@ -93,7 +109,7 @@ record UnreachableReport(
         @Override
         public Table table() {
             return Table.leftAligned(List.of("endpoint", "role", "error"), rows())
-                    .withCaption(UnreachableReport.VERDICT + "\n" + next());
+                    .withCaption(report.verdict() + "\n" + next());
         }
 
         @Override
@@ -104,7 +120,7 @@ record UnreachableReport(
         @Override
         public void lines(LineSink out) {
             rows().forEach(row -> out.line(String.join(", ", row)));
-            out.words(UnreachableReport.VERDICT);
+            out.words(report.verdict());
             out.line(next());
         }
 
@@ -120,7 +136,7 @@ record UnreachableReport(
                 out.line("\"error\" : " + GoText.quote(row.get(2)));
                 out.line("");
             }
-            out.line("\"verdict\" : " + GoText.quote(UnreachableReport.VERDICT));
+            out.line("\"verdict\" : " + GoText.quote(report.verdict()));
             out.line("\"next\" : " + GoText.quote(report.diagnosis().next()));
         }
     }

@@ -56,7 +56,10 @@ final class PkiConsole {
                         () -> {
                             throw new AssertionError("no static pods in this test");
                         },
-                        () -> CertificatesOnHosts.NONE, () -> { throw new AssertionError("no StatefulSet in this test"); }));
+                        () -> CertificatesOnHosts.NONE,
+                        () -> {
+                            throw new AssertionError("no StatefulSet in this test");
+                        }));
     }
 
     private static EtcdClient unreachable(EtcdSettings settings) {

@@ -6,12 +6,16 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EndpointStatus.DowngradeInfo;
 import dev.quorate.adapter.etcd.EndpointStatus.Storage;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Refusal;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.LocalRecords;
 import dev.quorate.diagnosis.evidence.MassDeletion;
 import dev.quorate.diagnosis.evidence.ServingEvidence;
 import dev.quorate.diagnosis.rules.DiagnosisRules;
+import dev.quorate.session.Reply;
 import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberHashes;
@@ -171,5 +175,16 @@ class StatusViewsTest {
                         .failure()
                         .hint())
                 .isEqualTo("your client certificate expired at 1970-01-01 00:00 UTC; run recover");
+    }
+
+    @Test
+    void aMemberThatRefusesTheLoginWithoutALeaderHasResponded() {
+        var refusal = new Failure("etcdserver: no leader", null, ExitCode.BAD_CONNECTION, Refusal.NO_LEADER);
+        var nothing = new ProbeResult.Nothing(List.of(new Reply.Failed<>(new Endpoint(A), Duration.ZERO, refusal)));
+        var report = new UnreachableReport(
+                Optional.empty(), nothing.replies(), DiagnosisRules.diagnose(nothing), Optional.empty());
+
+        assertThat(catchThrowableOfType(OperatorException.class, report::requireWorking))
+                .hasMessageStartingWith("no member that responded has a leader");
     }
 }

@@ -42,9 +42,11 @@ public final class ClusterLint {
     }
 
     /** Names, addresses, files and certificates of pods are not decided in the cluster file. */
-private static Checks<ClusterSpec> checksOfPods() { return Checks.of(new MemberCount(), new TlsModeRule(), new Version(), new Options()); }
+    private static Checks<ClusterSpec> checksOfPods() {
+        return Checks.of(new MemberCount(), new TlsModeRule(), new Version(), new Options());
+    }
 
-/** The errors in the file or, if there are none, advice on it, the most severe first. */
+    /** The errors in the file or, if there are none, advice on it, the most severe first. */
     public List<Finding> check(ClusterDocument document) throws InterruptedException {
         if (!document.faults().isEmpty()) {
             return document.faults();
@@ -52,7 +54,8 @@ private static Checks<ClusterSpec> checksOfPods() { return Checks.of(new MemberC
         ClusterSpec spec = document.spec();
         Findings findings = new Findings(document.locations()::of);
         document.remarks().forEach(findings::add);
-        (spec.service().statefulSet().isPresent() ? checksOfPods() : checks(resolver.resolve(ResolvedNames.of(spec)))).check(spec, findings);
+        (spec.service().statefulSet().isPresent() ? checksOfPods() : checks(resolver.resolve(ResolvedNames.of(spec))))
+                .check(spec, findings);
         return findings.worstFirst();
     }
 

@@ -62,7 +62,9 @@ public final class CertificateRecoveryCommands implements CommandGroup {
         KnownCluster cluster = choice.cluster(invocation);
         new ClusterCertificates(cluster.spec()).requireUsed();
         invocation.get(RecoveryCommands.WITHOUT).forEach(cluster::member);
-if (cluster.spec().service().route().isPresent()) { MemberOwner.require(OwnerTask.REPLACE_CA, cluster.spec()); }
+        if (cluster.spec().service().route().isPresent()) {
+            MemberOwner.require(OwnerTask.REPLACE_CA, cluster.spec());
+        }
         if (MemberOwner.of(cluster.spec()).issuer() == MemberOwner.Issuer.KUBEADM) {
             renewWithKubeadm(invocation, cluster);
         } else {
