@@ -5,6 +5,7 @@ import dev.quorate.diagnosis.advice.Advice;
 import dev.quorate.diagnosis.advice.AdviceOrder;
 import dev.quorate.diagnosis.advice.Remedy;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
+import dev.quorate.diagnosis.evidence.MemberCondition;
 import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.diagnosis.result.Diagnosis;
@@ -65,7 +66,16 @@ final class DryRunRules {
             return false;
         }
         List<Obstacle> obstacles = result.preventing(step.members());
-        return obstacles.isEmpty() ? !result.changes() : isRefusal(obstacles);
+        return obstacles.isEmpty() ? !result.changes() && !mayHaveRestarted(evidence, step) : isRefusal(obstacles);
+    }
+
+    /** A member that is restarted automatically can get a process between the diagnosis and the dry run, if only for a moment. */
+    private static boolean mayHaveRestarted(ClusterEvidence evidence, Advice step) {
+        return step.action() == Action.START_MEMBERS
+                && evidence.members(MemberCondition.STOPPED::equals).stream()
+                        .flatMap(member -> member.findings().stream())
+                        .flatMap(found -> found.installation().lastExit().stream())
+                        .anyMatch(exit -> exit.retrying() || exit.restarts() > 0);
     }
 
     /** Whether the dry run of {@code step} has found no obstacle at all. */

@@ -8,6 +8,7 @@ import dev.quorate.diagnosis.advice.Action;
 import dev.quorate.diagnosis.advice.Advice;
 import dev.quorate.diagnosis.advice.AdviceOrder;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
+import dev.quorate.diagnosis.evidence.MemberFindings;
 import dev.quorate.diagnosis.result.Diagnosis;
 import dev.quorate.diagnosis.result.Observation;
 import dev.quorate.kernel.command.DryRunResult;
@@ -41,6 +42,17 @@ class DryRunRulesTest {
 
         assertThat(found.reasons()).contains("'cluster up prod' would change nothing");
         assertThat(found.advice()).extracting(Advice::action).containsExactly(Action.FIND_CAUSE);
+    }
+
+    @Test
+    void aStartIsStillRecommendedIfTheDryRunMetAnAutomaticRestart() {
+        MemberFindings failing = MemberFixtures.restarting("");
+
+        Diagnosis found = tried(
+                new BrokenCluster().serving().serving().stopped(failing),
+                Map.of("cluster up prod", DryRunResult.NO_CHANGE));
+
+        assertThat(found.next()).isEqualTo("cluster up prod");
     }
 
     @Test

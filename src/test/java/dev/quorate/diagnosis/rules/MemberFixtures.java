@@ -4,6 +4,7 @@ import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.etcd.ResponseHeader;
+import dev.quorate.adapter.remote.ProcessExit;
 import dev.quorate.adapter.remote.ServiceStatus.State;
 import dev.quorate.diagnosis.evidence.CertificateFindings;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
@@ -152,5 +153,18 @@ final class MemberFixtures {
                 found.lastBackup(),
                 management);
         return new MemberEvidence(member.name(), member.state(), true, member.host(), "", Optional.of(changed));
+    }
+
+    /** Of a member that systemd has restarted 12 times, and goes on restarting. */
+    static MemberFindings restarting(String reason) {
+        var exit = new ProcessExit(ProcessExit.Kind.STATUS, 1, 12, true);
+        return new MemberFindings(
+                data(2, 9, Optional.empty()),
+                reason,
+                List.of(),
+                new CertificateFindings(List.of(), List.of()),
+                new MemberInstallation(EtcdVersion.parse("3.5.30"), 0, List.of(), List.of(), Optional.of(exit)),
+                Optional.empty(),
+                ExternalManagement.OWN);
     }
 }

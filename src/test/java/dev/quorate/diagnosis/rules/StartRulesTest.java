@@ -2,7 +2,6 @@ package dev.quorate.diagnosis.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.adapter.remote.ProcessExit;
 import dev.quorate.cluster.node.StartObstacle;
 import dev.quorate.diagnosis.advice.Action;
 import dev.quorate.diagnosis.advice.Advice;
@@ -130,16 +129,7 @@ class StartRulesTest {
 
     @Test
     void membersThatFailAtEveryRestartAreNotSaidToBeStartable() {
-        MemberFindings standard = MemberFixtures.findings(MemberFixtures.data(2, 9, Optional.empty()), "", List.of());
-        var exit = new ProcessExit(ProcessExit.Kind.STATUS, 1, 12, true);
-        var failing = new MemberFindings(
-                standard.data(),
-                "an unknown error",
-                List.of(),
-                standard.certificates(),
-                new MemberInstallation(standard.installation().version(), 0, List.of(), List.of(), Optional.of(exit)),
-                Optional.empty(),
-                ExternalManagement.OWN);
+        MemberFindings failing = MemberFixtures.restarting("an unknown error");
 
         Diagnosis diagnosis = new BrokenCluster()
                 .stopped(2, 9)
@@ -148,7 +138,8 @@ class StartRulesTest {
                 .diagnosis();
 
         assertThat(diagnosis.condition()).isEqualTo(ClusterCondition.CANNOT_START);
-        assertThat(diagnosis.reasons()).contains("etcd2: " + exit.text());
+        assertThat(diagnosis.reasons())
+                .contains("etcd2: its last process exited with status 1, and it was restarted 12 times");
     }
 
     @Test

@@ -28,7 +28,8 @@ record DamageClaims(Damage damage, List<String> victims) {
     /** @param present false once a person has undone the damage */
     List<Cause> falseFacts(Report report, boolean present) {
         return report.facts().stream()
-                .filter(cause -> !SYMPTOMS.contains(cause.kind()) && !(present && isTrue(cause)))
+                .filter(cause -> !SYMPTOMS.contains(cause.kind())
+                        && !(present && (isTrue(cause) || cause.kind() == Cause.Kind.REPAIR_REFUSED)))
                 .toList();
     }
 
@@ -62,7 +63,9 @@ record DamageClaims(Damage damage, List<String> victims) {
             case DATA_DAMAGED, DATA_DIFFERS, ALARM, STARTED_ALONE, SEPARATE_CLUSTER, REMOVED_MEMBER ->
                 damage.destroysData();
             case COPIED_DATA -> damage.destroysData() && damage.way() == Way.SWAPPED;
-            case CONFIGURATION_DIFFERS -> resource.has(Use.SETTINGS) || damage.way() == Way.LOWERED;
+            // The owner of a file counts too, and a deleted user owns none.
+            case CONFIGURATION_DIFFERS ->
+                resource.has(Use.SETTINGS) || damage.way() == Way.LOWERED || damage.way() == Way.DELETED;
             case SETTING_REFUSED -> resource.has(Use.SETTINGS);
             case CERTIFICATE_REJECTED -> resource.has(Use.PEM) && mentions(cause);
             case HOST_OBSTACLE, FILES_UNREADABLE -> mentions(cause);
