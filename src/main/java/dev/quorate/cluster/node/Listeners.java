@@ -99,11 +99,29 @@ public final class Listeners {
     }
 
     /** The processes that listen on the addresses and ports of {@code urls}. Only root sees the processes of other users. */
-    public Set<Holder> holders(Collection<URI> urls) throws InterruptedException {
+    private Set<Holder> holders(Collection<URI> urls) throws InterruptedException {
         List<Object> words = new ArrayList<>();
         urls.stream().flatMap(this::inTheWayOf).map(Listener::inode).distinct().forEach(words::add);
         String said = host.run(WHO.reads(words.toArray())).text();
         return said.lines().map(Holder::parse).collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    /**
+     * Like {@link #holders}, without the processes of {@code unit}: one that fails at every start listens for a moment each time.
+     *
+     * @return empty if nothing else listens; an empty set if something does that this user cannot see
+     */
+    public Optional<Set<Holder>> holdersBesides(Optional<String> unit, Collection<URI> urls)
+            throws InterruptedException {
+        Set<Holder> holders = holders(urls);
+        if (holders.isEmpty()) {
+            List<Listener> now = of(host).listeners;
+            return urls.stream().flatMap(this::inTheWayOf).anyMatch(now::contains)
+                    ? Optional.of(holders)
+                    : Optional.empty();
+        }
+        holders.removeIf(holder -> unit.isPresent() && holder.unit().equals(unit));
+        return holders.isEmpty() ? Optional.empty() : Optional.of(holders);
     }
 
     private Stream<Listener> inTheWayOf(URI url) {

@@ -128,7 +128,7 @@ public record StartRequirements(Node node) {
         if (node.runtime().isIsolated()) {
             return queries;
         }
-        queries.addAll(List.of("program", node.program().etcd()));
+        queries.addAll(List.of("program", node.program().etcd(), "unit", node.service()));
         listening()
                 .map(url -> InetAddress.ofLiteral(url.getHost()))
                 .filter(address -> !address.isAnyLocalAddress() && !address.isLoopbackAddress())
@@ -171,20 +171,21 @@ public record StartRequirements(Node node) {
         }
         Listeners listeners = Listeners.of(node.host());
         List<URI> taken = urls.stream().filter(listeners::taken).toList();
-        if (taken.isEmpty()) {
+        Optional<Set<Listeners.Holder>> holders =
+                taken.isEmpty() ? Optional.empty() : listeners.holdersBesides(Optional.of(node.service()), taken);
+        if (holders.isEmpty()) {
             return List.of();
         }
-        Set<Listeners.Holder> holders = listeners.holders(taken);
-        String own = Long.toString(pid(node.status()));
-        if (holders.isEmpty() && own.equals("0") && Listeners.of(node.host()).taken(taken.getFirst())) {
-            int port = taken.getFirst().getPort(); // only root sees the processes of other users
+        long own = pid(node.status());
+        if (holders.get().isEmpty() && own == 0) {
+            int port = taken.getFirst().getPort();
             return List.of(new StartObstacle(
                     Kind.PORT,
                     "its port " + port + " is in use by another process",
                     "stop the process that listens on port " + port));
         }
-        return holders.stream()
-                .filter(holder -> !own.equals(holder.pid()) && !holder.unit().equals(Optional.of(node.service())))
+        return holders.get().stream()
+                .filter(holder -> !holder.pid().equals(Long.toString(own)))
                 .map(holder -> takenBy(holder, taken.getFirst().getPort()))
                 .distinct()
                 .toList();

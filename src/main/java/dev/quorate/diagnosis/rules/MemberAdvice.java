@@ -140,7 +140,8 @@ record MemberAdvice(ClusterEvidence evidence) {
         if (member.diskFull()) {
             return evidence.advise(Action.FREE_DISK_SPACE, List.of(member.name()));
         }
-        if (member.rejectsSetting()) {
+        if (member.rejectsSetting()
+                || member.known().filter(KnownLogLine::reportsUsedPort).isPresent()) {
             return startStopped(); // after the step of StartRules
         }
         return member.known().map(line -> known(member.name(), line)).orElseGet(this::startStopped);

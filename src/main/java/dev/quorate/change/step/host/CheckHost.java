@@ -121,7 +121,10 @@ public record CheckHost(Node node, HostNeeds needs, Optional<MemberMove> move) i
         Listeners listeners = Listeners.of(node.host());
         List<URI> taken = listenUrls().stream().filter(listeners::taken).toList();
         if (!taken.isEmpty()) {
-            judgePorts(verdict, taken, listeners.holders(taken));
+            // Before a member has joined, a unit with its name runs another etcd.
+            listeners
+                    .holdersBesides(node.joined() ? Optional.of(node.service()) : Optional.empty(), taken)
+                    .ifPresent(holders -> judgePorts(verdict, taken, holders));
         }
     }
 

@@ -2,12 +2,13 @@
 # check-start OWNER ISOLATED PID DATA WAL QUERY...: prints a line "PROBLEM DETAIL" for all that keeps etcd from starting.
 # OWNER runs etcd, and is empty for the caller. If ISOLATED is true, etcd does not pass through the directories of the host.
 # PID is the member's own process, or 0. DATA is empty if only the queries count. A test that cannot be made prints "unchecked WHAT".
-# A QUERY is one of: program FILE, settings FILE, certificate FILE, key FILE (that of the certificate before it), address IP.
+# A QUERY is one of: program FILE, settings FILE, certificate FILE, key FILE (that of the certificate before it), address IP,
+# unit NAME (whose processes may hold the lock on the database).
 export LC_ALL=C
 owner=$1 isolated=$2 own=$3 data=$4 wal=$5
 shift 5
 db=$data/member/snap/db
-user=${owner%%:*}
+user=${owner%%:*} unit=none
 
 as_owner() {
     if [ -z "$owner" ] || [ "$user" = "$caller" ]; then "$@"; else chroot --skip-chdir --userspec="$owner" / "$@" 2>/dev/null; fi
@@ -35,6 +36,8 @@ closed() {
 }
 
 is_own() {
+    # A unit that fails at every start can have another process by now.
+    ! grep -q -s "/$unit\$" "/proc/$1/cgroup" || return 0
     pid=$1
     while [ "${pid:-0}" -gt 1 ]; do
         [ "$pid" != "$own" ] || return 0
@@ -123,6 +126,7 @@ while [ $# -gt 1 ]; do
     settings) readable "$2" ;;
     certificate) certificate=$2 && check_certificate "$2" ;;
     key) check_key "$2" ;;
+    unit) unit=$2 ;;
     address) check_address "$2" ;;
     esac
     shift 2

@@ -287,6 +287,18 @@ class CheckHostTest {
         host.answering(HostInspection.command(needs).line(), looked);
     }
 
+    @Test
+    void theUnitOfAMemberThatFailsAtEveryStartIsNotAnotherProcess() throws Exception {
+        host.withDirectory(Path.of("/var/lib/etcd/member"), FileAccess.PRIVATE_DIRECTORY)
+                .withFile(
+                        Path.of("/proc/net/tcp"),
+                        "header\n0: 00000000:094B 00000000:0000 0A 0:0 0:0 0 0 0 4711\n",
+                        FileAccess.PUBLIC)
+                .answeringBeginning("sh -c 'for inode", "812 etcd.service etcd\n");
+
+        assertThat(new CheckHost(layout(true).node(), HostNeeds.NONE).inspect()).isInstanceOf(StepState.Done.class);
+    }
+
     private NodeLayout layout(boolean joined) {
         NodeSpec member = NodeSpec.of("etcd1", "10.0.0.1");
         ClusterSpec spec = ClusterSpec.of("demo", List.of(member, NodeSpec.of("etcd2", "10.0.0.2")))
