@@ -40,7 +40,7 @@ class RoundTripTest {
     private static final Path VARIABLES = Path.of("/etc/etcd.env");
     private static final Path WRAPPER = Path.of("/usr/local/bin/start-store");
     private static final String PROCESSES = "sh -c 'for process in";
-    private static final String WORKING_DIRECTORY = "sh -c 'property()";
+    private static final String WORKING_DIRECTORY = "sh -c 'shown=$(systemctl show -p LoadState,WorkingDirectory";
     private static final MadeCertificate AUTHORITY =
             MadeCertificate.named("etcd-ca").authority().make();
 
