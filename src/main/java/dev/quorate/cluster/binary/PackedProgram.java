@@ -1,5 +1,6 @@
 package dev.quorate.cluster.binary;
 
+import dev.quorate.base.files.FastGzip;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
@@ -105,7 +106,7 @@ public final class PackedProgram {
     private byte[] pack() {
         return attempt("pack " + file, () -> {
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-            try (OutputStream gzip = new Fast(bytes)) {
+            try (OutputStream gzip = new FastGzip(bytes)) {
                 gzip.write(content());
             }
             keep(bytes.toByteArray());
@@ -116,15 +117,6 @@ public final class PackedProgram {
     private void keep(byte[] bytes) throws IOException {
         PrivateFiles.createDirectory(cache);
         AtomicFile.write(place(), bytes, _ -> {});
-    }
-
-    private static final class Fast extends GZIPOutputStream {
-        private static final int BLOCK = 1 << 16;
-
-        Fast(OutputStream out) throws IOException {
-            super(out, BLOCK);
-            def.setLevel(Deflater.BEST_SPEED);
-        }
     }
 
     @FunctionalInterface

@@ -32,9 +32,9 @@ record SshFileWriter(SshHost host) {
     private static final int CHECKSUM_DIFFERS = 70;
 
     private static final ShellScript WRITE = ShellScript.file("write-files", "write files");
-    private static final ShellScript CREATE = new ShellScript(
-            "create a file",
-            "umask 077; set -C; cat >\"$1\" || exit; [ \"$(wc -c <\"$1\")\" -eq \"$2\" ] || { echo 'the file arrived incomplete' >&2; exit 1; }");
+
+    /** A smaller file is not worth the three commands of a transfer that can continue. */
+    private static final int MAX_SMALL_BYTES = 1 << 20;
 
     void write(List<NewFile> files) throws InterruptedException {
         List<Object> words = new ArrayList<>();
@@ -44,62 +44,71 @@ record SshFileWriter(SshHost host) {
             words.addAll(wanted(file.path(), file.access(), sum, file.content().length));
             contents.writeBytes(file.content());
         }
-        List<Path> paths = files.stream().map(NewFile::path).toList();
-        ShellCommand command = writing(paths, WRITE.changes(words.toArray()));
-        requireWritten(paths, host.run(command.withInput(contents.toByteArray())));
+        ShellCommand command = writing(files.getFirst().path(), WRITE.changes(words.toArray()));
+        CommandResult result = host.run(command.withInput(contents.toByteArray()));
+        requireWritten(files.get(Math.min(result.output().length, files.size() - 1)).path(), result);
     }
 
-    private static List<Object> wanted(Path path, FileAccess access, String sum, long bytes) {
-        Path temporary = path.resolveSibling("." + path.getFileName() + ".quorate");
-        return List.of(temporary, path, access.octal(), SshFiles.owner(access), sum, bytes);
+    private static List<Object> wanted(Path path, FileAccess access, String sum, Object bytes) {
+        return List.of(temporary(path), path, access.octal(), SshFiles.owner(access), sum, bytes);
+    }
+
+    private static Path temporary(Path path) {
+        return path.resolveSibling("." + path.getFileName() + ".quorate");
     }
 
     /** Reads {@code local} twice: first for its SHA-256, then to send it. */
     void upload(Path local, Path path, FileAccess access) throws InterruptedException {
-        String sum = localSum(local);
-        try (InputStream content = Files.newInputStream(local)) {
-            run(
-                    List.of(path),
-                    WRITE.changes(wanted(path, access, sum, Files.size(local)).toArray()),
-                    content);
+        try {
+            if (Files.size(local) <= MAX_SMALL_BYTES) {
+                write(List.of(new NewFile(path, Files.readAllBytes(local), access)));
+                return;
+            }
+            ShellCommand install = WRITE.changes(wanted(path, access, localSum(local), "present").toArray());
+            ShellCommand clear = writing(path, ShellCommand.changes("rm", "-rf", "--", temporary(path)));
+            requireWritten(path, host.run(clear));
+            CommandResult sent = new FileUpload(host, local, temporary(path)).send();
+            if (!sent.succeeded()) {
+                host.run(clear);
+            }
+            requireWritten(path, sent);
+            requireWritten(path, host.run(writing(path, install)));
         } catch (IOException e) {
             throw cannotRead(local, e);
         }
     }
 
+    /** A file that arrived in several parts is verified, because its host may have crashed between them. */
     void uploadTemporary(Path local, Path path) throws InterruptedException {
-        try (InputStream content = Files.newInputStream(local);
-                ByteProgress progress = ByteProgress.begin("copying to " + host.name(), Files.size(local))) {
-            run(List.of(path), CREATE.changes(path, Files.size(local)), progress.counting(content));
+        var upload = new FileUpload(host, local, path);
+        try {
+            requireWritten(path, upload.send());
         } catch (IOException e) {
             throw cannotRead(local, e);
         }
-    }
-
-    private static ShellCommand writing(List<Path> paths, ShellCommand script) {
-        return script.called("write " + paths.getFirst()).within(SshFiles.MAX_TRANSFER_TIME);
-    }
-
-    private void run(List<Path> paths, ShellCommand script, InputStream content) throws InterruptedException {
-        ShellCommand command = writing(paths, script);
-        var kept = new CollectedOutput();
-        int status = host.stream(command, content, kept);
-        requireWritten(paths, new CommandResult(host.name(), command, status, kept.output(), kept.errors()));
-    }
-
-    private void requireWritten(List<Path> paths, CommandResult result) {
-        if (result.succeeded()) {
-            return;
+        if (upload.wasResumed() && !host.files().sha256(path).equals(localSum(local))) {
+            throw damaged(path);
         }
-        Path path = paths.get(Math.min(result.output().length, paths.size() - 1));
+    }
+
+    private static ShellCommand writing(Path path, ShellCommand script) {
+        return script.called("write " + path).within(SshFiles.MAX_TRANSFER_TIME);
+    }
+
+    private void requireWritten(Path path, CommandResult result) {
         if (result.status() == CHECKSUM_DIFFERS) {
-            throw OperatorException.of(
-                    ExitCode.IO,
-                    "%s on %s was damaged in transfer: its SHA-256 checksum does not match"
-                            .formatted(path, host.name()),
-                    "run the command again; if the error repeats, check the host's disk and network");
+            throw damaged(path);
         }
-        throw new OperatorException(FileFailures.of("cannot write %s on %s".formatted(path, host.name()), result));
+        if (!result.succeeded()) {
+            throw new OperatorException(FileFailures.of("cannot write %s on %s".formatted(path, host.name()), result));
+        }
+    }
+
+    private OperatorException damaged(Path path) {
+        return OperatorException.of(
+                ExitCode.IO,
+                "%s on %s was damaged in transfer: its SHA-256 checksum does not match".formatted(path, host.name()),
+                "run the command again; if the error repeats, check the host's disk and network");
     }
 
     private static String localSum(Path local) {

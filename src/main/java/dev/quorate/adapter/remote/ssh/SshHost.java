@@ -1,5 +1,7 @@
 package dev.quorate.adapter.remote.ssh;
 
+import java.util.concurrent.atomic.AtomicLong;
+import java.time.Duration;
 import dev.quorate.adapter.remote.CommandOutput;
 import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.adapter.remote.Host;
@@ -17,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 /** A host over SSH, or over another {@link Transport}. It connects on first use, and again if the connection was lost before a command started. */
 final class SshHost implements Host {
 
+    private static final Duration MAX_NEARBY_TIME = Duration.ofMillis(25);
+
+    private final AtomicLong fastestNanos = new AtomicLong(Long.MAX_VALUE);
     private final String name;
     private final String way;
     private final Connector connector;
@@ -50,7 +55,15 @@ final class SshHost implements Host {
 
     @Override
     public CommandResult run(ShellCommand command) throws InterruptedException {
-        return onConnection(open -> open.runner().run(command, open.elevation()));
+        long begun = System.nanoTime();
+        CommandResult result = onConnection(open -> open.runner().run(command, open.elevation()));
+        fastestNanos.accumulateAndGet(System.nanoTime() - begun, Math::min);
+        return result;
+    }
+
+    /** Whether no command so far was as fast as one in the same data center. */
+    boolean isDistant() {
+        return fastestNanos.get() > MAX_NEARBY_TIME.toNanos();
     }
 
     @Override

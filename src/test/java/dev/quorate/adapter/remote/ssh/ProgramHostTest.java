@@ -69,7 +69,9 @@ class ProgramHostTest {
 
     @Test
     void anUploadWhoseEndIsLostFails() throws Exception {
-        Path local = Files.write(directory.resolve("local"), new byte[1 << 20]);
+        byte[] content = new byte[1 << 20];
+        new Random(1).nextBytes(content);
+        Path local = Files.write(directory.resolve("local"), content);
         try (var pod = through("dd bs=1 count=9000 status=none | sh -c \"$1\"")) {
             HostFiles files = pod.host().files();
 
@@ -94,11 +96,13 @@ class ProgramHostTest {
                     new NewFile(target.resolve("a"), content, FileAccess.PRIVATE),
                     new NewFile(target.resolve("empty"), new byte[0], FileAccess.PRIVATE),
                     new NewFile(target.resolve(".b"), "b".getBytes(UTF_8), FileAccess.PUBLIC)));
+            files.upload(Files.write(directory.resolve("large"), new byte[2 << 20]), directory.resolve("copy"), FileAccess.PRIVATE);
             files.rename(target.resolve("a"), target.resolve("c"));
 
             assertThat(files.list(target)).containsExactly(".b", "c", "empty");
             assertThat(files.present(target.resolve("c")).orElseThrow().content())
                     .isEqualTo(content);
+            assertThat(directory.resolve("copy")).hasSize(2 << 20);
             assertThat(files.sha256(target.resolve("empty"))).startsWith("e3b0c442");
         }
     }
