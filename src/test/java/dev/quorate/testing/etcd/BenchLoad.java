@@ -25,6 +25,7 @@ import java.util.stream.IntStream;
  *   <li>{@code fill PREFIX FIRST END} puts the keys with these numbers, in transactions of 128.
  *   <li>{@code data COUNT BYTES} puts keys with random values of that size, in 5 resources and 200 namespaces as Kubernetes would.
  *   <li>{@code changes COUNT WRITERS} puts a quarter as many keys, four times each. Any number of writers leaves the same values.
+ *   <li>{@code puts COUNT} puts keys one after another over one connection, and prints the microseconds that this took.
  * </ul>
  */
 public final class BenchLoad {
@@ -45,6 +46,7 @@ public final class BenchLoad {
             case "fill" -> load.fill(words[3], Integer.parseInt(words[4]), Integer.parseInt(words[5]));
             case "data" -> load.data(Integer.parseInt(words[3]), Integer.parseInt(words[4]));
             case "changes" -> load.changes(Integer.parseInt(words[3]), Integer.parseInt(words[4]));
+            case "puts" -> System.out.println(load.puts(Integer.parseInt(words[3])));
             default -> throw new IllegalArgumentException("no load is called " + words[2]);
         }
     }
@@ -90,6 +92,14 @@ public final class BenchLoad {
                 }
             }
         });
+    }
+
+    private long puts(int count) {
+        long start = System.nanoTime();
+        for (int key = 1; key <= count; key++) {
+            etcd(0).put(put("puts/client/" + key, 0));
+        }
+        return (System.nanoTime() - start) / 1000;
     }
 
     private static void together(int writers, IntConsumer work) {
