@@ -88,7 +88,7 @@ public final class EndpointQuery {
             throws InterruptedException {
         List<Endpoint> late =
                 replies.stream().filter(Reply::late).map(Reply::endpoint).toList();
-        return ask(late, MAX_PROBE_TIME, client::listens).stream()
+        return ask(late, MAX_PROBE_TIME.plus(client.distanceAllowance()), client::listens).stream()
                 .filter(reply -> reply.value().orElseGet(() -> reply.late() && isTunnel(reply.endpoint())))
                 .map(Reply::endpoint)
                 .toList();

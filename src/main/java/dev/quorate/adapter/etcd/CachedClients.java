@@ -103,6 +103,11 @@ public final class CachedClients implements EtcdClientFactory, AutoCloseable {
         }
 
         @Override
+        public Duration distanceAllowance() {
+            return client.distanceAllowance();
+        }
+
+        @Override
         public String metrics(Endpoint endpoint) {
             return client.metrics(endpoint);
         }

@@ -37,6 +37,11 @@ public interface EtcdClient extends AutoCloseable {
     /** Whether something accepts connections at {@code endpoint}, so that it may still answer. Waits only briefly. */
     boolean listens(Endpoint endpoint);
 
+    /** The time to add to a timeout because the cluster is far away. Zero until this client has connected, and for a cluster nearby. */
+    default Duration distanceAllowance() {
+        return Duration.ZERO;
+    }
+
     /**
      * The metrics of the member at {@code endpoint}, in Prometheus's text format.
      *

@@ -190,15 +190,16 @@ public record EvidenceCollector(
         if (!endpoints.quorum() || assessed.client().isEmpty() || !runtime.hasSshHosts()) {
             return asked.within(runtime.connectTimeout());
         }
+        Duration distance = assessed.client().orElseThrow().distanceAllowance();
         Map<String, Answer<HostEvidence>> found =
-                asked.within(assessed.settings().timeouts().dial().plus(LOGIN));
+                asked.within(assessed.settings().timeouts().dial().plus(LOGIN).plus(distance));
         List<Endpoint> late = layouts.stream()
                 .filter(layout -> answer(found, layout).value().isEmpty())
                 .map(EvidenceCollector::sshPort)
                 .toList();
-        boolean slow = EndpointQuery.ask(late, LOGIN, assessed.client().orElseThrow()::listens).stream()
+        boolean slow = EndpointQuery.ask(late, LOGIN.plus(distance), assessed.client().orElseThrow()::listens).stream()
                 .anyMatch(reply -> reply.value().orElse(false));
-        return slow ? asked.within(HostAnswers.CONNECTED_BY) : found;
+        return slow ? asked.within(HostAnswers.CONNECTED_BY.plus(distance)) : found;
     }
 
     private static Endpoint sshPort(NodeLayout layout) {

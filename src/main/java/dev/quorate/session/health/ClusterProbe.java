@@ -380,7 +380,7 @@ public final class ClusterProbe {
 
     /** What is left of {@code allowed}, counted from the start of the check. */
     private Duration left(Duration allowed) {
-        Duration left = allowed.minus(spent());
+        Duration left = allowed.plus(client.distanceAllowance()).minus(spent());
         return left.isNegative() ? Duration.ZERO : left;
     }
 

@@ -1,5 +1,6 @@
 package dev.quorate.adapter.etcd.grpc;
 
+import java.time.Duration;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.etcd.Tunnels;
@@ -49,6 +50,7 @@ final class ChannelMaker implements AutoCloseable {
     private final EtcdSettings settings;
     private final TransportSecurity security;
     private final GatheringReads gathering = new GatheringReads();
+    private final LinkDelay delay = new LinkDelay();
     private @Nullable EventLoopGroup eventLoop;
 
     ChannelMaker(EtcdSettings settings, TransportSecurity security) {
@@ -90,6 +92,18 @@ final class ChannelMaker implements AutoCloseable {
         return gathering;
     }
 
+    /** An operator who has shortened the dial timeout gets no more than that. */
+    Duration allowance() {
+        boolean shortened = settings.timeouts().dial().compareTo(EtcdSettings.Timeouts.DEFAULT.dial()) < 0;
+        return shortened ? Duration.ZERO : delay.allowance();
+    }
+
+    /** How long a host may take to accept a connection. Until one has done so, they may all be far away. */
+    Duration acceptTimeout() {
+        Duration nearby = settings.timeouts().dial().dividedBy(8);
+        return delay.isKnown() ? nearby.plus(allowance().dividedBy(2)) : nearby.multipliedBy(3);
+    }
+
     private int answerBytes() {
         int limit = settings.limits().answerBytes();
         return limit > 0 ? limit : Integer.MAX_VALUE;
@@ -115,7 +129,7 @@ final class ChannelMaker implements AutoCloseable {
                 ? NettyChannelBuilder.forAddress(host, endpoint.port())
                 : NettyChannelBuilder.forAddress(resolved(host, endpoint.port()))
                         .overrideAuthority(STAND_IN);
-        return builder.channelType(NioSocketChannel.class);
+        return builder.channelFactory(delay::newSocket);
     }
 
     /** The host name, if the channel uses a different one instead. */

@@ -171,11 +171,19 @@ final class Channels implements AutoCloseable {
     Readiness readiness(Endpoint endpoint, Duration timeout) {
         return settings.stepsDownAt(endpoint)
                 ? Readiness.UNKNOWN
-                : new HealthChecks(new HttpPages(security)).readiness(endpoint, timeout);
+                : new HealthChecks(new HttpPages(security)).readiness(endpoint, timeout.plus(allowance()));
     }
 
     ConnectionDiagnosis diagnosis() {
-        return new ConnectionDiagnosis(security, settings.timeouts().dial());
+        return new ConnectionDiagnosis(security, settings.timeouts().dial(), allowance());
+    }
+
+    boolean listens(Endpoint endpoint) {
+        return diagnosis().listens(endpoint, maker.acceptTimeout());
+    }
+
+    Duration allowance() {
+        return maker.allowance();
     }
 
     @Override
@@ -191,7 +199,7 @@ final class Channels implements AutoCloseable {
     }
 
     private Optional<ReadyChannel> race(List<EndpointChannel> candidates) throws InterruptedException {
-        return new ConnectionRace(candidates, settings.timeouts().dial()).winner();
+        return new ConnectionRace(candidates, () -> settings.timeouts().dial().plus(allowance())).winner();
     }
 
     private List<EndpointChannel> inOrder(List<Endpoint> endpoints, Collection<Endpoint> avoided) {

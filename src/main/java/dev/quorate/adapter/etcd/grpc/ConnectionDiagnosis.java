@@ -24,8 +24,10 @@ import java.util.stream.Collectors;
 /**
  * Finds out why endpoints do not answer and combines the reasons into one failure. All endpoints are probed in
  * parallel.
+ *
+ * @param allowance the additional time for a distant cluster; a single wait gets half of it
  */
-record ConnectionDiagnosis(TransportSecurity security, Duration dialTimeout) {
+record ConnectionDiagnosis(TransportSecurity security, Duration dialTimeout, Duration allowance) {
 
     /** Enough for a round trip to anywhere. The endpoints have already had the full dial timeout before. */
     private static final Duration PROBE_TIMEOUT = Duration.ofMillis(500);
@@ -48,31 +50,35 @@ record ConnectionDiagnosis(TransportSecurity security, Duration dialTimeout) {
         if (!security.secure(endpoint) || endpoint.socket().isPresent()) {
             return Optional.empty();
         }
-        return new EndpointProbe(endpoint, security, dialTimeout, dialTimeout)
+        return new EndpointProbe(endpoint, security, extended(dialTimeout), dialTimeout)
                 .peek().stream().findFirst();
     }
 
     /** Whether something accepts connections at {@code endpoint}. */
-    boolean listens(Endpoint endpoint) {
-        return new EndpointProbe(endpoint, security, dialTimeout.dividedBy(8), dialTimeout).listens();
+    boolean listens(Endpoint endpoint, Duration timeout) {
+        return new EndpointProbe(endpoint, security, timeout, dialTimeout).listens();
     }
 
     Map<Endpoint, EndpointProblem> probe(List<Endpoint> endpoints) throws InterruptedException {
         Map<Endpoint, FutureTask<EndpointProblem>> probes = new LinkedHashMap<>();
         for (Endpoint endpoint : endpoints) {
             FutureTask<EndpointProblem> probe =
-                    new FutureTask<>(() -> new EndpointProbe(endpoint, security, PROBE_TIMEOUT, dialTimeout).probe());
+                    new FutureTask<>(() -> new EndpointProbe(endpoint, security, extended(PROBE_TIMEOUT), dialTimeout).probe());
             probes.put(endpoint, probe);
             Daemons.start("probe " + endpoint, probe);
         }
         // A probe limits each wait for the server itself. This limit is for name servers and for a busy machine.
         long end = System.nanoTime()
-                + PROBE_TIMEOUT.multipliedBy(2).plus(dialTimeout).toNanos();
+                + PROBE_TIMEOUT.multipliedBy(2).plus(dialTimeout).plus(allowance).toNanos();
         Map<Endpoint, EndpointProblem> findings = new LinkedHashMap<>();
         for (Map.Entry<Endpoint, FutureTask<EndpointProblem>> probe : probes.entrySet()) {
             findings.put(probe.getKey(), await(probe.getValue(), end));
         }
         return findings;
+    }
+
+    private Duration extended(Duration timeout) {
+        return timeout.plus(allowance.dividedBy(2));
     }
 
     private EndpointProblem await(FutureTask<EndpointProblem> probe, long end) throws InterruptedException {

@@ -1,5 +1,6 @@
 package dev.quorate.adapter.etcd.grpc;
 
+import java.util.function.Supplier;
 import dev.quorate.base.time.FairStopwatch;
 import io.grpc.ConnectivityState;
 import java.time.Duration;
@@ -23,15 +24,16 @@ final class ConnectionRace {
     private final Iterator<EndpointChannel> waiting;
     private final List<ReadyChannel> running = new ArrayList<>();
     private final Semaphore changes = new Semaphore(0);
-    private final Duration timeout;
+    private final Supplier<Duration> timeout;
     private final FairStopwatch watch = FairStopwatch.start();
     private long end;
     private long nextStart;
 
-    ConnectionRace(List<EndpointChannel> candidates, Duration timeout) {
+    /** @param timeout may grow during the race */
+    ConnectionRace(List<EndpointChannel> candidates, Supplier<Duration> timeout) {
         waiting = candidates.iterator();
         this.timeout = timeout;
-        end = System.nanoTime() + timeout.toNanos();
+        end = System.nanoTime() + timeout.get().toNanos();
     }
 
     /** The first endpoint ready, or empty if all failed or none was ready in time. */
@@ -57,7 +59,7 @@ final class ConnectionRace {
     /** Whether the time is up. Time in which this process could not run is added. */
     private boolean isOver(long now) {
         if (now >= end) {
-            Duration left = timeout.minus(watch.elapsed());
+            Duration left = timeout.get().minus(watch.elapsed());
             end = left.compareTo(WORTH_WAITING) > 0 ? now + left.toNanos() : now;
         }
         return now >= end;

@@ -105,7 +105,12 @@ final class GrpcClient implements EtcdClient {
 
     @Override
     public boolean listens(Endpoint endpoint) {
-        return channels.diagnosis().listens(endpoint);
+        return channels.listens(endpoint);
+    }
+
+    @Override
+    public Duration distanceAllowance() {
+        return channels.allowance();
     }
 
     @Override
