@@ -8,11 +8,12 @@ import net.schmizz.sshj.transport.TransportException;
 import net.schmizz.sshj.userauth.UserAuthException;
 import net.schmizz.sshj.userauth.method.AbstractAuthMethod;
 
-/** Logs in with a key of the agent or with a certificate (RFC 4252, 7): asks whether the server accepts it, then signs. */
+/** Logs in with a key or a certificate (RFC 4252, 7): asks whether the server accepts it, then signs. */
 final class KeyAuthentication extends AbstractAuthMethod {
 
     private final byte[] blob;
     private final Signer signer;
+    private final boolean asksFirst;
 
     /** Whatever has the private key. */
     @FunctionalInterface
@@ -23,14 +24,24 @@ final class KeyAuthentication extends AbstractAuthMethod {
 
     /** @param blob the key or certificate to offer */
     KeyAuthentication(byte[] blob, Signer signer) {
+        this(blob, signer, true);
+    }
+
+    /** Signs without asking, which saves a round trip. Not for keys of the agent, where a signature may need a touch. */
+    static KeyAuthentication signingAtOnce(byte[] blob, Signer signer) {
+        return new KeyAuthentication(blob, signer, false);
+    }
+
+    private KeyAuthentication(byte[] blob, Signer signer, boolean asksFirst) {
         super("publickey");
+        this.asksFirst = asksFirst;
         this.blob = blob;
         this.signer = signer;
     }
 
     @Override
     protected SSHPacket buildReq() throws UserAuthException {
-        return request(false);
+        return asksFirst ? request(false) : signedRequest();
     }
 
     private SSHPacket request(boolean signed) throws UserAuthException {
