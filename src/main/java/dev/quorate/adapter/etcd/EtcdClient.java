@@ -42,6 +42,11 @@ public interface EtcdClient extends AutoCloseable {
         return Duration.ZERO;
     }
 
+    /** Whether round trips take longer than the work of this machine, so that it pays to ask several things at once. */
+    default boolean isDistant() {
+        return distanceAllowance().isPositive();
+    }
+
     /**
      * The metrics of the member at {@code endpoint}, in Prometheus's text format.
      *

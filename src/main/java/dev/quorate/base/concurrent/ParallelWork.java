@@ -79,7 +79,7 @@ public final class ParallelWork {
         return results;
     }
 
-    private static RuntimeException failure(ExecutionException thrown) throws InterruptedException {
+    static RuntimeException failure(ExecutionException thrown) throws InterruptedException {
         return switch (thrown.getCause()) {
             case InterruptedException interrupted -> throw interrupted;
             case RuntimeException failure -> failure;

@@ -1,5 +1,6 @@
 package dev.quorate.feature.observe.status;
 
+import dev.quorate.base.concurrent.Pending;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdSettings.Timeouts;
@@ -114,21 +115,23 @@ public final class ClusterStatus {
                         cluster, nothing.replies(), diagnosis.of(nothing, Map.of()), ownCertificateExpiry());
             case ClusterState state -> {
                 sizes.add(state);
-                Duration deadline = timeForDetails(timeouts, taken);
-                Map<Endpoint, Long> days = certificateDays(client, state, deadline);
-                Map<Endpoint, Metrics> metrics = metrics(client, state, deadline.multipliedBy(2));
-                Map<Endpoint, Long> quotas = quotas(state, metrics);
-                yield new MembersReport(
-                        cluster,
-                        state,
-                        days,
-                        quotas,
-                        unready(client, state, timeouts.dial()),
-                        uptimes(metrics),
-                        cluster.map(name -> backups.apply(name, state.clusterId()))
-                                .orElse(KnownBackups.NONE)
-                                .with(continuous.progress(state.clusterId(), clock)),
-                        diagnosis.of(state, quotas, asked));
+                Duration deadline = timeForDetails(timeouts, taken).plus(client.distanceAllowance());
+                try (var metrics = Pending.of(client.isDistant(), () -> metrics(client, state, deadline.multipliedBy(2)));
+                        var unready = Pending.of(client.isDistant(), () -> unready(client, state, timeouts.dial()))) {
+                    Map<Endpoint, Long> days = certificateDays(client, state, deadline);
+                    Map<Endpoint, Long> quotas = quotas(state, metrics.get());
+                    yield new MembersReport(
+                            cluster,
+                            state,
+                            days,
+                            quotas,
+                            unready.get(),
+                            uptimes(metrics.get()),
+                            cluster.map(name -> backups.apply(name, state.clusterId()))
+                                    .orElse(KnownBackups.NONE)
+                                    .with(continuous.progress(state.clusterId(), clock)),
+                            diagnosis.of(state, quotas, asked));
+                }
             }
         };
     }
@@ -163,7 +166,7 @@ public final class ClusterStatus {
         Map<Endpoint, String> complaints = new LinkedHashMap<>();
         for (Reply<Optional<String>> reply : EndpointQuery.ask(
                 healthy,
-                timeout.multipliedBy(2),
+                timeout.multipliedBy(2).plus(client.distanceAllowance()),
                 endpoint -> client.readiness(endpoint, timeout).problem())) {
             reply.value().flatMap(found -> found).ifPresent(found -> complaints.put(reply.endpoint(), found));
         }
