@@ -19,9 +19,6 @@ final class FoundCertificate {
 
     /** All certificates in a file; empty if none can be read. */
     static Optional<CertificateChain> chainAt(Host host, Path path) throws InterruptedException {
-        if (host.files().stat(path).isEmpty()) {
-            return Optional.empty();
-        }
-        return PemFiles.chain(host.files().read(path));
+        return host.files().present(path).flatMap(file -> PemFiles.chain(file.content()));
     }
 }

@@ -108,8 +108,8 @@ abstract sealed class GatedHost implements Host permits AuditedHost, ReadOnlyHos
         }
 
         @Override
-        public Map<Path, String> sha256s(Collection<Path> paths) throws InterruptedException {
-            return files.sha256s(paths);
+        public Map<Path, SummedFile> summed(Collection<Path> paths) throws InterruptedException {
+            return files.summed(paths);
         }
 
         @Override

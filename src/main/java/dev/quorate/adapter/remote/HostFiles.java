@@ -24,13 +24,14 @@ public interface HostFiles {
         return found;
     }
 
-    /** The SHA-256 of each of {@code paths}, which must be files. One command over SSH. */
-    default Map<Path, String> sha256s(Collection<Path> paths) throws InterruptedException {
-        Map<Path, String> sums = new LinkedHashMap<>();
-        for (Path path : paths) {
-            sums.put(path, sha256(path));
+    /** As {@link #stats}, with the SHA-256 of each regular file. One command over SSH. */
+    default Map<Path, SummedFile> summed(Collection<Path> paths) throws InterruptedException {
+        Map<Path, SummedFile> found = new LinkedHashMap<>();
+        for (Map.Entry<Path, FileFacts> file : stats(paths).entrySet()) {
+            Optional<String> sum = file.getValue().isFile() ? Optional.of(sha256(file.getKey())) : Optional.empty();
+            found.put(file.getKey(), new SummedFile(file.getValue(), sum));
         }
-        return sums;
+        return found;
     }
 
     /** The content of a file, which must exist. Not for large files. */

@@ -1,5 +1,6 @@
 package dev.quorate.adapter.remote.ssh;
 
+import dev.quorate.adapter.remote.SummedFile;
 import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.FileFacts;
@@ -37,8 +38,9 @@ record SshFiles(SshHost host) implements HostFiles {
     private static final String LIST = "[ ! -d \"$1\" ] || find -H \"$1\" -mindepth 1 -maxdepth 1 -print0";
     private static final String ACCESS = "[ -z \"$3\" ] || chown -h -- \"$3\" \"$1\" || exit; chmod -- \"$2\" \"$1\"";
 
-    private static final ShellScript CHECKSUMS = ShellScript.file("checksums", "compute checksums");
-    private static final Pattern CHECKSUM = Pattern.compile("(?m)^[0-9a-f]{64}(?= )");
+    private static final ShellScript CHECKSUM = ShellScript.file("checksums", "compute checksums");
+    private static final ShellScript SUMMED = ShellScript.file("summed-files", "compute checksums");
+    private static final Pattern SHA_256 = Pattern.compile("[0-9a-f]{64}");
     private static final ShellScript MAKE = ShellScript.file("make-directories", "create directories");
 
     /** Prints the metadata on the first line, then the content. */
@@ -107,34 +109,53 @@ record SshFiles(SshHost host) implements HostFiles {
 
     @Override
     public String sha256(Path path) throws InterruptedException {
-        return checksums(List.of(path)).getFirst();
+        CommandResult result = host.run(CHECKSUM.reads(path).within(MAX_TRANSFER_TIME));
+        return sum(path, lastLines(path, result, 1).getFirst().split(" ", 2)[0]);
     }
 
     @Override
-    public Map<Path, String> sha256s(Collection<Path> paths) throws InterruptedException {
+    public Map<Path, SummedFile> summed(Collection<Path> paths) throws InterruptedException {
         if (paths.isEmpty()) {
             return Map.of();
         }
-        Iterator<String> inOrder = checksums(List.copyOf(paths)).iterator();
-        Map<Path, String> sums = new LinkedHashMap<>();
-        paths.forEach(path -> sums.put(path, inOrder.next()));
-        return sums;
+        CommandResult result = host.run(SUMMED.reads(paths.toArray()).within(MAX_TRANSFER_TIME));
+        Iterator<String> lines = lastLines(paths.iterator().next(), result, paths.size()).iterator();
+        Map<Path, SummedFile> found = new LinkedHashMap<>();
+        for (Path path : paths) {
+            String line = lines.next();
+            if (!line.equals("absent")) {
+                String[] parts = line.split("\\|", 6);
+                if (parts.length < 6) {
+                    throw noSum(path);
+                }
+                FileFacts facts = facts(parts);
+                found.put(path, new SummedFile(facts, facts.isFile() ? Optional.of(sum(path, parts[5])) : Optional.empty()));
+            }
+        }
+        return found;
     }
 
-    private List<String> checksums(List<Path> paths) throws InterruptedException {
-        CommandResult result = host.run(CHECKSUMS.reads(paths.toArray()).within(MAX_TRANSFER_TIME));
-        List<String> sums = CHECKSUM.matcher(
-                        succeeded("read", paths.getFirst(), result).text())
-                .results()
-                .map(MatchResult::group)
-                .toList();
-        if (sums.size() != paths.size()) {
-            throw OperatorException.of(
-                    ExitCode.ERROR,
-                    "%s did not report the SHA-256 of %s".formatted(host.name(), paths.getFirst()),
-                    "check that sha256sum works on that host");
+    /** A login script may print other lines before them. */
+    private List<String> lastLines(Path path, CommandResult result, int count) {
+        List<String> lines = succeeded("read", path, result).text().lines().toList();
+        if (lines.size() < count) {
+            throw noSum(path);
         }
-        return sums;
+        return lines.subList(lines.size() - count, lines.size());
+    }
+
+    private String sum(Path path, String word) {
+        if (!SHA_256.matcher(word).matches()) {
+            throw noSum(path);
+        }
+        return word;
+    }
+
+    private OperatorException noSum(Path path) {
+        return OperatorException.of(
+                ExitCode.ERROR,
+                "%s did not report the SHA-256 of %s".formatted(host.name(), path),
+                "check that sha256sum works on that host");
     }
 
     private static Object[] words(List<String> first, Collection<Path> paths) {

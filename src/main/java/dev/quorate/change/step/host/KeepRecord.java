@@ -31,10 +31,7 @@ public record KeepRecord(Host here, String title, Path file, Optional<String> co
     }
 
     private Optional<String> present() throws InterruptedException {
-        if (here.files().stat(file).isEmpty()) {
-            return Optional.empty();
-        }
-        return Optional.of(new String(here.files().read(file), StandardCharsets.UTF_8));
+        return here.files().present(file).map(found -> new String(found.content(), StandardCharsets.UTF_8));
     }
 
     @Override

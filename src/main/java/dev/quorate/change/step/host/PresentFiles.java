@@ -11,14 +11,17 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The metadata and SHA-256 of files on a host, read with two commands for any number of files. */
+/** The metadata and SHA-256 of files on a host, read with one command for any number of files. */
 public record PresentFiles(Map<Path, FileFacts> facts, Map<Path, String> sums) {
 
     public static PresentFiles of(Host host, List<Path> paths) throws InterruptedException {
-        Map<Path, FileFacts> facts = host.files().stats(paths);
-        List<Path> files =
-                paths.stream().filter(path -> isFile(facts.get(path))).toList();
-        return new PresentFiles(facts, host.files().sha256s(files));
+        Map<Path, FileFacts> facts = new LinkedHashMap<>();
+        Map<Path, String> sums = new LinkedHashMap<>();
+        host.files().summed(paths).forEach((path, file) -> {
+            facts.put(path, file.facts());
+            file.sha256().ifPresent(sum -> sums.put(path, sum));
+        });
+        return new PresentFiles(facts, sums);
     }
 
     /** Like {@link #of}, but for an adopted member a symbolic link counts as the file that it leads to. */
@@ -40,10 +43,6 @@ public record PresentFiles(Map<Path, FileFacts> facts, Map<Path, String> sums) {
     /** Whether there is a file with content at {@code path}. */
     public boolean exists(Path path) {
         return sums.containsKey(path);
-    }
-
-    private static boolean isFile(@Nullable FileFacts facts) {
-        return facts != null && facts.isFile();
     }
 
     /** Whether the file at {@code path} has this content. */

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.quorate.base.files.Sha256;
 import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.HostFiles;
@@ -103,6 +104,9 @@ class ProgramHostTest {
             assertThat(files.present(target.resolve("c")).orElseThrow().content())
                     .isEqualTo(content);
             assertThat(directory.resolve("copy")).hasSize(2 << 20);
+            assertThat(files.summed(List.of(target.resolve("a"), target.resolve("c"))))
+                    .containsOnlyKeys(target.resolve("c"))
+                    .allSatisfy((_, file) -> assertThat(file.sha256()).contains(Sha256.of(content)));
             assertThat(files.sha256(target.resolve("empty"))).startsWith("e3b0c442");
         }
     }

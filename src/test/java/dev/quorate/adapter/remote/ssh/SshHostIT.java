@@ -3,6 +3,7 @@ package dev.quorate.adapter.remote.ssh;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.quorate.adapter.remote.SummedFile;
 import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.Host;
@@ -269,10 +270,12 @@ class SshHostIT {
         Path odd = Files.writeString(home.resolve("two\nlines\\  here"), "");
         Path plain = Files.writeString(home.resolve("abc"), "abc");
 
-        Map<Path, String> sums = host.files().sha256s(List.of(odd, plain));
+        Map<Path, SummedFile> found = host.files().summed(List.of(odd, home.resolve("absent"), home, plain));
 
-        assertThat(sums.get(odd)).startsWith("e3b0c442").hasSize(64);
-        assertThat(sums.get(plain)).startsWith("ba7816bf");
+        assertThat(found).containsOnlyKeys(odd, home, plain);
+        assertThat(found.get(home).sha256()).isEmpty();
+        assertThat(found.get(odd).sha256().orElseThrow()).startsWith("e3b0c442").hasSize(64);
+        assertThat(found.get(plain).sha256().orElseThrow()).startsWith("ba7816bf");
         assertThatThrownBy(() -> host.files().sha256(home.resolve("absent"))).hasMessageContaining("absent");
     }
 
