@@ -1,5 +1,7 @@
 package dev.quorate.feature.admin.cluster;
 
+import dev.quorate.base.concurrent.ParallelWork;
+import java.util.Iterator;
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.change.journal.ChangeRecords;
 import dev.quorate.change.operation.OperationContext;
@@ -25,6 +27,8 @@ final class RecordRestart implements Step {
     /** After this time, the same command starts a new restart instead of continuing the old one. */
     private static final Duration VALID = Duration.ofHours(1);
 
+    private static final ParallelWork HOSTS = new ParallelWork(16);
+
     private final OperationContext cluster;
     private final List<Node> nodes;
     private final boolean resumed;
@@ -49,21 +53,22 @@ final class RecordRestart implements Step {
 
     @Override
     public StepState inspect() throws InterruptedException {
-        for (Node node : nodes) {
-            Optional<RestartRecord> found = node.host()
-                    .files()
-                    .present(ChangeRecords.restart(node))
-                    .flatMap(file -> RestartRecord.parse(new String(file.content(), StandardCharsets.UTF_8)
-                            .lines()
-                            .toList()))
-                    .filter(this::continues);
-            if (found.isPresent()) {
-                recorded = found.get().processes();
-                return StepState.done("continuing the restart that was started at "
-                        + found.get().ordered());
-            }
+        Optional<RestartRecord> found = HOSTS.all(nodes, RecordRestart::read).stream()
+                .flatMap(Optional::stream)
+                .filter(this::continues)
+                .findFirst();
+        if (found.isEmpty()) {
+            return StepState.needed("allows an interrupted restart to be continued");
         }
-        return StepState.needed("allows an interrupted restart to be continued");
+        recorded = found.get().processes();
+        return StepState.done("continuing the restart that was started at " + found.get().ordered());
+    }
+
+    private static Optional<RestartRecord> read(Node node) throws InterruptedException {
+        return node.host()
+                .files()
+                .present(ChangeRecords.restart(node))
+                .flatMap(file -> RestartRecord.parse(new String(file.content(), StandardCharsets.UTF_8).lines().toList()));
     }
 
     private boolean continues(RestartRecord record) {
@@ -75,20 +80,14 @@ final class RecordRestart implements Step {
 
     @Override
     public void apply() throws InterruptedException {
+        Iterator<ServiceStatus> statuses = HOSTS.all(nodes, node -> node.services().status(node.service())).iterator();
         Map<String, Long> processes = new LinkedHashMap<>();
-        for (Node node : nodes) {
-            processes.put(
-                    node.name(),
-                    node.services()
-                            .status(node.service())
-                            .process()
-                            .map(ServiceStatus.Running::pid)
-                            .orElse(0L));
-        }
+        nodes.forEach(node -> processes.put(node.name(), statuses.next().process().map(ServiceStatus.Running::pid).orElse(0L)));
         String text = new RestartRecord(cluster.tools().clock().instant(), processes).text();
-        for (Node node : nodes) {
+        HOSTS.all(nodes, node -> {
             new KeepRecord(node.host(), title(), ChangeRecords.restart(node), Optional.of(text)).apply();
-        }
+            return node;
+        });
     }
 
     /**
