@@ -134,7 +134,7 @@ public final class FakeHost implements Host {
         if (answer == null) {
             throw new AssertionError("unforeseen on " + name + ": " + command.line());
         }
-        if (command.access() == ShellCommand.Access.CHANGES) {
+        if (command.access() != ShellCommand.Access.READS) {
             changes.add("run " + command.line());
         }
         return new CommandResult(name, command, answer.status(), answer.output(), answer.errors());

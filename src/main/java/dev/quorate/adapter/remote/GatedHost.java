@@ -52,14 +52,14 @@ abstract sealed class GatedHost implements Host permits AuditedHost, ReadOnlyHos
 
     @Override
     public CommandResult run(ShellCommand command) throws InterruptedException {
-        return command.access() == ShellCommand.Access.CHANGES
+        return command.access() != ShellCommand.Access.READS
                 ? changing(running(command), () -> host.run(command), CommandResult::status)
                 : host.run(command);
     }
 
     @Override
     public int stream(ShellCommand command, CommandOutput output) throws InterruptedException {
-        return command.access() == ShellCommand.Access.CHANGES
+        return command.access() != ShellCommand.Access.READS
                 ? changing(running(command), () -> host.stream(command, output), status -> status)
                 : host.stream(command, output);
     }

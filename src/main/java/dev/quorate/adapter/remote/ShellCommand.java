@@ -22,6 +22,8 @@ public record ShellCommand(List<String> words, Access access, byte[] input, Dura
     /** Whether a command changes its host. */
     public enum Access {
         READS,
+        /** A change that may safely run twice, such as the renewal of a lease. */
+        RENEWS,
         CHANGES
     }
 
@@ -48,6 +50,11 @@ public record ShellCommand(List<String> words, Access access, byte[] input, Dura
 
     public ShellCommand withInput(byte[] newInput) {
         return new ShellCommand(words, access, newInput, limit, purpose);
+    }
+
+    /** The same change, which may be sent again if it is not known whether it has run. */
+    public ShellCommand renewing() {
+        return new ShellCommand(words, Access.RENEWS, input, limit, purpose);
     }
 
     public ShellCommand within(Duration newLimit) {

@@ -45,7 +45,7 @@ record HostLock(Host host, Path root, String unit, LockOwner claim, Duration lea
 
     /** Also renews a lease that has ended, unless another console has had the lock since. */
     Answer renew() throws InterruptedException {
-        return ask(SCRIPT.changes(arguments("renew")));
+        return ask(SCRIPT.changes(arguments("renew")).renewing());
     }
 
     /** Leaves the lock of another console as it is. */

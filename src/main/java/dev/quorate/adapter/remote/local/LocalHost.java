@@ -46,7 +46,7 @@ public final class LocalHost implements Host {
 
     /** Refuses a command that changes something but does not name the root directory: it would change the machine itself. */
     private ShellCommand checked(ShellCommand command) {
-        boolean changes = command.access() == ShellCommand.Access.CHANGES && root.getParent() != null;
+        boolean changes = command.access() != ShellCommand.Access.READS && root.getParent() != null;
         if (changes && command.words().stream().noneMatch(word -> word.contains(root.toString()))) {
             throw new IllegalStateException("'%s' does not name %s, which is all of %s".formatted(command, root, name));
         }

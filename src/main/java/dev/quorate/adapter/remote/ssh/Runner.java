@@ -54,7 +54,7 @@ record Runner(Transport connection, ShellPool shells) implements AutoCloseable {
         });
     }
 
-    /** Empty if there is no shell, or if the shell was lost before it confirmed a command that only reads. */
+    /** Empty if there is no shell, or if the shell was lost before it confirmed a command that may run twice. */
     private OptionalInt inShell(ShellCommand command, Elevation elevation, ProcessStreams streams)
             throws IOException, InterruptedException, TimeoutException {
         Optional<CommandShell> shell = shells.take(command, elevation);

@@ -47,7 +47,7 @@ final class ShellPool implements AutoCloseable {
         if (shell == null) {
             return reserve() ? start(command, elevation) : Optional.empty();
         }
-        if (command.access() == ShellCommand.Access.READS || shell.silence().compareTo(MAX_SILENCE) < 0) {
+        if (command.access() != ShellCommand.Access.CHANGES || shell.silence().compareTo(MAX_SILENCE) < 0) {
             return Optional.of(shell);
         }
         return answering(
