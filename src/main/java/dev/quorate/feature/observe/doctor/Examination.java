@@ -1,5 +1,6 @@
 package dev.quorate.feature.observe.doctor;
 
+import dev.quorate.base.concurrent.Pending;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdSettings.Timeouts;
@@ -55,14 +56,14 @@ record Examination(
         long start = System.nanoTime();
         List<Reply<Metrics>> first = answers.ask(endpoint -> Metrics.parse(client.metrics(endpoint)));
         Map<Endpoint, Metrics> before = Answers.values(first);
-        Map<Endpoint, MemberList> lists =
-                answers.of(endpoint -> client.at(endpoint).membership().list(false));
-        Map<Endpoint, Optional<X509Certificate>> certificates = answers.of(client::serverCertificate);
-        Map<Endpoint, Readiness> readiness = readiness(client, answers, first, timeouts.dial());
-        Optional<Boolean> authentication = state.quorum() ? authentication(client) : Optional.empty();
-        DataReadings ofData =
-                data.read(client, state, diagnosed.evidence().client().serving().hashes());
-        HostReadings ofHosts = withHosts ? hosts.read(diagnosed.evidence()) : HostReadings.NONE;
+        MemberDetails details;
+        HostReadings ofHosts;
+        DataReadings ofData;
+        try (var asked = Pending.of(client.isDistant(), () -> details(client, state, answers, first, timeouts))) {
+            ofData = data.read(client, state, diagnosed.evidence().client().serving().hashes());
+            ofHosts = withHosts ? hosts.read(diagnosed.evidence()) : HostReadings.NONE;
+            details = asked.get();
+        }
         sleeper.sleep(period.minus(since(start)));
         Map<Endpoint, Metrics> after = answers.of(endpoint -> Metrics.parse(client.metrics(endpoint)));
         Duration length = since(start);
@@ -70,17 +71,34 @@ record Examination(
                 .map(endpoint -> new MemberReadings(
                         member,
                         period(before.get(endpoint), after.get(endpoint), length),
-                        certificates.getOrDefault(endpoint, Optional.empty()),
-                        Optional.ofNullable(lists.get(endpoint)),
-                        readiness.getOrDefault(endpoint, Readiness.UNKNOWN)))
+                        details.certificates().getOrDefault(endpoint, Optional.empty()),
+                        Optional.ofNullable(details.lists().get(endpoint)),
+                        details.readiness().getOrDefault(endpoint, Readiness.UNKNOWN)))
                 .orElseGet(() -> MemberReadings.of(member));
         return new ExaminedCluster(
                 state,
                 state.members().stream().map(readings).toList(),
-                authentication,
+                details.authentication(),
                 clock.instant(),
                 ofData,
                 ofHosts);
+    }
+
+    /** What the members say about themselves, besides their metrics. */
+    private record MemberDetails(
+            Map<Endpoint, MemberList> lists,
+            Map<Endpoint, Optional<X509Certificate>> certificates,
+            Map<Endpoint, Readiness> readiness,
+            Optional<Boolean> authentication) {}
+
+    private static MemberDetails details(
+            EtcdClient client, ClusterState state, Answers answers, List<Reply<Metrics>> metrics, Timeouts timeouts)
+            throws InterruptedException {
+        return new MemberDetails(
+                answers.of(endpoint -> client.at(endpoint).membership().list(false)),
+                answers.of(client::serverCertificate),
+                readiness(client, answers, metrics, timeouts.dial()),
+                state.quorum() ? authentication(client) : Optional.empty());
     }
 
     /** @param metrics show which members serve no HTTP pages at their client URL */
