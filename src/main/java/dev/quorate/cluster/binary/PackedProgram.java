@@ -1,10 +1,10 @@
 package dev.quorate.cluster.binary;
 
-import dev.quorate.base.files.FastGzip;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.AtomicFile;
+import dev.quorate.base.files.FastGzip;
 import dev.quorate.base.files.PrivateFiles;
 import dev.quorate.base.files.Sha256;
 import java.io.ByteArrayOutputStream;
@@ -15,8 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
-import java.util.zip.Deflater;
-import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**

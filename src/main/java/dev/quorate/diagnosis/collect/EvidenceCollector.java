@@ -197,7 +197,9 @@ public record EvidenceCollector(
                 .filter(layout -> answer(found, layout).value().isEmpty())
                 .map(EvidenceCollector::sshPort)
                 .toList();
-        boolean slow = EndpointQuery.ask(late, LOGIN.plus(distance), assessed.client().orElseThrow()::listens).stream()
+        boolean slow = EndpointQuery.ask(
+                        late, LOGIN.plus(distance), assessed.client().orElseThrow()::listens)
+                .stream()
                 .anyMatch(reply -> reply.value().orElse(false));
         return slow ? asked.within(HostAnswers.CONNECTED_BY.plus(distance)) : found;
     }

@@ -62,14 +62,18 @@ record ConnectionDiagnosis(TransportSecurity security, Duration dialTimeout, Dur
     Map<Endpoint, EndpointProblem> probe(List<Endpoint> endpoints) throws InterruptedException {
         Map<Endpoint, FutureTask<EndpointProblem>> probes = new LinkedHashMap<>();
         for (Endpoint endpoint : endpoints) {
-            FutureTask<EndpointProblem> probe =
-                    new FutureTask<>(() -> new EndpointProbe(endpoint, security, extended(PROBE_TIMEOUT), dialTimeout).probe());
+            FutureTask<EndpointProblem> probe = new FutureTask<>(
+                    () -> new EndpointProbe(endpoint, security, extended(PROBE_TIMEOUT), dialTimeout).probe());
             probes.put(endpoint, probe);
             Daemons.start("probe " + endpoint, probe);
         }
         // A probe limits each wait for the server itself. This limit is for name servers and for a busy machine.
         long end = System.nanoTime()
-                + PROBE_TIMEOUT.multipliedBy(2).plus(dialTimeout).plus(allowance).toNanos();
+                + PROBE_TIMEOUT
+                        .multipliedBy(2)
+                        .plus(dialTimeout)
+                        .plus(allowance)
+                        .toNanos();
         Map<Endpoint, EndpointProblem> findings = new LinkedHashMap<>();
         for (Map.Entry<Endpoint, FutureTask<EndpointProblem>> probe : probes.entrySet()) {
             findings.put(probe.getKey(), await(probe.getValue(), end));

@@ -1,6 +1,5 @@
 package dev.quorate.adapter.etcd.grpc;
 
-import java.util.function.Supplier;
 import dev.quorate.base.time.FairStopwatch;
 import io.grpc.ConnectivityState;
 import java.time.Duration;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * Connects to several endpoints and takes the first that is ready, as RFC 8305 does with addresses. Each attempt starts

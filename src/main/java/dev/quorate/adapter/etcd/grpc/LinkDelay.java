@@ -55,7 +55,8 @@ final class LinkDelay {
             @Override
             protected void doFinishConnect() throws Exception {
                 super.doFinishConnect();
-                boolean loopback = remoteAddress0() instanceof InetSocketAddress remote && remote.getAddress().isLoopbackAddress();
+                boolean loopback = remoteAddress0() instanceof InetSocketAddress remote
+                        && remote.getAddress().isLoopbackAddress();
                 connected(loopback ? Duration.ZERO : Duration.ofNanos(System.nanoTime() - begun));
             }
         };

@@ -1,6 +1,5 @@
 package dev.quorate.adapter.remote.ssh;
 
-import java.util.Objects;
 import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.adapter.remote.FileFacts;
 import dev.quorate.adapter.remote.ShellCommand;
@@ -12,6 +11,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -61,7 +61,8 @@ final class FileUpload {
         Optional<Long> position = opened ? host.files().stat(path).map(FileFacts::size) : Optional.empty();
         long size = Files.size(local);
         arrived = Math.min(position.orElse(0L), size);
-        ShellCommand command = RECEIVE.changes(path, size, position.isPresent() ? arrived : "new", compress ? "gzip" : "plain")
+        ShellCommand command = RECEIVE.changes(
+                        path, size, position.isPresent() ? arrived : "new", compress ? "gzip" : "plain")
                 .called("write " + path)
                 .within(SshFiles.MAX_TRANSFER_TIME);
         attempts++;

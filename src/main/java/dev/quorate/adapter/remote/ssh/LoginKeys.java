@@ -166,9 +166,10 @@ final class LoginKeys {
         List<AuthMethod> methods = certified(blob, data -> file.sign(client, data));
         if (isAllowed(blob, file.path().toString())) {
             // Ed25519 has only one way to sign. For other keys, sshj first asks which algorithm the server accepts.
-            methods.add(KeyBlobs.type(blob).equals("ssh-ed25519")
-                    ? KeyAuthentication.signingAtOnce(blob, data -> file.sign(client, data))
-                    : new AuthPublickey(file.provider().orElseThrow()));
+            methods.add(
+                    KeyBlobs.type(blob).equals("ssh-ed25519")
+                            ? KeyAuthentication.signingAtOnce(blob, data -> file.sign(client, data))
+                            : new AuthPublickey(file.provider().orElseThrow()));
         }
         return methods;
     }

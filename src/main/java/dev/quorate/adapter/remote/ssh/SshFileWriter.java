@@ -9,7 +9,6 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.Sha256;
-import dev.quorate.base.job.ByteProgress;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -46,7 +45,8 @@ record SshFileWriter(SshHost host) {
         }
         ShellCommand command = writing(files.getFirst().path(), WRITE.changes(words.toArray()));
         CommandResult result = host.run(command.withInput(contents.toByteArray()));
-        requireWritten(files.get(Math.min(result.output().length, files.size() - 1)).path(), result);
+        requireWritten(
+                files.get(Math.min(result.output().length, files.size() - 1)).path(), result);
     }
 
     private static List<Object> wanted(Path path, FileAccess access, String sum, Object bytes) {
@@ -64,7 +64,8 @@ record SshFileWriter(SshHost host) {
                 write(List.of(new NewFile(path, Files.readAllBytes(local), access)));
                 return;
             }
-            ShellCommand install = WRITE.changes(wanted(path, access, localSum(local), "present").toArray());
+            ShellCommand install = WRITE.changes(
+                    wanted(path, access, localSum(local), "present").toArray());
             ShellCommand clear = writing(path, ShellCommand.changes("rm", "-rf", "--", temporary(path)));
             requireWritten(path, host.run(clear));
             CommandResult sent = new FileUpload(host, local, temporary(path)).send();

@@ -1,6 +1,5 @@
 package dev.quorate.adapter.remote.ssh;
 
-import dev.quorate.adapter.remote.SummedFile;
 import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.FileFacts;
@@ -9,6 +8,7 @@ import dev.quorate.adapter.remote.NewFile;
 import dev.quorate.adapter.remote.PresentFile;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.adapter.remote.SummedFile;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +22,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -119,7 +118,8 @@ record SshFiles(SshHost host) implements HostFiles {
             return Map.of();
         }
         CommandResult result = host.run(SUMMED.reads(paths.toArray()).within(MAX_TRANSFER_TIME));
-        Iterator<String> lines = lastLines(paths.iterator().next(), result, paths.size()).iterator();
+        Iterator<String> lines =
+                lastLines(paths.iterator().next(), result, paths.size()).iterator();
         Map<Path, SummedFile> found = new LinkedHashMap<>();
         for (Path path : paths) {
             String line = lines.next();
@@ -129,7 +129,9 @@ record SshFiles(SshHost host) implements HostFiles {
                     throw noSum(path);
                 }
                 FileFacts facts = facts(parts);
-                found.put(path, new SummedFile(facts, facts.isFile() ? Optional.of(sum(path, parts[5])) : Optional.empty()));
+                found.put(
+                        path,
+                        new SummedFile(facts, facts.isFile() ? Optional.of(sum(path, parts[5])) : Optional.empty()));
             }
         }
         return found;

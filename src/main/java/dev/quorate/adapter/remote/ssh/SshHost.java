@@ -1,7 +1,5 @@
 package dev.quorate.adapter.remote.ssh;
 
-import java.util.concurrent.atomic.AtomicLong;
-import java.time.Duration;
 import dev.quorate.adapter.remote.CommandOutput;
 import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.adapter.remote.Host;
@@ -14,6 +12,8 @@ import dev.quorate.base.trace.CommandTrace;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** A host over SSH, or over another {@link Transport}. It connects on first use, and again if the connection was lost before a command started. */

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** The metadata and SHA-256 of files on a host, read with one command for any number of files. */
 public record PresentFiles(Map<Path, FileFacts> facts, Map<Path, String> sums) {

@@ -1,8 +1,7 @@
 package dev.quorate.feature.admin.cluster;
 
-import dev.quorate.base.concurrent.ParallelWork;
-import java.util.Iterator;
 import dev.quorate.adapter.remote.ServiceStatus;
+import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.change.journal.ChangeRecords;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.step.host.KeepRecord;
@@ -16,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,14 +61,17 @@ final class RecordRestart implements Step {
             return StepState.needed("allows an interrupted restart to be continued");
         }
         recorded = found.get().processes();
-        return StepState.done("continuing the restart that was started at " + found.get().ordered());
+        return StepState.done(
+                "continuing the restart that was started at " + found.get().ordered());
     }
 
     private static Optional<RestartRecord> read(Node node) throws InterruptedException {
         return node.host()
                 .files()
                 .present(ChangeRecords.restart(node))
-                .flatMap(file -> RestartRecord.parse(new String(file.content(), StandardCharsets.UTF_8).lines().toList()));
+                .flatMap(file -> RestartRecord.parse(new String(file.content(), StandardCharsets.UTF_8)
+                        .lines()
+                        .toList()));
     }
 
     private boolean continues(RestartRecord record) {
@@ -80,9 +83,12 @@ final class RecordRestart implements Step {
 
     @Override
     public void apply() throws InterruptedException {
-        Iterator<ServiceStatus> statuses = HOSTS.all(nodes, node -> node.services().status(node.service())).iterator();
+        Iterator<ServiceStatus> statuses =
+                HOSTS.all(nodes, node -> node.services().status(node.service())).iterator();
         Map<String, Long> processes = new LinkedHashMap<>();
-        nodes.forEach(node -> processes.put(node.name(), statuses.next().process().map(ServiceStatus.Running::pid).orElse(0L)));
+        nodes.forEach(node -> processes.put(
+                node.name(),
+                statuses.next().process().map(ServiceStatus.Running::pid).orElse(0L)));
         String text = new RestartRecord(cluster.tools().clock().instant(), processes).text();
         HOSTS.all(nodes, node -> {
             new KeepRecord(node.host(), title(), ChangeRecords.restart(node), Optional.of(text)).apply();

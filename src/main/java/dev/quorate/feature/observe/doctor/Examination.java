@@ -1,11 +1,11 @@
 package dev.quorate.feature.observe.doctor;
 
-import dev.quorate.base.concurrent.Pending;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdSettings.Timeouts;
 import dev.quorate.adapter.etcd.MemberList;
 import dev.quorate.adapter.etcd.Readiness;
+import dev.quorate.base.concurrent.Pending;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
 import dev.quorate.base.time.Sleeper;
@@ -60,7 +60,8 @@ record Examination(
         HostReadings ofHosts;
         DataReadings ofData;
         try (var asked = Pending.of(client.isDistant(), () -> details(client, state, answers, first, timeouts))) {
-            ofData = data.read(client, state, diagnosed.evidence().client().serving().hashes());
+            ofData = data.read(
+                    client, state, diagnosed.evidence().client().serving().hashes());
             ofHosts = withHosts ? hosts.read(diagnosed.evidence()) : HostReadings.NONE;
             details = asked.get();
         }

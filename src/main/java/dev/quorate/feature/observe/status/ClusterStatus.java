@@ -1,10 +1,10 @@
 package dev.quorate.feature.observe.status;
 
-import dev.quorate.base.concurrent.Pending;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdSettings.Timeouts;
 import dev.quorate.backup.destination.ContinuousBackups;
+import dev.quorate.base.concurrent.Pending;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
 import dev.quorate.diagnosis.rules.EndpointDiagnosis;
@@ -116,7 +116,8 @@ public final class ClusterStatus {
             case ClusterState state -> {
                 sizes.add(state);
                 Duration deadline = timeForDetails(timeouts, taken).plus(client.distanceAllowance());
-                try (var metrics = Pending.of(client.isDistant(), () -> metrics(client, state, deadline.multipliedBy(2)));
+                try (var metrics =
+                                Pending.of(client.isDistant(), () -> metrics(client, state, deadline.multipliedBy(2)));
                         var unready = Pending.of(client.isDistant(), () -> unready(client, state, timeouts.dial()))) {
                     Map<Endpoint, Long> days = certificateDays(client, state, deadline);
                     Map<Endpoint, Long> quotas = quotas(state, metrics.get());

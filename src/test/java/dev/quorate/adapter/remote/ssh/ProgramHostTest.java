@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.quorate.base.files.Sha256;
 import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.HostFiles;
 import dev.quorate.adapter.remote.NewFile;
 import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.base.files.Sha256;
 import dev.quorate.testing.Tools;
 import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.Shell;
@@ -97,7 +97,10 @@ class ProgramHostTest {
                     new NewFile(target.resolve("a"), content, FileAccess.PRIVATE),
                     new NewFile(target.resolve("empty"), new byte[0], FileAccess.PRIVATE),
                     new NewFile(target.resolve(".b"), "b".getBytes(UTF_8), FileAccess.PUBLIC)));
-            files.upload(Files.write(directory.resolve("large"), new byte[2 << 20]), directory.resolve("copy"), FileAccess.PRIVATE);
+            files.upload(
+                    Files.write(directory.resolve("large"), new byte[2 << 20]),
+                    directory.resolve("copy"),
+                    FileAccess.PRIVATE);
             files.rename(target.resolve("a"), target.resolve("c"));
 
             assertThat(files.list(target)).containsExactly(".b", "c", "empty");

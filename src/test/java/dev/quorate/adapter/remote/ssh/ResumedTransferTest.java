@@ -59,7 +59,9 @@ class ResumedTransferTest {
     void anUploadIsCompressedAndContinuesWhereItStopped() throws Exception {
         String cut = "head -c 2000000 | sh -c \"$1\"; exit 1";
         try (var program = breaking("seek_bytes", cut, "tee rest | sh -c \"$1\"")) {
-            new FileUpload((SshHost) program.host(), local, directory.resolve("copy")).send(true).orThrow();
+            new FileUpload((SshHost) program.host(), local, directory.resolve("copy"))
+                    .send(true)
+                    .orThrow();
         }
 
         assertThat(directory.resolve("copy")).hasBinaryContent(content);
@@ -70,7 +72,8 @@ class ResumedTransferTest {
     void anUploadThatWasDamagedBetweenItsPartsFails() {
         String cut = "head -c 2000000 | sh -c \"$1\"; printf X 1<>$(ls -A | grep copy); exit 1";
         try (var program = breaking("seek_bytes", cut, PLAIN)) {
-            assertThatThrownBy(() -> program.host().files().upload(local, directory.resolve("copy"), FileAccess.PRIVATE))
+            assertThatThrownBy(
+                            () -> program.host().files().upload(local, directory.resolve("copy"), FileAccess.PRIVATE))
                     .hasMessageContaining("damaged in transfer");
         }
         assertThat(directory.toFile().list()).containsExactly("local");

@@ -3,7 +3,6 @@ package dev.quorate.adapter.remote.ssh;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.quorate.adapter.remote.SummedFile;
 import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.Host;
@@ -11,6 +10,7 @@ import dev.quorate.adapter.remote.HostFiles;
 import dev.quorate.adapter.remote.NewFile;
 import dev.quorate.adapter.remote.PresentFile;
 import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.adapter.remote.SummedFile;
 import dev.quorate.testing.Tools;
 import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.Shell;
