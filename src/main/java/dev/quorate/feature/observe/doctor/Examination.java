@@ -48,11 +48,7 @@ record Examination(
         EtcdClient client = connections.client();
         ClusterState state =
                 FirstDiagnosis.answered(diagnosed).orElseGet(() -> new ClusterState(0, List.of(), Optional.empty()));
-        List<Endpoint> answering = state.members().stream()
-                .filter(member -> member.status().isPresent())
-                .flatMap(member -> member.endpoint().stream())
-                .toList();
-        Answers answers = new Answers(answering, timeouts.dial().plus(timeouts.command()));
+        Answers answers = new Answers(answering(state), timeouts.dial().plus(timeouts.command()));
         long start = System.nanoTime();
         List<Reply<Metrics>> first = answers.ask(endpoint -> Metrics.parse(client.metrics(endpoint)));
         Map<Endpoint, Metrics> before = Answers.values(first);
@@ -83,6 +79,13 @@ record Examination(
                 clock.instant(),
                 ofData,
                 ofHosts);
+    }
+
+    private static List<Endpoint> answering(ClusterState state) {
+        return state.members().stream()
+                .filter(member -> member.status().isPresent())
+                .flatMap(member -> member.endpoint().stream())
+                .toList();
     }
 
     /** What the members say about themselves, besides their metrics. */
