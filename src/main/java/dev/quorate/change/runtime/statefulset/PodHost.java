@@ -27,7 +27,7 @@ final class PodHost implements OnDemandHost {
     private static final Duration UPKEEP_INTERVAL = HelperPod.LEASE.dividedBy(4);
 
     private final PodAccess access;
-    private final int members;
+    private final PodServices services;
     private final ProgramHost shell;
     private final ReentrantLock starting = new ReentrantLock();
     private final AtomicInteger users = new AtomicInteger();
@@ -41,7 +41,7 @@ final class PodHost implements OnDemandHost {
 
     /** @param members how many the cluster file has */
     PodHost(PodAccess access, int members) {
-        this.members = members;
+        this.services = new PodServices(access, members, this);
         this.access = access;
         this.shell = new ProgramHost(access.name(), this::exec);
     }
@@ -183,7 +183,7 @@ final class PodHost implements OnDemandHost {
 
     @Override
     public Services services() {
-        return new PodServices(access, members, this);
+        return services;
     }
 
     @Override

@@ -12,17 +12,46 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Stops and starts the pod of one member. The pod in which the member joins uses the same data, so it counts as a part of the service. */
-record PodServices(PodAccess access, int members, PodHost host) implements Services {
+final class PodServices implements Services {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     /** In seconds. A leader needs up to 7 to find a successor, and a start-up script that hangs ignores the signal. */
     private static final int GRACE_PERIOD = 10;
 
+    /** Steps ask several times a second while they wait. A member that seems to run for a moment too long harms nothing. */
+    private static final Duration MAX_RUNNING_AGE = Duration.ofSeconds(2);
+
+    private final PodAccess access;
+    private final int members;
+    private final PodHost host;
+    private volatile @Nullable Seen running;
+
+    /** @param at by {@link Sleeper#nanoTime} */
+    private record Seen(ServiceStatus status, long at) {}
+
+    /** @param members how many the cluster file has */
+    PodServices(PodAccess access, int members, PodHost host) {
+        this.access = access;
+        this.members = members;
+        this.host = host;
+    }
+
     @Override
     public ServiceStatus status(String service) throws InterruptedException {
+        Seen last = running;
+        if (last != null && access.pause().nanoTime() - last.at() < MAX_RUNNING_AGE.toNanos()) {
+            return last.status();
+        }
+        ServiceStatus status = read();
+        running = status.alive() ? new Seen(status, access.pause().nanoTime()) : null;
+        return status;
+    }
+
+    private ServiceStatus read() throws InterruptedException {
         Map<String, MemberPod> pods = access.get(List.of(access.name(), access.joiningName()));
         MemberPod pod = pods.get(access.name());
         boolean joining = pods.containsKey(access.joiningName());
@@ -47,7 +76,7 @@ record PodServices(PodAccess access, int members, PodHost host) implements Servi
     }
 
     private void stop(int gracePeriod) throws InterruptedException {
-        if (status(access.name()).inactive()) {
+        if (read().inactive()) {
             return;
         }
         JoinInTemporaryPod.deletePod(access);
@@ -55,6 +84,7 @@ record PodServices(PodAccess access, int members, PodHost host) implements Servi
         if (!access.await(TIMEOUT, () -> holdAndDelete(gracePeriod))) {
             throw access.failure(access.name(), "did not stop within %d s".formatted(TIMEOUT.toSeconds()));
         }
+        running = null;
         hook.enable();
     }
 
@@ -168,6 +198,7 @@ record PodServices(PodAccess access, int members, PodHost host) implements Servi
             return pod.filter(found -> found.process().isPresent() || found.hasExited())
                     .isPresent();
         });
+        running = null;
         if (!started) {
             throw access.failure(access.name(), "did not start within %d s".formatted(TIMEOUT.toSeconds()));
         }
