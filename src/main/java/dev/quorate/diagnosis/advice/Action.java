@@ -87,7 +87,7 @@ public enum Action {
     REMOVE_OBSTACLE("", "for {members}: {0}; then run recover again"),
     CORRECT_SETTING(
             "",
-            "for {members}: correct the setting that etcd rejects, unless you have done so; look for it in the cluster file, and on the host in the files that start etcd (for systemd, 'systemctl cat' shows them; run systemctl daemon-reload after a change)"),
+            "for {members}: correct the setting that etcd rejects, unless you have done so; search for it in the cluster file, and on the host in the files that start etcd (for systemd, 'systemctl cat' shows them; run systemctl daemon-reload after a change)"),
     STOP_COPY(
             "",
             "stop etcd on {members}, and keep it stopped. Then restart etcd on {0}, so that it announces its own name again; the cluster may be unavailable for a moment. Then run recover again"),

@@ -14,7 +14,7 @@ public record Precondition(Kind kind, List<String> members) {
     /** What must be confirmed. The names are stable, because they appear in JSON. */
     public enum Kind {
         HOSTS_GONE("the hosts of {members} are permanently lost", Action.START_HOSTS),
-        VOLUMES_GONE("the volume of {members} cannot be brought back", null),
+        VOLUMES_GONE("the volume of {members} is permanently lost", null),
         LOG_GONE("the write-ahead log of {members} is permanently lost", Action.MOUNT_LOG),
         MEMBER_GONE("{members} will never be started again", Action.START_ETCD),
         DATA_UNUSABLE(

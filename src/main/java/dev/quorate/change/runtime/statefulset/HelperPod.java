@@ -119,7 +119,7 @@ final class HelperPod {
                 || found.get().startFailure().or(found.get()::exitReason).isPresent()) {
             throw OperatorException.of(
                     ExitCode.ERROR,
-                    "cannot run a temporary pod with the image %s beside %s: %s"
+                    "cannot run a temporary pod with the image %s for %s: %s"
                             .formatted(
                                     manifests.helperImage(),
                                     access.name(),

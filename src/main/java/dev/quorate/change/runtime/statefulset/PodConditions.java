@@ -145,7 +145,7 @@ record PodConditions(PodAccess access, StatefulSetDefinition definition, int mem
         if (definition.claimMounts(pod).stream().anyMatch(mount -> mount.path().equals(BitnamiImage.DATA))) {
             throw OperatorException.of(
                     ExitCode.ERROR,
-                    "the volume of %s is mounted on %s, so it has no place for old data that Bitnami's start-up script cannot delete"
+                    "the volume of %s is mounted on %s, so it has no directory for old data that Bitnami's start-up script cannot delete"
                             .formatted(pod, BitnamiImage.DATA),
                     "move the content of the volume to a subdirectory named data, and mount the volume on "
                             + BitnamiImage.VOLUME);

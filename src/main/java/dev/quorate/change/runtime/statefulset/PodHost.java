@@ -92,7 +92,7 @@ final class PodHost implements OnDemandHost {
         if (!usable && user.isPresent()) {
             throw OperatorException.of(
                     ExitCode.ERROR,
-                    "a temporary pod beside %s is not permitted to run the programs of etcd's image".formatted(name()),
+                    "a temporary pod for %s is not permitted to run the programs of etcd's image".formatted(name()),
                     "check that the security policy of the namespace allows shareProcessNamespace");
         }
         return usable ? pod : start(manifests, needed);

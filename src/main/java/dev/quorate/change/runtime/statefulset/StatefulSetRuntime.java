@@ -192,7 +192,7 @@ public final class StatefulSetRuntime implements MemberRuntime {
 
     @Override
     public ScriptSupport scriptSupport(NodeLayout layout, Path directory) {
-        throw new IllegalStateException("no script is installed beside a pod");
+        throw new IllegalStateException("no script is installed for a pod");
     }
 
     @Override

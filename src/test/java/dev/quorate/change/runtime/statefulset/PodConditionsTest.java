@@ -47,7 +47,7 @@ class PodConditionsTest {
         var definition = definition("Parallel", BITNAMI.replace("/bitnami/etcd", "/bitnami/etcd/data"));
 
         assertThatThrownBy(() -> PodConditions.stateMounts(definition, "etcd-1"))
-                .hasMessageContaining("no place for old data");
+                .hasMessageContaining("no directory for old data");
     }
 
     @ParameterizedTest
