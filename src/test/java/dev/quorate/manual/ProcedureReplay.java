@@ -68,6 +68,7 @@ public final class ProcedureReplay {
                                 .environment("PATH", path)
                                 .environment("HOME", home.toString())
                                 .environment("QUORATE_HOME", null)
+                                .environment("KUBECONFIG", null)
                                 .environment("SSH_AUTH_SOCK", null))
                 .showing("~", home.toString());
     }
