@@ -2,6 +2,8 @@ package dev.quorate.feature.rescue.disasters;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import dev.quorate.testing.Waits;
 import dev.quorate.testing.hosts.Chart;
 import dev.quorate.testing.hosts.HelmRelease;
@@ -25,6 +27,7 @@ final class StatefulSetSite implements Site {
     private final HelmRelease release;
     private final Path home;
     private final Map<String, String> variables = new TreeMap<>(Map.of("ETCD_BCRYPT_COST", "4", "GOMAXPROCS", "1"));
+    private final Set<Path> links = ConcurrentHashMap.newKeySet();
     private List<String> ownersObjects = List.of();
 
     StatefulSetSite(StatefulSetNode node, Scenario scenario, Path home) {
@@ -69,7 +72,8 @@ final class StatefulSetSite implements Site {
         link(root(member).resolve(MemberFiles.LINK_TARGET), volume);
     }
 
-    private static void link(Path link, Path target) {
+    private void link(Path link, Path target) {
+        links.add(link);
         try {
             Files.createDirectories(link.getParent());
             Files.deleteIfExists(link);
@@ -169,6 +173,7 @@ final class StatefulSetSite implements Site {
     @Override
     public void close() {
         release.close();
+        links.forEach(link -> link.toFile().delete());
     }
 
     @Override
