@@ -79,7 +79,7 @@ class StatefulSetRepairsIT {
 
     @Test
     void recoversFromTheLastVolume() throws Exception {
-        install(Chart.GUIDE_TLS, 3, false, fault(Kind.WIPE, Part.ALL, 0, 0, 2));
+        install(Chart.GUIDE_TLS, 3, false, fault(Kind.FLIP, Part.DATABASE, 0, 0, 2));
 
         assertThat(rescue()).anyMatch(line -> line.startsWith("recover force-new-cluster"));
     }
@@ -198,7 +198,7 @@ class StatefulSetRepairsIT {
 
         assertThat(Report.of(lab.type("doctor --period 1ms -w json").output()).claimsHealth())
                 .isTrue();
-        assertThat(succeeds("host logs etcd-1").output()).contains("etcd-1");
+        assertThat(succeeds("host logs --hosts etcd-1").output()).contains("etcd-1");
         timed(() -> succeeds("cluster restart --yes"));
 
         assertThat(site.release().field("pods", containers)).doesNotContain(oldContainers);
