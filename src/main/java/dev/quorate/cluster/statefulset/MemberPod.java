@@ -106,6 +106,12 @@ public record MemberPod(PlainValue json, String container) {
                 || containerStatus().get("lastState").has("terminated");
     }
 
+    /** How often the kubelet has started etcd's container again. */
+    public int restarts() {
+        String count = containerStatus().text("restartCount");
+        return count.isEmpty() ? 0 : Integer.parseInt(count);
+    }
+
     /** Why a container cannot be started, if waiting is unlikely to help. */
     public Optional<String> startFailure() {
         return containerStatuses()

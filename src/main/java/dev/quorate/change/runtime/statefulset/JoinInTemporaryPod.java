@@ -27,6 +27,9 @@ record JoinInTemporaryPod(Node node) implements Step {
     private static final Duration STOP_TIMEOUT = Duration.ofMinutes(2);
     private static final int ALL_LINES = -1;
 
+    /** etcd can start before DNS has the address of its pod. Peers then reject its certificate, and it exits. */
+    private static final int MAX_RESTARTS = 3;
+
     @Override
     public StepLabel label() {
         return new StepLabel("join in a temporary pod", node.name());
@@ -81,13 +84,15 @@ record JoinInTemporaryPod(Node node) implements Step {
             deletePod(access);
             throw failure;
         }
-        if (pod.process().isEmpty() && !pod.hasExited()) {
+        boolean exited = pod.process().isEmpty() && pod.hasExited();
+        boolean failed = exited && (pod.hasFinished() || pod.restarts() >= MAX_RESTARTS);
+        if (pod.process().isEmpty() && !failed) {
             return false;
         }
         List<String> log = access.log(name, ALL_LINES, false).stream()
                 .map(PodLogLine::text)
                 .toList();
-        if (pod.hasExited()) {
+        if (failed) {
             deletePod(access);
             throw OperatorException.of(
                     ExitCode.ERROR,

@@ -135,6 +135,7 @@ record TemporaryPods(StatefulSetDefinition definition, JsonNode template, String
                 .put("name", pod)
                 .put("uid", owner.uid()));
         ObjectNode spec = manifest.withObject("/spec")
+                .put("restartPolicy", "OnFailure")
                 .put("hostname", pod)
                 .put("subdomain", definition.json().get("spec").text("serviceName"));
         copy(template.path("spec"), NETWORK, spec);

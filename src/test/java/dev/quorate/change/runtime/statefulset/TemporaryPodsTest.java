@@ -57,6 +57,7 @@ class TemporaryPodsTest {
         assertThat(pod.at("/spec/hostname").asText() + "."
                         + pod.at("/spec/subdomain").asText())
                 .isEqualTo("etcd-1.peers");
+        assertThat(pod.at("/spec/restartPolicy").asText()).isEqualTo("OnFailure");
         assertThat(pod.at("/metadata/labels/app").asText()).isEqualTo("etcd");
         assertThat(pod.at("/metadata/ownerReferences/0/uid").asText()).isEqualTo("7");
         assertThat(pod.at("/spec/containers/0").fieldNames()).toIterable().doesNotContain("lifecycle", "livenessProbe");
