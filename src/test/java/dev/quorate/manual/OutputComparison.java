@@ -22,6 +22,9 @@ final class OutputComparison {
     /** Appears only if the last entries of a WAL were not yet in the database. */
     private static final Pattern REVISION_RANGE = Pattern.compile("\\s+at\\s+least(?=\\s+revision)");
 
+    /** The kubelet starts a member that has no data again and again. */
+    private static final Pattern PROCESS_WITHOUT_DATA = Pattern.compile("(?<=\\| no data)\\s+\\| (running|dead)");
+
     private OutputComparison() {}
 
     static String withoutIncidentalLines(String output) {
@@ -44,7 +47,8 @@ final class OutputComparison {
 
     /** Also spells the digits of a count, so that they are not masked. */
     private static String normalized(String text) {
-        return COUNT.matcher(REVISION_RANGE.matcher(text).replaceAll(""))
+        String stable = PROCESS_WITHOUT_DATA.matcher(text).replaceAll("");
+        return COUNT.matcher(REVISION_RANGE.matcher(stable).replaceAll(""))
                 .replaceAll(count -> spelled(count.group(1)) + "$2" + spelled(count.group(3)));
     }
 

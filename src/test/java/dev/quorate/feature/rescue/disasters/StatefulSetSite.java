@@ -2,8 +2,6 @@ package dev.quorate.feature.rescue.disasters;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import dev.quorate.testing.Waits;
 import dev.quorate.testing.hosts.Chart;
 import dev.quorate.testing.hosts.HelmRelease;
@@ -15,7 +13,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The pods of a Helm release. Nothing keeps a pod's container down, so a killed member is frozen until it is started, and then crashes.
