@@ -25,6 +25,7 @@ import dev.quorate.change.runner.OperationRunner;
 import dev.quorate.change.runtime.container.ContainerTunnels;
 import dev.quorate.cluster.binary.EtcdBinaries;
 import dev.quorate.cluster.home.ClusterChoice;
+import dev.quorate.cluster.home.ConfiguredPagePorts;
 import dev.quorate.cluster.hosts.ClusterHosts;
 import dev.quorate.cluster.hosts.LocalClusterHosts;
 import dev.quorate.cluster.hosts.LostHosts;
@@ -95,7 +96,7 @@ public final class SharedServices implements AutoCloseable {
             SshQuestions questions) {
         this.environment = Map.copyOf(environment);
         this.clock = clock;
-        this.clients = clients.through(forwards);
+        this.clients = clients.through(forwards).withPagePorts(new ConfiguredPagePorts(this::stateDirectory));
         this.connections = new Lazy<>(() -> new Connections(
                 sessions(),
                 settings -> this.clients.connect(settings, new RecordedRetirements(stateDirectory())),

@@ -11,6 +11,11 @@ public interface EtcdClientFactory {
         return this;
     }
 
+    /** A factory whose clients read metrics from {@code ports} if they must, if this one can make such clients. */
+    default EtcdClientFactory withPagePorts(PagePorts ports) {
+        return this;
+    }
+
     /** A client that stays with the cluster that answers first, and avoids {@code retired} members, if this factory can make one. */
     default EtcdClient connect(EtcdSettings settings, RetiredMembers retired) {
         return connect(settings);

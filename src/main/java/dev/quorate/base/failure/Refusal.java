@@ -29,6 +29,7 @@ public enum Refusal {
     /** Authentication is enabled, but the client is not logged in. */
     NOT_LOGGED_IN,
     WRONG_PASSWORD,
+
     /** The user is logged in but does not have this permission. */
     NOT_PERMITTED,
     /** There is no such user: the one that the request names, or the one of the client certificate. */

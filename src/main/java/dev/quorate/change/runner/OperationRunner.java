@@ -25,6 +25,7 @@ import dev.quorate.cluster.hosts.ClusterHosts;
 import dev.quorate.cluster.hosts.ClusterHosts.Hosts;
 import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.records.SeenRevision;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Confirmation;
 import dev.quorate.kernel.guard.Risk;
@@ -167,6 +168,7 @@ public final class OperationRunner {
                 () -> runAlone(invocation, cluster, operation, timestamp, control));
         ReturnedData returned = ReturnedData.after(report, cluster.clusterDirectory(), corruption, tools.clock());
         operation.done(invocation, cluster, report);
+        recordRevision(cluster);
         returned.report(invocation::note);
         report.requireClear();
         return report;
@@ -359,6 +361,11 @@ public final class OperationRunner {
             throw new Interruption(e);
         }
         return Plan.ofCommand(operation.name(), operation.plan(context));
+    }
+
+    /** Records the cluster's ID and revision, so that a later loss of data is noticed. */
+    public void recordRevision(KnownCluster cluster) throws InterruptedException {
+        new SeenRevision(cluster.clusterDirectory()).update(tools.clients(), () -> connection(cluster));
     }
 
     /** How a client on this machine connects to the cluster. */

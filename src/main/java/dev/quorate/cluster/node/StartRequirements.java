@@ -54,7 +54,13 @@ public record StartRequirements(Node node) {
         if (obstacles.stream().anyMatch(each -> each.kind() == Kind.LOCK) && pid(node.status()) != pid(before)) {
             obstacles.removeIf(each -> each.kind() == Kind.LOCK); // the member itself was started meanwhile
         }
-        return new Result(obstacles, files.unchecked());
+        Result connections =
+                pid(before) > 0 ? ConnectionLimit.check(node.host(), pid(before)) : new Result(List.of(), List.of());
+        obstacles.addAll(connections.obstacles());
+        return new Result(
+                obstacles,
+                Stream.concat(files.unchecked().stream(), connections.unchecked().stream())
+                        .toList());
     }
 
     /** The refusal to start a member that is down. Empty if the check fails, because a start that fails does no harm. */

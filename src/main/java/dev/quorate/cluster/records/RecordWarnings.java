@@ -25,11 +25,11 @@ public record RecordWarnings(StateDirectory stateDirectory, Sessions sessions, S
     }
 
     /**
-     * Says so if a cluster that was built or adopted here had a higher revision than {@code header} has, as before its members lost their data.
+     * Says so if the cluster had a higher revision than {@code header} has, as before its members lost their data.
      *
-     * @param asked see {@link SeenRevision#above}
+     * @param asked see {@link SeenRevision#contradicting}
      */
-    public Optional<String> fallenRevision(ResponseHeader header, Instant asked) {
+    private Optional<String> fallenRevision(ResponseHeader header, Instant asked) {
         return highestRevision(header, asked)
                 .filter(earlier -> earlier.isLostAt(header.revision()))
                 .map(earlier -> ("warning: the revision is %d, but it was %d earlier, so data may have been lost. To"
@@ -37,25 +37,21 @@ public record RecordWarnings(StateDirectory stateDirectory, Sessions sessions, S
                         .formatted(header.revision(), earlier.revision()));
     }
 
-    /** The highest revision on record for the cluster of {@code header}; empty unless it was built or adopted here. */
+    /** The highest revision on record for the cluster of {@code header}. */
     public Optional<RevisionRecord> highestRevision(ResponseHeader header, Instant asked) {
         return cluster()
-                .flatMap(known -> RevisionRecord.of(known)
-                        .map(record -> new SeenRevision(known)
-                                .above(header, asked)
-                                .orElseGet(() -> record.highest(sizes.of(header.clusterId()), clock.instant()))));
+                .flatMap(known -> new SeenRevision(known)
+                        .contradicting(header, asked)
+                        .or(() -> RevisionRecord.of(known)
+                                .map(record -> record.highest(sizes.of(header.clusterId()), clock.instant()))));
     }
 
-    /** Like {@link #fallenRevision}, but for any saved context. Records the revision if it is the highest so far. */
+    /** Like {@link #fallenRevision}, but also records the revision if it is the highest so far. */
     public Optional<String> noteRevision(ResponseHeader header, Instant asked) {
-        Optional<SeenRevision> seen = cluster().map(known -> new SeenRevision(known));
-        Optional<String> warning = fallenRevision(header, asked)
-                .or(() -> seen.flatMap(record -> record.above(header, asked))
-                        .map(earlier ->
-                                ("warning: the revision is %d, but it was %d earlier, so data may have been lost. If this"
-                                                + " is expected, delete %s")
-                                        .formatted(header.revision(), earlier.revision(), earlier.file())));
-        seen.filter(_ -> warning.isEmpty()).ifPresent(record -> record.raiseTo(header));
+        Optional<String> warning = fallenRevision(header, asked);
+        if (warning.isEmpty()) {
+            cluster().ifPresent(known -> new SeenRevision(known).raiseTo(header));
+        }
         return warning;
     }
 

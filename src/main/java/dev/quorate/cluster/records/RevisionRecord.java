@@ -22,9 +22,19 @@ import java.util.Optional;
  * @param revision that the cluster had at least at {@code time}
  * @param exact whether its leader has reported that revision, so that any lower one is a loss
  */
-public record RevisionRecord(Path file, Instant time, long revision, boolean exact) {
+public record RevisionRecord(Path file, Instant time, long revision, boolean exact, Break broken) {
+
+    /** A sign that a cluster does not have the data of this record, however high its revision is now. */
+    public enum Break {
+        NONE,
+        /** It was seen with a lower revision in between. */
+        FELL,
+        OTHER_ID,
+        LOWER_TERM
+    }
+
     public RevisionRecord(Path file, Instant time, long revision) {
-        this(file, time, revision, false);
+        this(file, time, revision, false, Break.NONE);
     }
 
     /** Whether a cluster that has the revision {@code now} has lost writes since. */
@@ -53,10 +63,7 @@ public record RevisionRecord(Path file, Instant time, long revision, boolean exa
 
     /** Empty if there is none, or if it is damaged. */
     public static Optional<RevisionRecord> of(ClusterDirectory clusterDirectory) {
-        return in(clusterDirectory.revision());
-    }
-
-    static Optional<RevisionRecord> in(Path file) {
+        Path file = clusterDirectory.revision();
         try {
             return Optional.of(new RevisionRecord(
                     file,

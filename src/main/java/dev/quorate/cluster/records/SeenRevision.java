@@ -1,56 +1,151 @@
 package dev.quorate.cluster.records;
 
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.EtcdClientFactory;
+import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.etcd.ResponseHeader;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.AtomicFile;
 import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.identity.ClusterRecord;
 import dev.quorate.cluster.identity.RecordCopies;
+import dev.quorate.cluster.records.RevisionRecord.Break;
+import dev.quorate.session.health.ClusterProbe;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.MemberState;
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The highest revision that this machine has seen of a cluster since it got its present data. It is kept by context: unrelated clusters that were started with etcd's defaults have the same ID.
+ * The ID, the highest revision and the highest raft term that this machine has seen of a cluster since it got its present data. They are
+ * kept by context: unrelated clusters that were started with etcd's defaults have the same ID.
  */
 public record SeenRevision(ClusterDirectory cluster) {
 
     private static final String PREFIX = "seen-";
+    private static final String FELL = " fell";
+
+    /** Earlier releases wrote only the revision. */
+    private static final Pattern LINE = Pattern.compile("(\\d{1,19})(?: (\\d{1,19})(" + FELL + ")?)?");
+
+    /** @param fell whether a lower revision was seen since */
+    private record Entry(Path file, Instant time, long revision, long term, boolean fell) {
+
+        RevisionRecord record(Break found) {
+            return new RevisionRecord(file, time, revision, true, found);
+        }
+
+        String line(boolean hasFallen) {
+            return revision + " " + term + (hasFallen ? FELL : "") + "\n";
+        }
+    }
+
     /**
-     * The revision on record, if it is higher than that of {@code header}.
+     * The record, if the cluster of {@code header} does not continue it: its revision is lower, or there is a {@link Break}.
      *
      * @param asked before the member was asked; another console may have recorded a higher revision since
      */
-    public Optional<RevisionRecord> above(ResponseHeader header, Instant asked) {
-        return highest(header)
-                .filter(seen ->
-                        seen.revision() > header.revision() && seen.time().isBefore(asked))
-                .map(seen -> new RevisionRecord(seen.file(), seen.time(), seen.revision(), true));
+    public Optional<RevisionRecord> contradicting(ResponseHeader header, Instant asked) {
+        return latest(header)
+                .filter(seen -> seen.time().isBefore(asked))
+                .map(seen -> seen.record(breakAfter(seen, header)))
+                .filter(seen -> seen.revision() > header.revision() || seen.broken() != Break.NONE);
     }
 
     /** The revision on record for the cluster with this ID. */
     public Optional<RevisionRecord> of(long clusterId) {
-        return read(clusterId).map(seen -> new RevisionRecord(seen.file(), seen.time(), seen.revision(), true));
+        return read(clusterId).map(seen -> seen.record(Break.NONE));
     }
 
-    /** Records the revision of {@code header}, unless that or a higher one is on record. */
+    /** Records {@code header}, if it continues the record and adds to it. */
     public void raiseTo(ResponseHeader header) {
-        if (highest(header).filter(seen -> seen.revision() >= header.revision()).isEmpty()) {
-            write(header);
+        boolean adds = latest(header)
+                .map(seen -> breakAfter(seen, header) == Break.NONE
+                        && header.revision() >= seen.revision()
+                        && (header.revision() > seen.revision() || header.raftTerm() > seen.term()))
+                .orElse(true);
+        if (adds) {
+            try {
+                AtomicFile.write(file(header.clusterId()), header.revision() + " " + header.raftTerm() + "\n");
+            } catch (IOException _) {
+                // The operator's command does not depend on this record.
+            }
         }
     }
 
+    /** Records what the leader has reported, if there is a quorum and no split. */
+    public void raiseTo(ClusterState state) {
+        if (state.quorum() && state.split().isEmpty()) {
+            state.leader().flatMap(MemberState::status).ifPresent(leader -> raiseTo(leader.header()));
+        }
+    }
+
+    /** Asks the cluster, for a command that has not done so. A cluster that does not answer leaves the record as it is. */
+    public void update(EtcdClientFactory clients, Supplier<EtcdSettings> connection) throws InterruptedException {
+        if (RevisionRecord.of(cluster).isEmpty()) {
+            return;
+        }
+        try {
+            EtcdSettings settings = connection.get();
+            try (EtcdClient client = clients.connect(settings)) {
+                raiseTo(ClusterProbe.require(client, settings.timeouts()));
+            }
+        } catch (OperatorException _) {
+            // The cluster is down, or this machine cannot connect to it. The next status reports that.
+        }
+    }
+
+    /** Records that the leader had less than {@code earlier}, so that new writes cannot hide the loss. */
+    public void markFallen(RevisionRecord earlier) {
+        Optional<Entry> seen = in(earlier.file()).filter(entry -> earlier.exact() && !entry.fell());
+        try {
+            if (seen.isPresent()) {
+                AtomicFile.write(earlier.file(), seen.get().line(true));
+                Files.setLastModifiedTime(
+                        earlier.file(), FileTime.from(seen.get().time()));
+            }
+        } catch (IOException _) {
+            // The loss is still reported until the revision has caught up.
+        }
+    }
+
+    /** Only for a cluster that was built or adopted here; elsewhere, the operator restores it with other tools. */
+    private Break breakAfter(Entry seen, ResponseHeader header) {
+        if (seen.fell()) {
+            return Break.FELL;
+        }
+        if (RevisionRecord.of(cluster).isEmpty()) {
+            return Break.NONE;
+        }
+        if (seen.file().equals(file(header.clusterId()))) {
+            return header.raftTerm() < seen.term() ? Break.LOWER_TERM : Break.NONE;
+        }
+        return recordedId().equals(Optional.of(header.clusterId())) ? Break.NONE : Break.OTHER_ID;
+    }
+
+    private Optional<Long> recordedId() {
+        return RecordCopies.in(cluster.identity()).map(ClusterRecord::clusterId);
+    }
+
     /** A restore with other tools, or an empty start with other settings, changes the ID. Then the last ID on record counts. */
-    private Optional<RevisionRecord> highest(ResponseHeader header) {
+    private Optional<Entry> latest(ResponseHeader header) {
         return read(header.clusterId())
-                .or(() -> RecordCopies.in(cluster.identity()).flatMap(record -> read(record.clusterId())))
+                .or(() -> recordedId().flatMap(this::read))
                 .or(this::underLastId);
     }
 
     /** Empty for a context without a cluster file, which may have been pointed at another cluster since. */
-    private Optional<RevisionRecord> underLastId() {
+    private Optional<Entry> underLastId() {
         File[] files = cluster.revision()
                 .resolveSibling("")
                 .toFile()
@@ -58,21 +153,30 @@ public record SeenRevision(ClusterDirectory cluster) {
         return RevisionRecord.of(cluster)
                 .flatMap(data -> Stream.ofNullable(files)
                         .flatMap(Stream::of)
-                        .flatMap(file -> RevisionRecord.in(file.toPath()).stream())
+                        .flatMap(file -> in(file.toPath()).stream())
                         .filter(seen -> !seen.time().isBefore(data.time()))
-                        .max(Comparator.comparing(RevisionRecord::time)));
+                        .max(Comparator.comparing(Entry::time)));
     }
 
-    private Optional<RevisionRecord> read(long clusterId) {
+    private Optional<Entry> read(long clusterId) {
         Instant since = RevisionRecord.of(cluster).map(RevisionRecord::time).orElse(Instant.MIN);
-        return RevisionRecord.in(file(clusterId)).filter(seen -> !seen.time().isBefore(since));
+        return in(file(clusterId)).filter(seen -> !seen.time().isBefore(since));
     }
 
-    private void write(ResponseHeader header) {
+    /** Empty if there is no such file, or if it is damaged. */
+    private static Optional<Entry> in(Path file) {
         try {
-            AtomicFile.write(file(header.clusterId()), header.revision() + "\n");
-        } catch (IOException _) {
-            // The operator's command does not depend on this record.
+            Matcher line = LINE.matcher(Files.readString(file).strip());
+            return line.matches()
+                    ? Optional.of(new Entry(
+                            file,
+                            Files.getLastModifiedTime(file).toInstant(),
+                            Long.parseLong(line.group(1)),
+                            line.group(2) == null ? 0 : Long.parseLong(line.group(2)),
+                            line.group(3) != null))
+                    : Optional.empty();
+        } catch (IOException | NumberFormatException _) {
+            return Optional.empty();
         }
     }
 

@@ -77,6 +77,7 @@ public enum Action {
     FOLLOW_LOG_REMEDY("", "{0}"),
     FIX_FAILURE("", "fix the cause of that failure: {0}"),
     ENABLE_COMMAND("", "before '{0}' can run: {1}; then run recover again"),
+    FIX_BLOCKERS("", "{0}; then run doctor{context}"),
     FIND_CAUSE(
             "",
             "Quorate cannot explain this{0}; read etcd's log with host logs --explain{context}, and the kernel's log on the host"),

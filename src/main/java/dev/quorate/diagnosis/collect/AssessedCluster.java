@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param obstacle why there is no client
  * @param settings of the client, else those of the session
  * @param unknown empty if it has a cluster file
+ * @param context the state directory of its saved context, if it has no cluster file
  */
 public record AssessedCluster(
         String name,
@@ -27,11 +28,17 @@ public record AssessedCluster(
         Optional<EtcdClient> client,
         Optional<Failure> obstacle,
         EtcdSettings settings,
-        Optional<UnknownCluster> unknown) {
+        Optional<UnknownCluster> unknown,
+        Optional<ClusterDirectory> context) {
 
     /** Its state directory; empty if it has no cluster file. */
     Optional<ClusterDirectory> clusterDirectory() {
         return unknown.isPresent() ? Optional.empty() : known.map(KnownCluster::clusterDirectory);
+    }
+
+    /** Where its revision is recorded. */
+    Optional<ClusterDirectory> revisionDirectory() {
+        return clusterDirectory().or(() -> context);
     }
 
     EvidenceSubject subject() {

@@ -1,15 +1,19 @@
 package dev.quorate.diagnosis.collect;
 
+import dev.quorate.base.concurrent.Daemons;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.FailedRepair;
 import dev.quorate.diagnosis.evidence.RestorableSnapshot;
+import dev.quorate.diagnosis.result.Observation;
 import dev.quorate.diagnosis.rules.Assessment;
 import dev.quorate.diagnosis.rules.DiagnosisRules;
 import dev.quorate.kernel.command.CommandParser;
 import dev.quorate.kernel.command.DryRunResult;
 import dev.quorate.kernel.command.DryRuns;
+import dev.quorate.kernel.finding.Finding;
 import dev.quorate.session.audit.AuditFile;
 import dev.quorate.session.audit.Auditor;
 import java.time.Duration;
@@ -18,6 +22,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /** Makes the assessment that {@code recover} and {@code doctor} show, and records it for {@code status} and the prompt. */
 public record Assessments(
@@ -26,13 +35,16 @@ public record Assessments(
         AuditFile log,
         Auditor auditor,
         CommandParser parser,
-        DryRuns dryRuns) {
+        DryRuns dryRuns,
+        BlockerSearch blockers) {
 
     /** Enough for the entries of several large plans. */
     private static final int LOG_BYTES = 1 << 20;
 
-    /** For all dry runs of one assessment. It is longer than a connection to a host may take. */
-    private static final Duration DRY_RUN_TIMEOUT = Duration.ofSeconds(20);
+    /** For all dry runs of one assessment, on top of the time that a connection to a host may take. */
+    private static final Duration DRY_RUN_TIMEOUT = Duration.ofSeconds(10);
+
+    private static final Duration BLOCKER_TIMEOUT = Duration.ofSeconds(30);
 
     public Assessment of(AssessedCluster cluster) throws InterruptedException {
         return of(cluster, Optional.empty());
@@ -46,38 +58,74 @@ public record Assessments(
                     "--snapshot is only for a cluster of which just the endpoints are known",
                     "run 'recover restore FILE'; Quorate can restore this cluster itself");
         }
-        return of(cluster, snapshot.map(endpoints::snapshot), true);
+        Optional<RestorableSnapshot> source = snapshot.map(endpoints::snapshot);
+        // The search runs meanwhile, so that it does not add to the time that a healthy cluster takes.
+        FutureTask<List<Finding>> search = new FutureTask<>(blockers.in(cluster));
+        Daemons.start("search for blockers", search);
+        try {
+            Instant start = auditor.clock().instant();
+            Assessment found = assess(cluster, source);
+            return logged(found.diagnosis().healthy() ? withBlockers(found, search) : found, start);
+        } finally {
+            search.cancel(true);
+        }
+    }
+
+    private static Assessment withBlockers(Assessment found, Future<List<Finding>> search) throws InterruptedException {
+        try {
+            return DiagnosisRules.assess(found.evidence(), search.get(BLOCKER_TIMEOUT.toSeconds(), TimeUnit.SECONDS));
+        } catch (TimeoutException _) {
+            return found.notChecking(Observation.unknown(Observation.Subject.BLOCKERS, "", "the checks took too long"));
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof OperatorException failed) {
+                return found.notChecking(Observation.unknown(
+                        Observation.Subject.BLOCKERS, "", failed.failure().what()));
+            }
+            throw new IllegalStateException(e);
+        }
     }
 
     /** For routine checks, of which only a fault belongs in the audit log. */
     public Assessment asRoutine(AssessedCluster cluster) throws InterruptedException {
-        return of(cluster, Optional.empty(), false);
+        Instant start = auditor.clock().instant();
+        Assessment found = assess(cluster, Optional.empty());
+        return found.diagnosis().healthy() ? found : logged(found, start);
     }
 
-    private Assessment of(AssessedCluster cluster, Optional<RestorableSnapshot> snapshot, boolean alwaysLogged)
+    private Assessment logged(Assessment found, Instant start) {
+        auditor.recordIfPossible(start, found.evidence().cluster(), found.event(), 0);
+        return found;
+    }
+
+    private Assessment assess(AssessedCluster cluster, Optional<RestorableSnapshot> snapshot)
             throws InterruptedException {
         Instant start = auditor.clock().instant();
         ClusterEvidence evidence = endpoints.addTo(cluster, collector.of(cluster), snapshot);
         Assessment found = DiagnosisRules.assess(evidence);
         if (!found.diagnosis().healthy() || !found.diagnosis().steps().isEmpty()) {
             // The audit log is large, so it is read only if there is something to repair.
+            Duration connecting = cluster.known()
+                    .map(known -> MemberRuntime.of(known.spec()).connectTimeout())
+                    .orElse(HostAnswers.CONNECTED_BY);
             found = tried(
                     found,
                     FailedRepair.in(
-                            log.last(LOG_BYTES), evidence, evidence.records().now(), parser));
+                            log.last(LOG_BYTES), evidence, evidence.records().now(), parser),
+                    DRY_RUN_TIMEOUT.plus(connecting));
         }
-        if (alwaysLogged || !found.diagnosis().healthy()) {
-            auditor.recordIfPossible(start, evidence.cluster(), found.event(), 0);
-        }
+
         if (cluster.clusterDirectory().isPresent()) {
             found.remember(cluster.clusterDirectory().get(), start);
+        } else if (cluster.context().isPresent()) {
+            found.rememberRevision(cluster.context().get(), Duration.ZERO);
         }
         return found;
     }
 
     /** Assesses again with the dry runs of the advice. If that brings up other commands, these are tried too. */
-    private Assessment tried(Assessment first, List<FailedRepair> failures) throws InterruptedException {
-        Instant end = collector.working().instant().plus(DRY_RUN_TIMEOUT);
+    private Assessment tried(Assessment first, List<FailedRepair> failures, Duration timeout)
+            throws InterruptedException {
+        Instant end = collector.working().instant().plus(timeout);
         ClusterEvidence evidence = first.evidence();
         Map<String, DryRunResult> results = new HashMap<>();
         Assessment found = first;

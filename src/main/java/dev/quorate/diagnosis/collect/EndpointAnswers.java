@@ -1,18 +1,20 @@
 package dev.quorate.diagnosis.collect;
 
 import dev.quorate.adapter.etcd.Endpoint;
-import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.base.concurrent.Daemons;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.diagnosis.evidence.ClientEvidence;
 import dev.quorate.diagnosis.evidence.EndpointEvidence;
+import dev.quorate.diagnosis.evidence.MassDeletion;
 import dev.quorate.diagnosis.evidence.ServingEvidence;
 import dev.quorate.session.EndpointQuery;
 import dev.quorate.session.Reply;
 import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.MemberHashes;
 import dev.quorate.session.health.ProbeResult;
 import java.time.Clock;
 import java.time.Instant;
@@ -32,17 +34,18 @@ record EndpointAnswers(
     /** Asks the members from their own hosts. */
     static EndpointAnswers overSsh(List<NodeLayout> layouts, Clock clock, Clock working) throws InterruptedException {
         Instant start = clock.instant();
-        Map<String, EndpointStatus> statuses = new HashMap<>();
+        Map<String, StatusOverSsh.Answer> statuses = new HashMap<>();
         try (var asked = HostAnswers.ask(layouts, working, StatusOverSsh::of)) {
             asked.within(HostAnswers.CONNECTED_BY)
                     .forEach((name, answer) ->
                             answer.value().flatMap(status -> status).ifPresent(status -> statuses.put(name, status)));
         }
-        return new EndpointAnswers(
-                StatusOverSsh.together(layouts, statuses),
-                StatusOverSsh.each(layouts, statuses),
-                ServingEvidence.NONE,
-                start);
+        Optional<ProbeResult> together = StatusOverSsh.together(layouts, statuses);
+        MemberHashes hashes = together.orElse(null) instanceof ClusterState state
+                ? HashesOverSsh.of(layouts, state, working)
+                : MemberHashes.NONE;
+        var serving = new ServingEvidence(Optional.empty(), hashes, Map.of(), MassDeletion.Search.NONE, Map.of());
+        return new EndpointAnswers(together, StatusOverSsh.each(layouts, statuses), serving, start);
     }
 
     static EndpointAnswers of(AssessedCluster assessed, Clock clock) throws InterruptedException {
@@ -89,10 +92,6 @@ record EndpointAnswers(
     }
 
     Optional<Failure> silence() {
-        return together.filter(ProbeResult.Nothing.class::isInstance)
-                .map(ProbeResult.Nothing.class::cast)
-                .flatMap(nothing -> nothing.replies().stream()
-                        .flatMap(reply -> reply.failure().stream())
-                        .findFirst());
+        return together.flatMap(ClientEvidence::silenceOf);
     }
 }

@@ -334,16 +334,13 @@ public record EvidenceCollector(
 
     private Optional<RevisionRecord> highest(
             AssessedCluster assessed, ClusterState state, Instant asked, ClusterHistory history) {
-        if (assessed.unknown().isPresent()) {
-            return history.revisionOnHosts(state.clusterId());
-        }
         Optional<ResponseHeader> leader =
                 state.leader().flatMap(MemberState::status).map(EndpointStatus::header);
-        return assessed.known()
-                .map(KnownCluster::clusterDirectory)
-                .flatMap(clusterDirectory -> RevisionRecord.of(clusterDirectory)
-                        .map(record -> leader.flatMap(header -> new SeenRevision(clusterDirectory).above(header, asked))
-                                .orElseGet(() -> record.highest(sizes.of(state.clusterId()), asked))));
+        return assessed.revisionDirectory()
+                .flatMap(directory -> leader.flatMap(header -> new SeenRevision(directory).contradicting(header, asked))
+                        .or(() -> RevisionRecord.of(directory)
+                                .map(record -> record.highest(sizes.of(state.clusterId()), asked))))
+                .or(() -> assessed.unknown().flatMap(_ -> history.revisionOnHosts(state.clusterId())));
     }
 
     private List<ExpiredCertificate> ownExpired(EtcdSettings.Tls tls) {

@@ -4,6 +4,7 @@ import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.etcd.ResponseHeader;
+import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.cluster.node.JoiningMember;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Asks members for their status with etcdctl on their own hosts, if this machine has no certificate for them. Their peer
@@ -34,13 +36,30 @@ final class StatusOverSsh {
     private static final ShellScript ASK = ShellScript.file("ask-member", "ask the member for its status");
     private static final Pattern FIELD = Pattern.compile("(?m)^\"(\\w+)\" : \"?(.*?)\"?$");
 
+    private static final Pattern UNSTARTED =
+            Pattern.compile("(?m)^(\\p{XDigit}{1,16}), unstarted, , (\\S+), , (true|false)$");
+
+    /** @param unstarted the members in its list that have never joined. They have no name, so no host is known for them */
+    record Answer(EndpointStatus status, List<Member> unstarted) {}
+
     private StatusOverSsh() {}
 
     /** Empty if the member does not answer, or the host has no etcdctl. */
-    static Optional<EndpointStatus> of(NodeLayout layout) throws InterruptedException {
+    static Optional<Answer> of(NodeLayout layout) throws InterruptedException {
         if (layout.node().state() != ServiceStatus.State.RUNNING) {
             return Optional.empty();
         }
+        Optional<EndpointStatus> status =
+                parse(ask(layout, "endpoint", "status", "--write-out=fields", "--command-timeout=3s"));
+        if (status.isEmpty() || status.get().leader() == 0) {
+            return status.map(found -> new Answer(found, List.of()));
+        }
+        return Optional.of(new Answer(
+                status.get(), unstarted(ask(layout, "member", "list", "--write-out=simple", "--command-timeout=2s"))));
+    }
+
+    /** What etcdctl prints; empty if it fails. */
+    static String ask(NodeLayout layout, String... arguments) throws InterruptedException {
         List<Object> words = new ArrayList<>(List.of(layout.node().programs().directory()));
         boolean unpublished = layout.runtime().servesOnlyInside(layout.member());
         words.add(
@@ -52,15 +71,24 @@ final class StatusOverSsh {
                                 .orElse(0L)
                         : "");
         words.addAll(new ClusterCertificates(layout.spec()).etcdctlFlags(layout.member()));
-        Optional<EndpointStatus> status =
-                parse(layout.host().run(ASK.reads(words.toArray())).text());
+        words.addAll(List.of(arguments));
+        CommandResult result = layout.host().run(ASK.reads(words.toArray()));
         // Only root can run the programs of a container from its host, and its certificate may lack the host's address.
-        return status.isPresent()
-                ? status
-                : parse(layout.runtime()
-                        .askInside(
-                                layout.node(),
-                                List.of("endpoint", "status", "--write-out=fields", "--command-timeout=3s")));
+        return result.succeeded() ? result.text() : layout.runtime().askInside(layout.node(), List.of(arguments));
+    }
+
+    /** @param text as {@code member list} prints it */
+    private static List<Member> unstarted(String text) {
+        return UNSTARTED
+                .matcher(text)
+                .results()
+                .map(line -> new Member(
+                        Long.parseUnsignedLong(line.group(1), 16),
+                        "",
+                        List.of(line.group(2).split(",")),
+                        List.of(),
+                        Boolean.parseBoolean(line.group(3))))
+                .toList();
     }
 
     private static Endpoint endpoint(NodeLayout layout) {
@@ -97,28 +125,43 @@ final class StatusOverSsh {
     /**
      * The state of the cluster that most members belong to; empty if none has answered.
      *
-     * @param statuses by the name of the member
+     * @param answers by the name of the member
      */
-    static Optional<ProbeResult> together(List<NodeLayout> members, Map<String, EndpointStatus> statuses) {
-        List<Long> ids = statuses.values().stream()
-                .map(status -> status.header().clusterId())
+    static Optional<ProbeResult> together(List<NodeLayout> members, Map<String, Answer> answers) {
+        List<Long> ids = answers.values().stream()
+                .map(answer -> answer.status().header().clusterId())
                 .toList();
         return ids.stream()
                 .max(Comparator.comparingInt(id -> Collections.frequency(ids, id)))
                 .map(id -> new ClusterState(
                         id,
-                        members.stream()
-                                .map(layout -> state(layout, id, statuses))
+                        Stream.concat(
+                                        members.stream().map(layout -> state(layout, id, answers)),
+                                        others(members, id, answers))
                                 .toList(),
                         Optional.empty()));
     }
 
+    private static Stream<MemberState> others(List<NodeLayout> members, long clusterId, Map<String, Answer> answers) {
+        List<String> known = members.stream()
+                .flatMap(layout -> new JoiningMember(layout.node()).peerUrls().stream())
+                .toList();
+        return answers.values().stream()
+                .filter(answer -> answer.status().header().clusterId() == clusterId)
+                .flatMap(answer -> answer.unstarted().stream())
+                .filter(member -> Collections.disjoint(known, member.peerUrls()))
+                .distinct()
+                .map(member ->
+                        new MemberState(member, Optional.empty(), Optional.empty(), Optional.empty(), Duration.ZERO));
+    }
+
     /** What each member that has answered says by itself. Of its member list, only the leader is known. */
-    static List<EndpointEvidence> each(List<NodeLayout> members, Map<String, EndpointStatus> statuses) {
+    static List<EndpointEvidence> each(List<NodeLayout> members, Map<String, Answer> answers) {
         List<EndpointEvidence> each = new ArrayList<>();
         for (NodeLayout layout : members) {
             String name = layout.member().name();
-            Optional<EndpointEvidence.Identity> identity = Optional.ofNullable(statuses.get(name))
+            Optional<EndpointEvidence.Identity> identity = Optional.ofNullable(answers.get(name))
+                    .map(Answer::status)
                     .map(status -> new EndpointEvidence.Identity(
                             status.header().clusterId(),
                             name,
@@ -132,9 +175,10 @@ final class StatusOverSsh {
         return each;
     }
 
-    private static MemberState state(NodeLayout layout, long clusterId, Map<String, EndpointStatus> statuses) {
+    private static MemberState state(NodeLayout layout, long clusterId, Map<String, Answer> answers) {
         Optional<EndpointStatus> status = Optional.ofNullable(
-                        statuses.get(layout.member().name()))
+                        answers.get(layout.member().name()))
+                .map(Answer::status)
                 .filter(found -> found.header().clusterId() == clusterId);
         var member = new Member(
                 status.map(found -> found.header().memberId()).orElse(-1L),

@@ -1,6 +1,7 @@
 package dev.quorate.diagnosis.evidence;
 
 import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.Refusal;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.ProbeResult;
 import java.util.List;
@@ -31,6 +32,28 @@ public record ClientEvidence(
     /** Only what one probe has found. */
     public static ClientEvidence of(ProbeResult result, ServingEvidence serving) {
         Optional<ClusterState> state = result instanceof ClusterState found ? Optional.of(found) : Optional.empty();
-        return new ClientEvidence(state, result.refusal(), Optional.empty(), List.of(), List.of(), serving);
+        return new ClientEvidence(state, result.refusal(), silenceOf(result), List.of(), List.of(), serving);
+    }
+
+    /** Why no endpoint has answered. A member that has said that it has no leader tells more than those that are down. */
+    public static Optional<Failure> silenceOf(ProbeResult result) {
+        List<Failure> failures = result instanceof ProbeResult.Nothing nothing
+                ? nothing.replies().stream()
+                        .flatMap(reply -> reply.failure().stream())
+                        .toList()
+                : List.of();
+        return failures.stream()
+                .filter(ClientEvidence::lacksLeader)
+                .findFirst()
+                .or(() -> failures.stream().findFirst());
+    }
+
+    /** Whether members run, and tell nothing because the login fails without a leader. */
+    public boolean loginNeedsQuorum() {
+        return silence.filter(ClientEvidence::lacksLeader).isPresent();
+    }
+
+    private static boolean lacksLeader(Failure failure) {
+        return failure.refusal() == Refusal.NO_LEADER;
     }
 }

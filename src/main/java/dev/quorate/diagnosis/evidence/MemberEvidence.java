@@ -3,6 +3,8 @@ package dev.quorate.diagnosis.evidence;
 import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.KnownLogLine;
 import dev.quorate.adapter.remote.ServiceStatus.State;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.Refusal;
 import dev.quorate.cluster.node.LogReason;
 import dev.quorate.cluster.node.StartObstacle;
 import dev.quorate.format.datadir.DataDirectory;
@@ -72,6 +74,11 @@ public record MemberEvidence(
 
     boolean answers() {
         return state.flatMap(MemberState::status).isPresent();
+    }
+
+    /** Why this machine cannot complete a TLS handshake with it, if that is the reason for its silence. */
+    public Optional<Failure> failedHandshake() {
+        return state.flatMap(MemberState::failure).filter(failure -> failure.refusal() == Refusal.TLS_FAILED);
     }
 
     /** Whether it is a voting member, as far as is known. */

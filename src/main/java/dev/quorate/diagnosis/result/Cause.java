@@ -41,6 +41,7 @@ public record Cause(Kind kind, String member, boolean observed, String text) {
         PROCESS_EXIT,
         NOT_RUNNING,
         LEARNER,
+        UNSTARTED,
         REMOVED_MEMBER,
         STARTED_ALONE,
         CUT_OFF,
@@ -51,6 +52,7 @@ public record Cause(Kind kind, String member, boolean observed, String text) {
         CERTIFICATE_REJECTED,
         VERSION,
         REVISION_FELL,
+        DATA_REPLACED,
         MEMBER_AHEAD,
         MASS_DELETION,
         RECOVERY_OPEN,
@@ -60,6 +62,7 @@ public record Cause(Kind kind, String member, boolean observed, String text) {
         REPAIR_FAILED,
         REPAIR_REFUSED,
         FOUND_EARLIER,
+        BLOCKER,
         FORCE_FLAG;
 
         public String id() {

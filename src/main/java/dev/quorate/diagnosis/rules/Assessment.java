@@ -1,8 +1,6 @@
 package dev.quorate.diagnosis.rules;
 
-import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.cluster.home.ClusterDirectory;
-import dev.quorate.cluster.records.RevisionRecord;
 import dev.quorate.cluster.records.SeenRevision;
 import dev.quorate.diagnosis.advice.Advice;
 import dev.quorate.diagnosis.advice.AdviceOrder;
@@ -13,19 +11,20 @@ import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.diagnosis.result.Diagnosis;
+import dev.quorate.diagnosis.result.Observation;
 import dev.quorate.diagnosis.result.Outage;
 import dev.quorate.diagnosis.result.SeenDiagnosis;
 import dev.quorate.kernel.finding.Severity;
 import dev.quorate.session.audit.AuditEvent;
 import dev.quorate.session.audit.AuditNote;
 import dev.quorate.session.health.ClusterState;
-import dev.quorate.session.health.MemberState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The result of {@link DiagnosisRules}.
@@ -52,6 +51,22 @@ public record Assessment(ClusterEvidence evidence, Diagnosis diagnosis, List<Dia
                 .filter(command -> !evidence.records().dryRuns().containsKey(command))
                 .distinct()
                 .toList();
+    }
+
+    /** The same assessment, with another check that could not be completed. */
+    public Assessment notChecking(Observation gap) {
+        List<Observation> unchecked =
+                Stream.concat(diagnosis.unchecked().stream(), Stream.of(gap)).toList();
+        return new Assessment(
+                evidence,
+                new Diagnosis(
+                        diagnosis.condition(),
+                        diagnosis.severity(),
+                        diagnosis.causes(),
+                        diagnosis.advice(),
+                        unchecked,
+                        diagnosis.conditions()),
+                findings);
     }
 
     /** For the audit log: the condition, its reasons and the recommendation. */
@@ -85,25 +100,23 @@ public record Assessment(ClusterEvidence evidence, Diagnosis diagnosis, List<Dia
     }
 
     /**
-     * Records the leader's revision, so that a later loss is noticed, unless the cluster is split or has lost writes already.
+     * Records the leader's revision, so that a later loss is noticed, or else the loss itself. A split says nothing about either.
      *
      * @param interval the least time since the last record
      */
-    void rememberRevision(ClusterDirectory clusterDirectory, Duration interval) {
-        if (diagnosis.conditions().contains(ClusterCondition.SPLIT)
-                || diagnosis.conditions().contains(ClusterCondition.OLDER_DATA)
-                || RevisionRecord.of(clusterDirectory).isEmpty()) {
+    public void rememberRevision(ClusterDirectory clusterDirectory, Duration interval) {
+        var seen = new SeenRevision(clusterDirectory);
+        if (diagnosis.conditions().contains(ClusterCondition.SPLIT)) {
             return;
         }
-        var seen = new SeenRevision(clusterDirectory);
+        if (diagnosis.conditions().contains(ClusterCondition.OLDER_DATA)) {
+            evidence.fallenFrom().ifPresent(seen::markFallen);
+            return;
+        }
         Instant due = evidence.records().now().minus(interval);
         evidence.state()
-                .filter(ClusterState::quorum)
-                .flatMap(ClusterState::leader)
-                .flatMap(MemberState::status)
-                .map(EndpointStatus::header)
-                .filter(header -> interval.isZero()
-                        || seen.of(header.clusterId())
+                .filter(state -> interval.isZero()
+                        || seen.of(state.clusterId())
                                 .filter(last -> last.time().isAfter(due))
                                 .isEmpty())
                 .ifPresent(seen::raiseTo);

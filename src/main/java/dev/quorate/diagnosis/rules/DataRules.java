@@ -12,6 +12,7 @@ import dev.quorate.diagnosis.evidence.MemberCondition;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.diagnosis.result.ClusterCondition;
+import dev.quorate.diagnosis.result.Diagnosis;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.HashVerdict;
 import dev.quorate.session.health.MemberHashes;
@@ -114,12 +115,47 @@ final class DataRules {
         }
         // New writes may have raised its revision above that of a snapshot whose data it lacks.
         rebuild.restore().ifPresent(advice::add);
-        advice.add(evidence.advise(Action.FORGET_REVISION, earlier.file().toString())
-                .losing(Loss.of(Loss.Kind.LATER_WRITES))
-                .onlyIf(Precondition.Kind.RESET_ON_PURPOSE));
+        advice.add(forget(evidence, earlier));
         String text = "the cluster is at revision %d, but it had reached revision %d at %s"
                 .formatted(revision, earlier.revision(), AdviceText.time(earlier.time()));
         return Verdict.of(ClusterCondition.OLDER_DATA, List.of(Cause.fact(Cause.Kind.REVISION_FELL, text)), advice);
+    }
+
+    private static Advice forget(ClusterEvidence evidence, RevisionRecord earlier) {
+        return evidence.advise(Action.FORGET_REVISION, earlier.file().toString())
+                .losing(Loss.of(Loss.Kind.LATER_WRITES))
+                .onlyIf(Precondition.Kind.RESET_ON_PURPOSE);
+    }
+
+    /** New writes have raised the revision, but the cluster does not have the history that is on record. Our own recoveries explain that. */
+    static Optional<Verdict> replacedData(ClusterEvidence evidence, Diagnosis soFar) {
+        boolean explained = soFar.conditions().contains(ClusterCondition.OLDER_DATA)
+                || soFar.conditions().contains(ClusterCondition.SPLIT)
+                || evidence.site().recovery().isPresent()
+                || evidence.records().recoveryOpen();
+        if (explained || !evidence.quorum()) {
+            return Optional.empty();
+        }
+        return evidence.past()
+                .highest()
+                .flatMap(earlier -> sign(earlier).flatMap(sign -> {
+                    String text = "the cluster had reached revision %d at %s, and %s"
+                            .formatted(earlier.revision(), AdviceText.time(earlier.time()), sign);
+                    return Verdict.of(
+                            ClusterCondition.REPLACED_DATA,
+                            List.of(Cause.fact(Cause.Kind.DATA_REPLACED, text)),
+                            List.of(evidence.advise(Action.LIST_SNAPSHOTS), forget(evidence, earlier)),
+                            Verdict.Placement.ALTERNATIVE);
+                }));
+    }
+
+    private static Optional<String> sign(RevisionRecord earlier) {
+        return switch (earlier.broken()) {
+            case NONE -> Optional.empty();
+            case FELL -> Optional.of("was later seen at a lower revision; new writes have raised the revision since");
+            case OTHER_ID -> Optional.of("has another cluster ID now, as after a restore or a start without data");
+            case LOWER_TERM -> Optional.of("has a lower raft term now, as after a restore or a start without data");
+        };
     }
 
     /** The hashes count more than the alarm: a corrupt leader raises it for the members that differ from itself. */

@@ -10,6 +10,7 @@ import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.LocalRecords;
 import dev.quorate.diagnosis.evidence.ServingEvidence;
 import dev.quorate.diagnosis.result.Diagnosis;
+import dev.quorate.kernel.finding.Finding;
 import dev.quorate.session.health.ProbeResult;
 import java.util.List;
 import java.util.Optional;
@@ -66,6 +67,7 @@ public final class DiagnosisRules {
             also(StartRules::obstacles),
             then(RunRules::problems),
             then(StartRules::forceFlag),
+            then(DataRules::replacedData),
             then(RecordRules::foundEarlier),
             then(RecoveryRules::unfinished),
             then(LostDataRules::roomForRecovery),
@@ -93,10 +95,16 @@ public final class DiagnosisRules {
     private DiagnosisRules() {}
 
     public static Assessment assess(ClusterEvidence evidence) {
+        return assess(evidence, List.of());
+    }
+
+    /** @param blockers what the checks of {@code doctor} have found in a cluster that these rules call healthy */
+    public static Assessment assess(ClusterEvidence evidence, List<Finding> blockers) {
         var diagnosis = new DiagnosisBuilder(evidence);
         for (Rule rule : RULES) {
             rule.addTo(diagnosis);
         }
+        RiskRules.blockers(evidence, blockers).ifPresent(diagnosis::add);
         return diagnosis.assessment();
     }
 

@@ -42,7 +42,7 @@ final class EndpointRules {
         Optional<RestorableSnapshot> snapshot = evidence.records().snapshot();
         if (snapshot.isPresent()) {
             added.addAll(restore.from(snapshot.get()));
-        } else if (soFar.condition() == ClusterCondition.UNKNOWN) {
+        } else if (soFar.condition() == ClusterCondition.UNKNOWN || soFar.condition() == ClusterCondition.NO_LOGIN) {
             added.add(restore.nameSnapshot());
         } else if (soFar.condition() == ClusterCondition.NO_QUORUM) {
             added.addAll(restore.fromSurvivor());

@@ -1,5 +1,6 @@
 package dev.quorate.diagnosis.rules;
 
+import dev.quorate.adapter.etcd.Member;
 import dev.quorate.cluster.node.LogReason;
 import dev.quorate.cluster.node.StartObstacle;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
@@ -10,6 +11,7 @@ import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.diagnosis.result.Cause.Kind;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.kernel.output.ByteSize;
+import dev.quorate.session.health.MemberState;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -48,6 +50,11 @@ final class MemberCauses {
         member.state()
                 .flatMap(state -> state.member().wildcardClientUrl())
                 .ifPresent(text -> causes.add(Cause.fact(Kind.WILDCARD_URL, name, text)));
+        member.failedHandshake().ifPresent(failure -> causes.add(Cause.fact(Kind.NO_ANSWER, name, failure.what())));
+        member.state()
+                .map(MemberState::member)
+                .filter(listed -> !listed.started())
+                .ifPresent(listed -> causes.add(neverJoined(name, listed)));
         member.findings().ifPresent(found -> causes.addAll(of(name, found)));
         causes.addAll(fromLog(member));
         return causes;
@@ -63,6 +70,13 @@ final class MemberCauses {
             causes.add(Cause.fact(Kind.CLOCK_WRONG, name, text));
         }
         return causes;
+    }
+
+    private static Cause neverJoined(String name, Member listed) {
+        String text =
+                "it was added with the peer URL %s, but has never joined; etcd must start there with an empty data directory and initial-cluster-state=existing"
+                        .formatted(String.join(",", listed.peerUrls()));
+        return Cause.fact(Kind.UNSTARTED, name, text);
     }
 
     /** That the log has a line is a fact. What the line means, and whether that is still so, is a guess. */

@@ -34,8 +34,19 @@ final class QuorumRules {
         if (connection.isPresent()) {
             return Verdict.of(ClusterCondition.TLS_FAILED, connection.get(), hosts);
         }
+        if (evidence.client().loginNeedsQuorum()) {
+            return Verdict.of(ClusterCondition.NO_LOGIN, hosts);
+        }
         if (evidence.state().isEmpty()) {
-            return Verdict.of(ClusterCondition.UNKNOWN, hosts, evidence.advise(Action.EXPLAIN_CONTEXT));
+            boolean slow = evidence.client()
+                            .silence()
+                            .filter(failure -> failure.refusal() == Refusal.UNANSWERED)
+                            .isPresent()
+                    && evidence.inquiry().waited().compareTo(LONGER_TIMEOUT) < 0;
+            return Verdict.of(
+                    ClusterCondition.UNKNOWN,
+                    hosts,
+                    slow ? waitLonger(evidence) : evidence.advise(Action.EXPLAIN_CONTEXT));
         }
         List<String> silent = evidence.names(MemberCondition.SILENT);
         if (evidence.state().get().electing() || silent.isEmpty()) {
@@ -66,7 +77,9 @@ final class QuorumRules {
 
     /** The members may serve others: a busy machine or a firewall looks the same from here. */
     static Optional<Verdict> unanswered(ClusterEvidence evidence) {
-        if (evidence.names(MemberCondition.RUNS).size() < evidence.votesAtBest().needed()) {
+        if (evidence.client().loginNeedsQuorum()
+                || evidence.names(MemberCondition.RUNS).size()
+                        < evidence.votesAtBest().needed()) {
             return Optional.empty();
         }
         Advice logs = new MemberAdvice(evidence).readLogs(List.of(), "shows the errors in the members' logs");
@@ -77,10 +90,11 @@ final class QuorumRules {
         if (evidence.inquiry().waited().compareTo(LONGER_TIMEOUT) >= 0) {
             return Verdict.of(ClusterCondition.UNANSWERED, logs);
         }
-        return Verdict.of(
-                ClusterCondition.UNANSWERED,
-                evidence.advise(Action.DIAGNOSE_SLOWLY, LONGER_TIMEOUT.toSeconds() + "s"),
-                logs);
+        return Verdict.of(ClusterCondition.UNANSWERED, waitLonger(evidence), logs);
+    }
+
+    private static Advice waitLonger(ClusterEvidence evidence) {
+        return evidence.advise(Action.DIAGNOSE_SLOWLY, LONGER_TIMEOUT.toSeconds() + "s");
     }
 
     /** Neither more time nor a restore helps if a member answers, but the handshake with it fails. */

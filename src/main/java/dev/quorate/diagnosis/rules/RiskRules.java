@@ -8,6 +8,8 @@ import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.diagnosis.result.Diagnosis;
 import dev.quorate.diagnosis.result.Observation;
+import dev.quorate.kernel.finding.Finding;
+import dev.quorate.kernel.finding.Location;
 import dev.quorate.kernel.finding.Severity;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.QuotaUse;
@@ -50,6 +52,20 @@ final class RiskRules {
                         .toList(),
                 List.of(evidence.advise(Action.CORRECT_CLOCK, wrong)),
                 Verdict.Placement.BEFORE);
+    }
+
+    static Optional<Verdict> blockers(ClusterEvidence evidence, List<Finding> blockers) {
+        List<Cause> causes = blockers.stream()
+                .map(found -> found.location() instanceof Location.Named(String member)
+                        ? Cause.fact(Cause.Kind.BLOCKER, member, found.message())
+                        : Cause.fact(Cause.Kind.BLOCKER, found.message()))
+                .toList();
+        String remedies = blockers.stream().map(Finding::remedy).distinct().collect(Collectors.joining("; "));
+        return Verdict.ifAny(
+                ClusterCondition.AT_RISK,
+                causes,
+                List.of(evidence.advise(Action.FIX_BLOCKERS, remedies)),
+                Verdict.Placement.AFTER);
     }
 
     /** No fault was found, but a check that could have found one has failed. */

@@ -3,6 +3,7 @@ package dev.quorate.diagnosis.rules;
 import dev.quorate.adapter.etcd.Alarm;
 import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.adapter.etcd.EndpointStatus;
+import dev.quorate.base.failure.Failure;
 import dev.quorate.diagnosis.advice.Action;
 import dev.quorate.diagnosis.advice.Advice;
 import dev.quorate.diagnosis.advice.Loss;
@@ -63,6 +64,16 @@ final class ServingRules {
         List<String> unseen = evidence.names(MemberCondition.UNSEEN);
         if (unseen.isEmpty() || !broken(evidence).isEmpty()) {
             return Optional.empty();
+        }
+        List<Advice> handshakes = evidence.members(MemberCondition.UNSEEN::equals).stream()
+                .flatMap(member -> member
+                        .failedHandshake()
+                        .map(Failure::hint)
+                        .map(hint -> evidence.advise(Action.REMOVE_OBSTACLE, List.of(member.name()), hint))
+                        .stream())
+                .toList();
+        if (!handshakes.isEmpty()) {
+            return Verdict.of(ClusterCondition.MEMBER_TLS_FAILED, List.of(), Advice.inOrder(handshakes));
         }
         String proof = state.votes().present()
                 ? "the responding members are receiving messages from the others"

@@ -32,6 +32,7 @@ public final class Setting implements Comparable<Setting> {
     public static final Setting WAL_DIR = known("wal-dir");
     public static final Setting LISTEN_PEER_URLS = known("listen-peer-urls");
     public static final Setting LISTEN_CLIENT_URLS = known("listen-client-urls");
+    public static final Setting LISTEN_CLIENT_HTTP_URLS = known("listen-client-http-urls");
     public static final Setting LISTEN_METRICS_URLS = known("listen-metrics-urls");
     public static final Setting INITIAL_ADVERTISE_PEER_URLS = known("initial-advertise-peer-urls");
     public static final Setting ADVERTISE_CLIENT_URLS = known("advertise-client-urls");

@@ -20,7 +20,7 @@ import java.util.Optional;
  * @param topLevel the keys and directories directly below the root
  * @param failure why the v2 API could not be read
  */
-public record V2Keys(List<String> topLevel, Optional<String> failure) {
+public record V2Keys(List<String> topLevel, Optional<Failure> failure) {
 
     public static final V2Keys NONE = new V2Keys(List.of(), Optional.empty());
 
@@ -46,7 +46,7 @@ public record V2Keys(List<String> topLevel, Optional<String> failure) {
                     .map(V2Keys::parse)
                     .orElse(NONE);
         } catch (OperatorException e) {
-            return new V2Keys(List.of(), Optional.of(e.failure().what()));
+            return new V2Keys(List.of(), Optional.of(e.failure()));
         }
     }
 
@@ -58,8 +58,7 @@ public record V2Keys(List<String> topLevel, Optional<String> failure) {
                 .toList();
         V2Keys result = NONE;
         for (Reply<V2Keys> reply : EndpointQuery.ask(answering, timeout, endpoint -> at(client, endpoint))) {
-            V2Keys found = reply.value()
-                    .orElseGet(() -> new V2Keys(List.of(), reply.failure().map(Failure::what)));
+            V2Keys found = reply.value().orElseGet(() -> new V2Keys(List.of(), reply.failure()));
             if (!found.topLevel().isEmpty()) {
                 return found;
             }

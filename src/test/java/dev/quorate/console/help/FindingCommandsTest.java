@@ -122,7 +122,8 @@ class FindingCommandsTest {
                         _ -> Optional.empty(),
                         _ -> Optional.empty(),
                         _ -> Optional.empty(),
-                        (_, _) -> Map.of()),
+                        (_, _) -> Map.of(),
+                        _ -> List::of),
                 line);
     }
 }

@@ -99,7 +99,8 @@ class EvidenceCollectorIT {
                             Optional.of(client),
                             Optional.empty(),
                             etcd.settings(),
-                            Optional.of(new UnknownCluster("lab", List.of("localhost"), "", "")))));
+                            Optional.of(new UnknownCluster("lab", List.of("localhost"), "", "")),
+                            Optional.empty())));
 
             assertThat(assessment.condition()).isEqualTo(ClusterCondition.CERTIFICATES_EXPIRED);
         }
@@ -123,6 +124,7 @@ class EvidenceCollectorIT {
                             Optional.of(client),
                             Optional.empty(),
                             cluster.settings(),
+                            Optional.empty(),
                             Optional.empty())));
         }
     }

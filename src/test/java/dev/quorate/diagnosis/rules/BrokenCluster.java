@@ -271,7 +271,8 @@ public final class BrokenCluster {
 
     /** It is on record with this revision. Members that serve have 100. */
     BrokenCluster had(long revision, boolean exact) {
-        highest = Optional.of(new RevisionRecord(Path.of("revision"), Instant.EPOCH, revision, exact));
+        highest = Optional.of(
+                new RevisionRecord(Path.of("revision"), Instant.EPOCH, revision, exact, RevisionRecord.Break.NONE));
         return this;
     }
 

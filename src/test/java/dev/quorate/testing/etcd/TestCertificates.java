@@ -50,6 +50,10 @@ public final class TestCertificates {
         return issue("peer", "ca", GOOD_NAMES, VALID_DAYS);
     }
 
+    public Pair expiringServer() {
+        return issue("expiring-server", "ca", GOOD_NAMES, 3);
+    }
+
     public Pair expiredServer() {
         return issue("expired-server", "ca", GOOD_NAMES, EXPIRED_DAYS);
     }

@@ -110,7 +110,15 @@ final class CallFailures {
                 ExitCode.ERROR);
     }
 
-    private static Failure noLeader(Endpoint endpoint) {
+    private Failure noLeader(Endpoint endpoint) {
+        if (calls.authentication().needsLogin(endpoint)) {
+            return new Failure(
+                    "etcdserver: no leader: cannot log in, because " + endpoint
+                            + " has no leader and a login needs a quorum",
+                    "run recover to see which members are down and what to do",
+                    ExitCode.BAD_CONNECTION,
+                    Refusal.NO_LEADER);
+        }
         return new Failure(
                 "etcdserver: no leader: " + endpoint
                         + " has no leader, so the cluster has lost quorum or is electing a leader",

@@ -2,6 +2,7 @@ package dev.quorate.adapter.etcd.grpc;
 
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.adapter.etcd.PagePorts;
 import dev.quorate.adapter.etcd.Readiness;
 import dev.quorate.adapter.etcd.Tunnels;
 import dev.quorate.base.failure.ExitCode;
@@ -38,11 +39,11 @@ final class Channels implements AutoCloseable {
     private volatile @Nullable Endpoint lastGood;
     private boolean closed;
 
-    Channels(EtcdSettings settings, Tunnels tunnels) {
+    Channels(EtcdSettings settings, Tunnels tunnels, PagePorts ports) {
         this.settings = settings;
         this.security = new TransportSecurity(settings.tls(), tunnels);
         this.maker = new ChannelMaker(settings, security);
-        this.pages = new PageReader(new HttpPages(security), settings.timeouts().command());
+        this.pages = new PageReader(new HttpPages(security), settings.timeouts().command(), ports);
     }
 
     /**
@@ -171,7 +172,8 @@ final class Channels implements AutoCloseable {
     Readiness readiness(Endpoint endpoint, Duration timeout) {
         return settings.stepsDownAt(endpoint)
                 ? Readiness.UNKNOWN
-                : new HealthChecks(new HttpPages(security)).readiness(endpoint, timeout.plus(allowance()));
+                : new HealthChecks(new HttpPages(security))
+                        .readiness(pages.metricsPort(endpoint), timeout.plus(allowance()));
     }
 
     ConnectionDiagnosis diagnosis() {

@@ -201,8 +201,7 @@ final class EndpointProbe {
     private static EndpointProblem frozen() {
         return new EndpointProblem(
                 "the server accepts connections but does not respond",
-                "etcd may be paused, overloaded, or still waiting for quorum after a start; run recover to"
-                        + " find the cause",
+                "etcd may be paused, overloaded, or still waiting for quorum after a start; increase --dial-timeout, or run recover to find the cause",
                 EndpointProblem.Kind.UNANSWERED);
     }
 

@@ -8,6 +8,7 @@ import dev.quorate.adapter.etcd.Keys;
 import dev.quorate.adapter.etcd.Leases;
 import dev.quorate.adapter.etcd.Maintenance;
 import dev.quorate.adapter.etcd.Membership;
+import dev.quorate.adapter.etcd.PagePorts;
 import dev.quorate.adapter.etcd.Readiness;
 import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.adapter.etcd.Tunnels;
@@ -28,10 +29,10 @@ final class GrpcClient implements EtcdClient {
     private final Tunnels tunnels;
     private final boolean root;
 
-    GrpcClient(EtcdSettings settings, EndpointChoice choice, Tunnels tunnels) {
+    GrpcClient(EtcdSettings settings, EndpointChoice choice, Tunnels tunnels, PagePorts ports) {
         endpoints = settings.endpoints();
         this.settings = settings;
-        channels = new Channels(settings, tunnels);
+        channels = new Channels(settings, tunnels, ports);
         calls = new Calls(
                 endpoints,
                 channels,

@@ -3,6 +3,7 @@ package dev.quorate.adapter.etcd.grpc;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdClientFactory;
 import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.adapter.etcd.PagePorts;
 import dev.quorate.adapter.etcd.RetiredMembers;
 import dev.quorate.adapter.etcd.Tunnels;
 
@@ -10,18 +11,25 @@ import dev.quorate.adapter.etcd.Tunnels;
 public final class GrpcClients implements EtcdClientFactory {
 
     private final Tunnels tunnels;
+    private final PagePorts ports;
 
     public GrpcClients() {
-        this(Tunnels.NONE);
+        this(Tunnels.NONE, PagePorts.NONE);
     }
 
-    private GrpcClients(Tunnels tunnels) {
+    private GrpcClients(Tunnels tunnels, PagePorts ports) {
         this.tunnels = tunnels;
+        this.ports = ports;
     }
 
     @Override
     public EtcdClientFactory through(Tunnels others) {
-        return new GrpcClients(others);
+        return new GrpcClients(others, ports);
+    }
+
+    @Override
+    public EtcdClientFactory withPagePorts(PagePorts others) {
+        return new GrpcClients(tunnels, others);
     }
 
     /** Starts to load the transport on another thread, for a program that will connect soon. */
@@ -41,6 +49,6 @@ public final class GrpcClients implements EtcdClientFactory {
 
     private EtcdClient connect(EtcdSettings settings, EndpointChoice choice) {
         Tunnels.Prepared prepared = tunnels.prepare(settings);
-        return new GrpcClient(prepared.settings(), choice, prepared.tunnels());
+        return new GrpcClient(prepared.settings(), choice, prepared.tunnels(), ports);
     }
 }

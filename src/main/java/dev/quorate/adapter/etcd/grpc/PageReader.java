@@ -1,6 +1,7 @@
 package dev.quorate.adapter.etcd.grpc;
 
 import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.PagePorts;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.Interruption;
@@ -23,6 +24,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
@@ -49,12 +51,43 @@ final class PageReader implements AutoCloseable {
 
     private record Security(boolean tls, Optional<String> name) {}
 
-    PageReader(HttpPages pages, Duration timeout) {
+    private final PagePorts ports;
+
+    /** Where the metrics were found, for the members whose client port serves only gRPC. */
+    private final Map<Endpoint, Endpoint> elsewhere = new ConcurrentHashMap<>();
+
+    PageReader(HttpPages pages, Duration timeout, PagePorts ports) {
+        this.ports = ports;
         this.pages = pages;
         this.timeout = timeout;
     }
 
     String metrics(Endpoint endpoint) {
+        try {
+            return metricsAt(metricsPort(endpoint));
+        } catch (OperatorException e) {
+            if (e.failure().refusal() != Refusal.ONLY_GRPC) {
+                throw e;
+            }
+            for (Endpoint other : ports.of(endpoint)) {
+                try {
+                    String metrics = metricsAt(other);
+                    elsewhere.put(endpoint, other);
+                    return metrics;
+                } catch (OperatorException unreachable) {
+                    e.addSuppressed(unreachable);
+                }
+            }
+            throw e;
+        }
+    }
+
+    /** Where the member at {@code endpoint} serves its metrics and health checks, as far as {@link #metrics} has found out. */
+    Endpoint metricsPort(Endpoint endpoint) {
+        return elsewhere.getOrDefault(endpoint, endpoint);
+    }
+
+    private String metricsAt(Endpoint endpoint) {
         return read(endpoint, "/metrics")
                 .orElseThrow(() -> failed(pages.address(endpoint, "/metrics"), "HTTP status " + NOT_FOUND, null));
     }

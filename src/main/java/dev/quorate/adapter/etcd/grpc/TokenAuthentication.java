@@ -128,7 +128,8 @@ final class TokenAuthentication {
         synchronized (logins.computeIfAbsent(channel.endpoint(), _ -> new Object())) {
             Login known = tokens.get(key(channel.endpoint()));
             if (known == null) {
-                return keep(fetch(channel, new Metadata(), deadline), channel);
+                // Otherwise a member that has no leader does not answer, and looks as if it hangs.
+                return keep(fetch(channel, onlyWithLeader(), deadline), channel);
             }
             if (!known.doubted) {
                 return known;
@@ -157,6 +158,11 @@ final class TokenAuthentication {
         tokens.put(key(issuer.endpoint()), fetched);
         issuer.channel().notifyWhenStateChanged(ConnectivityState.READY, () -> fetched.doubted = true);
         return fetched;
+    }
+
+    /** Whether no call to {@code endpoint} can be made before a login. */
+    boolean needsLogin(Endpoint endpoint) {
+        return credentials.isPresent() && !tokens.containsKey(key(endpoint));
     }
 
     /** Whether authentication was disabled at the last login. */

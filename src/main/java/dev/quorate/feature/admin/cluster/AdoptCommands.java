@@ -51,9 +51,16 @@ public record AdoptCommands(
         ClusterHosts hosts,
         BiConsumer<String, UnaryOperator<EtcdSettings>> saving,
         Function<String, EtcdSettings> offered,
+        RevisionRecorder revisions,
         Function<KnownCluster, List<String>> rehearsal,
         StatefulSetChoice statefulSets)
         implements CommandGroup {
+
+    /** Asks a cluster for its revision, and records it. */
+    @FunctionalInterface
+    public interface RevisionRecorder {
+        void record(KnownCluster cluster) throws InterruptedException;
+    }
 
     static final Flag<List<String>> HOSTS = Flag.repeated(
             "host",
@@ -120,6 +127,7 @@ public record AdoptCommands(
         if (!invocation.get(ClusterFlags.PRINT) && !invocation.dryRun()) {
             remember(adoption);
             saveConnection(invocation, adoption.spec());
+            recordRevision(name);
             rehearse(adoption).forEach(invocation::note);
             invocation.note(next(invocation, name));
         }
@@ -148,7 +156,15 @@ public record AdoptCommands(
         if (!invocation.get(ClusterFlags.PRINT) && !invocation.dryRun()) {
             remember(adoption);
             saving.accept(name, _ -> chosen.session().etcd().withEndpoints(ClientSettings.endpoints(adoption.spec())));
+            recordRevision(name);
             invocation.note("next: run 'recover " + name + "' to check the cluster's health");
+        }
+    }
+
+    private void recordRevision(String name) throws InterruptedException {
+        Path file = new ClusterDirectory(stateDirectory.cluster(name)).file();
+        if (Files.exists(file)) {
+            revisions.record(KnownCluster.of(ClusterFile.read(file), stateDirectory));
         }
     }
 
@@ -179,8 +195,8 @@ public record AdoptCommands(
     private void remember(Adoption adoption) throws IOException {
         ClusterSpec spec = adoption.spec();
         ClusterDirectory kept = new ClusterDirectory(stateDirectory.cluster(spec.name()));
+        beginRevisionRecord(kept);
         JoinedMembers.keep(kept, spec);
-        RevisionRecord.write(kept, 0);
         ClusterFile.write(kept.adopted(), spec.name() + "\n", true);
         if (adoption.complete()) {
             kept.recordAdoptionVerified();
@@ -189,6 +205,13 @@ public record AdoptCommands(
         }
         if (Files.exists(kept.file())) {
             KnownCluster.of(ClusterFile.read(kept.file()), stateDirectory).recordApplied();
+        }
+    }
+
+    /** A second adoption keeps the record, so that it does not hide a loss of data since the first. */
+    private static void beginRevisionRecord(ClusterDirectory kept) {
+        if (JoinedMembers.of(kept).names().isEmpty() || RevisionRecord.of(kept).isEmpty()) {
+            RevisionRecord.write(kept, 0);
         }
     }
 

@@ -71,6 +71,7 @@ public record ClusterFeature(
                 cluster -> shared.clusterHosts().open(cluster),
                 this::saveConnection,
                 new ClusterChoice(shared.stateDirectory(), shared.sessions())::connectionTo,
+                cluster -> shared.operations().recordRevision(cluster),
                 cluster -> RepairRehearsal.warnings(shared.operations(), cluster),
                 shared.statefulSets());
     }

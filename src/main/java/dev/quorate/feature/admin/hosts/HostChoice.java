@@ -39,8 +39,23 @@ final class HostChoice {
         this.clusters = new ClusterChoice(stateDirectory, sessions);
     }
 
-    /** The hosts in the order named, each once. */
+    /** The hosts in the order named, each once. Commands run as the login user unless the line asks for sudo: reading needs no root. */
     List<SshSettings> of(Values values) {
+        return asConfigured(values).stream()
+                .map(host -> host.withSudo(Sudo.NONE))
+                .toList();
+    }
+
+    /** The hosts of members on which the cluster file lets Quorate use sudo. */
+    List<SshSettings> membersWithSudo(Values values) {
+        Optional<ClusterSpec> cluster = clusterFile(values).map(ClusterFile::load);
+        return asConfigured(values).stream()
+                .filter(host -> host.sudo() != Sudo.NONE
+                        && cluster.flatMap(spec -> spec.member(host.name())).isPresent())
+                .toList();
+    }
+
+    private List<SshSettings> asConfigured(Values values) {
         Optional<ClusterSpec> cluster = clusterFile(values).map(ClusterFile::load);
         List<String> words = HostFlags.named(values);
         if (words.isEmpty()) {
@@ -129,15 +144,14 @@ final class HostChoice {
         return HostSettings.of(spec, member);
     }
 
-    /** Applies the flags of the line. Commands run as the login user unless the line asks for sudo: reading needs no root. */
+    /** Applies the flags of the line. */
     private static SshSettings overlaid(Values values, SshSettings host) {
         List<Path> identities = values.get(HostFlags.IDENTITY);
         return host.withUser(values.get(HostFlags.SSH_USER).or(host::user))
                 .withIdentities(identities.isEmpty() ? host.identities() : identities)
                 .withJump(values.get(HostFlags.JUMP).or(host::jump))
                 .withKnownHosts(values.get(HostFlags.KNOWN_HOSTS).or(host::knownHosts))
-                .withAcceptNew(values.get(HostFlags.ACCEPT_NEW) || host.acceptNew())
-                .withSudo(Sudo.NONE);
+                .withAcceptNew(values.get(HostFlags.ACCEPT_NEW) || host.acceptNew());
     }
 
     private OperatorException notClear() {

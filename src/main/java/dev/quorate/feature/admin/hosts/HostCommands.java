@@ -164,7 +164,7 @@ public final class HostCommands implements CommandGroup {
         Map<String, MemberRuntime.ServiceLog> logs = unit.equals("etcd") ? choice.ownLogs(invocation) : Map.of();
         var request =
                 new Journals.Request(unit, invocation.get(LINES), invocation.get(SINCE), invocation.get(FOLLOW), logs);
-        Journals journals = new Journals(invocation, logHosts(invocation, request));
+        Journals journals = new Journals(invocation, logHosts(invocation, request), secondTry(invocation));
         var width = invocation.get(HostFlags.WIDTH);
         if (request.follow()) {
             journals.follow(request, width);
@@ -177,6 +177,14 @@ public final class HostCommands implements CommandGroup {
         return request.ownLogs().isEmpty() || choice.hasSshHosts(invocation)
                 ? withSudo(invocation).stream().map(connections.get()::host).toList()
                 : choice.readFromHere(invocation);
+    }
+
+    private List<Host> secondTry(Invocation invocation) {
+        return invocation.get(HostFlags.SUDO) || !choice.hasSshHosts(invocation)
+                ? List.of()
+                : choice.membersWithSudo(invocation).stream()
+                        .map(connections.get()::host)
+                        .toList();
     }
 
     private void trust(Invocation invocation) throws InterruptedException {

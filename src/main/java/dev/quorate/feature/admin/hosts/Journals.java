@@ -17,8 +17,12 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The journals of several hosts, merged by time. */
-record Journals(Invocation invocation, List<Host> hosts) {
+/**
+ * The journals of several hosts, merged by time.
+ *
+ * @param withSudo those of {@code hosts} that are tried again with sudo if the login user cannot read the log
+ */
+record Journals(Invocation invocation, List<Host> hosts, List<Host> withSudo) {
 
     private static final Duration MAX_DURATION = Duration.ofDays(30);
 
@@ -72,13 +76,27 @@ record Journals(Invocation invocation, List<Host> hosts) {
     /** @param result turns the entries into the view to print */
     void show(Request request, int width, Function<List<LogEntry>, View> result) throws InterruptedException {
         List<CommandAnswer<List<LogEntry>>> answers =
-                CommandAnswer.ofHosts(hosts, width, host -> entries(host, request));
+                CommandAnswer.ofHosts(hosts, width, host -> entriesOfAnyUser(host, request));
         List<LogEntry> all = CommandAnswer.values(answers).stream()
                 .flatMap(List::stream)
                 .sorted(Comparator.comparing(LogEntry::time))
                 .toList();
         invocation.print(result.apply(all));
         CommandAnswer.requireAll(answers, invocation::note);
+    }
+
+    private List<LogEntry> entriesOfAnyUser(Host host, Request request) throws InterruptedException {
+        try {
+            return entries(host, request);
+        } catch (OperatorException e) {
+            Optional<Host> asRoot = withSudo.stream()
+                    .filter(other -> other.name().equals(host.name()))
+                    .findFirst();
+            if (asRoot.isEmpty() || e.failure().exitCode() == ExitCode.BAD_CONNECTION) {
+                throw e;
+            }
+            return entries(asRoot.get(), request);
+        }
     }
 
     private List<LogEntry> entries(Host host, Request request) throws InterruptedException {

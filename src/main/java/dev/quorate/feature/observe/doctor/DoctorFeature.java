@@ -25,15 +25,20 @@ public record DoctorFeature(
     @Override
     public List<CommandGroup> commands() {
         Sessions sessions = shared.sessions();
-        var hosts = new HostExamination(
+
+        var data = new DataExamination(sessions, shared.sizes(), snapshots, shared.backups(), shared.clock());
+        return List.of(new DoctorCommands(
+                new FirstDiagnosis(shared, recover),
+                new Examination(sessions, shared.connections(), data, hosts(shared), shared.clock(), Sleeper.real())));
+    }
+
+    static HostExamination hosts(SharedServices shared) {
+        Sessions sessions = shared.sessions();
+        return new HostExamination(
                 sessions,
                 new ClusterChoice(shared.stateDirectory(), sessions),
                 shared::clusterHosts,
                 shared::operations,
                 shared.clock());
-        var data = new DataExamination(sessions, shared.sizes(), snapshots, shared.backups(), shared.clock());
-        return List.of(new DoctorCommands(
-                new FirstDiagnosis(shared, recover),
-                new Examination(sessions, shared.connections(), data, hosts, shared.clock(), Sleeper.real())));
     }
 }

@@ -66,6 +66,22 @@ record HostExamination(
                 cluster.clusterDirectory(),
                 replies.stream().map(reply -> reply.map(HostReading::schedule)).toList(),
                 clock.instant());
+        return compared(cluster, replies, false);
+    }
+
+    /** Reads only the certificates, and who may read the keys and the data. */
+    HostReadings readSecrets(KnownCluster cluster) throws InterruptedException {
+        return compared(
+                cluster,
+                HostReply.fromAll(
+                        hosts.get(),
+                        cluster,
+                        layout -> new HostReading(
+                                Optional.empty(), List.of(), certificates(layout), Optional.empty(), List.of())),
+                true);
+    }
+
+    private HostReadings compared(KnownCluster cluster, List<HostReply<HostReading>> replies, boolean onlySecrets) {
         Set<String> reached = replies.stream()
                 .filter(reply -> reply.value().isPresent())
                 .map(HostReply::member)
@@ -74,7 +90,7 @@ record HostExamination(
                 ? List.of()
                 : operations
                         .get()
-                        .preview(cluster, new HostFileComparison(reached))
+                        .preview(cluster, new HostFileComparison(reached, onlySecrets))
                         .outcomes();
         return new HostReadings(MemberRuntime.of(cluster.spec()).hasSshHosts(), replies, drift);
     }
@@ -108,7 +124,7 @@ record HostExamination(
     }
 
     /** The stages of {@code cluster up} that write files, and the rehearsal of a repair, on the hosts of {@code members}. Only for a dry run; it needs no quorum. */
-    private record HostFileComparison(Set<String> members) implements ClusterOperation {
+    private record HostFileComparison(Set<String> members, boolean onlySecrets) implements ClusterOperation {
 
         @Override
         public String name() {
@@ -123,6 +139,9 @@ record HostExamination(
         @Override
         public List<Stage> plan(OperationContext cluster) {
             ClusterStages stages = new ClusterStages(cluster, PlanOptions.NONE);
+            if (onlySecrets) {
+                return List.of(stages.prepareDirectories(), stages.distributeCertificates());
+            }
             return List.of(
                     CheckRepairable.of(cluster, false),
                     stages.installEtcd(),

@@ -3,6 +3,8 @@ package dev.quorate.feature.observe.status;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.diagnosis.advice.AdviceText;
+import dev.quorate.diagnosis.evidence.ClientEvidence;
+import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.diagnosis.result.Diagnosis;
 import dev.quorate.kernel.output.GoText;
 import dev.quorate.kernel.output.LineSink;
@@ -14,7 +16,6 @@ import dev.quorate.session.health.ProbeResult;
 import dev.quorate.session.health.Role;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 
 /** The status of a cluster of which no endpoint answered, so that its members are not known either.
@@ -29,13 +30,23 @@ record UnreachableReport(
         return new ProbeResult.Nothing(replies).lacksLeader();
     }
 
+    private boolean handshakeFails() {
+        return diagnosis.condition() == ClusterCondition.TLS_FAILED;
+    }
+
     private String verdict() {
+        if (handshakeFails()) {
+            return diagnosis.condition().text();
+        }
         return lacksLeader()
                 ? "unknown: a member responded, but it has no leader, so it cannot accept a login"
                 : "unknown: no endpoint responded";
     }
 
     private String failure() {
+        if (handshakeFails()) {
+            return "no TLS connection to a member could be established";
+        }
         if (lacksLeader()) {
             return "no member that responded has a leader, so the cluster has probably lost its quorum";
         }
@@ -57,11 +68,8 @@ record UnreachableReport(
 
     @Override
     public void requireWorking() {
-        String hint = replies.stream()
-                .flatMap(reply -> reply.failure().stream())
+        String hint = ClientEvidence.silenceOf(new ProbeResult.Nothing(replies))
                 .map(Failure::hint)
-                .filter(Objects::nonNull)
-                .findFirst()
                 .orElse("check the endpoints; to see where they are configured, run context explain");
         throw OperatorException.of(
                 diagnosis.outage().exitCode(),

@@ -6,6 +6,7 @@ import dev.quorate.adoption.StatefulSetChoice;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.home.ClusterChoice;
+import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.records.RecordedRetirements;
 import dev.quorate.diagnosis.collect.AssessedCluster;
@@ -169,7 +170,8 @@ final class AssessedClusters {
                 Optional.empty(),
                 Optional.empty(),
                 sessions.current().etcd(),
-                Optional.of(unknown.asFound(found.spec(), choice.connectionTo(unknown.name()))));
+                Optional.of(unknown.asFound(found.spec(), choice.connectionTo(unknown.name()))),
+                Optional.empty());
     }
 
     /** It gets the name of its context, or else one that nothing has yet. */
@@ -230,12 +232,19 @@ final class AssessedClusters {
                     Optional.empty(),
                     Optional.of(e.failure()),
                     sessions.current().etcd(),
-                    unknown));
+                    unknown,
+                    context()));
         }
         try (client) {
-            return work.on(
-                    new AssessedCluster(name, scope, known, Optional.of(client), Optional.empty(), settings, unknown));
+            return work.on(new AssessedCluster(
+                    name, scope, known, Optional.of(client), Optional.empty(), settings, unknown, context()));
         }
+    }
+
+    private Optional<ClusterDirectory> context() {
+        return choice.hasOtherEndpoints()
+                ? Optional.empty()
+                : shared.diagnosis().records().cluster();
     }
 
     /** Empty if the line means endpoints, not a cluster with a file. */

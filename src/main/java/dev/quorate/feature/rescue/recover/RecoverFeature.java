@@ -3,6 +3,7 @@ package dev.quorate.feature.rescue.recover;
 import dev.quorate.backup.snapshot.LastSnapshot;
 import dev.quorate.backup.snapshot.SnapshotDirectory;
 import dev.quorate.diagnosis.collect.Assessments;
+import dev.quorate.diagnosis.collect.BlockerSearch;
 import dev.quorate.diagnosis.collect.EndpointRecords;
 import dev.quorate.diagnosis.collect.EvidenceCollector;
 import dev.quorate.diagnosis.rules.Assessment;
@@ -32,7 +33,8 @@ public record RecoverFeature(
         Function<ClusterSpec, Optional<LastSnapshot>> snapshots,
         Function<String, Optional<LastSnapshot>> contextSnapshots,
         CommandParser parser,
-        DryRuns dryRuns)
+        DryRuns dryRuns,
+        BlockerSearch blockers)
         implements Feature {
 
     @Override
@@ -64,7 +66,8 @@ public record RecoverFeature(
                 new AuditFile(shared.stateDirectory().audit()),
                 shared.auditor(),
                 parser,
-                dryRuns);
+                dryRuns,
+                blockers);
     }
 
     private EvidenceArchive archive() {

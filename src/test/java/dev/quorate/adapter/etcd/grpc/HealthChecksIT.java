@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.adapter.etcd.PagePorts;
 import dev.quorate.adapter.etcd.PeerUrls;
 import dev.quorate.adapter.etcd.Readiness;
 import dev.quorate.adapter.etcd.Tunnels;
@@ -85,7 +86,7 @@ final class HealthChecksIT {
 
     /** At the one endpoint of {@code settings}. No command does that. */
     private static void raiseCorrupt(EtcdSettings settings) {
-        try (Channels channels = new Channels(settings, Tunnels.NONE)) {
+        try (Channels channels = new Channels(settings, Tunnels.NONE, PagePorts.NONE)) {
             Calls calls = new Calls(
                     settings.endpoints(),
                     channels,

@@ -77,6 +77,7 @@ class AdoptCommandsTest {
                                 this::open,
                                 (name, _) -> saved.add(name),
                                 _ -> connections.settings(),
+                                _ -> {},
                                 _ -> List.of(),
                                 new StatefulSetChoice(
                                         Map.of(),

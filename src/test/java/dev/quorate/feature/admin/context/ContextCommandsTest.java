@@ -339,7 +339,7 @@ class ContextCommandsTest {
 
     @Test
     void goesBackToAConnectionThatWasNotSaved() throws Exception {
-        assertThatThrownBy(() -> run("use", "-")).hasMessageContaining("no cluster to go back to");
+        assertThatThrownBy(() -> run("use", "-")).hasMessageContaining("no previous cluster");
         save("dev", "d:2379");
         run("connect", URL);
         run("use", "dev");

@@ -114,7 +114,7 @@ class JournalsIT {
     }
 
     private Journals journals(SshSettings... from) {
-        return new Journals(invocation, Stream.of(from).map(connections::host).toList());
+        return new Journals(invocation, Stream.of(from).map(connections::host).toList(), List.of());
     }
 
     private static SshSettings host(String name, String user) {

@@ -61,8 +61,8 @@ final class StatedCauses {
             case CERTIFICATE_EXPIRED, CERTIFICATE_REJECTED -> any(Kind.EXPIRY);
             case DATA_DAMAGED -> hit(cause, FILE_FAULTS) || hit(cause, Kind.FULL_DISK);
             case DATA_DIFFERS, ALARM, STARTED_ALONE -> any(FILE_FAULTS);
-            case REVISION_FELL, MEMBER_AHEAD, SEPARATE_CLUSTER -> any(FILE_FAULTS) || repairing;
-            case LEARNER -> any(Kind.LEARNER) || repairing;
+            case REVISION_FELL, DATA_REPLACED, MEMBER_AHEAD, SEPARATE_CLUSTER -> any(FILE_FAULTS) || repairing;
+            case LEARNER, UNSTARTED -> any(Kind.LEARNER) || repairing;
             case REMOVED_MEMBER, RECOVERY_OPEN, REPAIR_FAILED, PROGRAM_MISSING -> repairing;
             // Symptoms and quotations, which any fault or a busy machine can produce.
             case NO_ANSWER,

@@ -31,7 +31,14 @@ class EvidenceArchiveTest {
                 Clock.systemUTC(),
                 Clock.systemUTC());
         AssessedCluster cluster = new AssessedCluster(
-                "prod", "", Optional.empty(), Optional.empty(), Optional.empty(), settings(), Optional.empty());
+                "prod",
+                "",
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                settings(),
+                Optional.empty(),
+                Optional.empty());
 
         archive.save(cluster, new BrokenCluster().serving().stopped(2, 9).off().assessment(), file);
 

@@ -3,10 +3,13 @@ package dev.quorate.feature.rescue.recover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.Program;
+import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.testing.TestPorts;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.EtcdCluster;
+import dev.quorate.testing.etcd.TestCertificates;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -53,7 +56,51 @@ class MisleadingSilenceIT {
                     .output();
 
             assertThat(advice).contains("member/snap/db").doesNotContain("snapshot restore");
+            assertEachCommandSays(
+                    List.of("--context", "shop", "--user", "root:pw"),
+                    "login needs a quorum",
+                    "overloaded",
+                    "--dial-timeout");
         }
+    }
+
+    @Test
+    void anExpiredCertificateIsNamed() throws Exception {
+        try (EtcdCluster etcd = EtcdCluster.of(EtcdBinaries.V3_5)
+                .serverTls()
+                .serverCertificate(TestCertificates::expiredServer)
+                .start()) {
+            assertEachCommandSays(etcd.etcdctlFlags(), "expired", "overloaded", "no quorum", "--dial-timeout");
+        }
+    }
+
+    @Test
+    void aWrongNameIsNamed() throws Exception {
+        try (EtcdCluster etcd = EtcdCluster.of(EtcdBinaries.V3_5)
+                .serverTls()
+                .serverCertificate(TestCertificates::misnamedServer)
+                .start()) {
+            assertEachCommandSays(
+                    etcd.etcdctlFlags(), "certificate is valid for", "overloaded", "no quorum", "--dial-timeout");
+        }
+    }
+
+    @Test
+    void aTimeoutIsNamedWithTheFlagThatChangesIt() throws Exception {
+        try (EtcdCluster etcd = EtcdCluster.of(EtcdBinaries.V3_5).start()) {
+            etcd.server(0).freeze();
+            assertEachCommandSays(etcd.etcdctlFlags(), "--dial-timeout", "certificate", "there is no quorum");
+        }
+    }
+
+    /** Runs the three commands at the same time, because each may wait for its timeouts. */
+    private void assertEachCommandSays(List<String> flags, String cause, String... others) throws InterruptedException {
+        List<String> commands = List.of("recover", "status", "get key");
+        List<Program.Result> results = new ParallelWork(commands.size())
+                .all(commands, command -> new Program(home).runScript(command + " " + String.join(" ", flags)));
+        assertThat(results)
+                .extracting(result -> result.output() + result.error())
+                .allSatisfy(said -> assertThat(said).contains(cause).doesNotContain(others));
     }
 
     private static String pagesElsewhere(String scheme) {

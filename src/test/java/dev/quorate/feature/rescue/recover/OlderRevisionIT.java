@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.Program;
 import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.records.SeenRevision;
 import dev.quorate.testing.LocalCluster;
+import dev.quorate.testing.etcd.EtcdBinaries;
+import dev.quorate.testing.etcd.EtcdCluster;
 import dev.quorate.testing.etcd.Shell;
 import java.nio.file.Path;
 import java.util.List;
@@ -46,6 +49,37 @@ class OlderRevisionIT {
                     .anyMatch(note -> note.contains("so data may have been lost"));
             assertThat(program().runScript("status").status()).isEqualTo(1);
             assertThat(program().runScript("recover").output()).contains("lab: data lost");
+
+            assertThat(program().runScript("put new 1;".repeat(20) + "recover").output())
+                    .contains("its data was reset or replaced", "was later seen at a lower revision");
+        }
+    }
+
+    @Test
+    void aPlanRecordsTheRevision() throws Exception {
+        try (LocalCluster cluster = LocalCluster.of(home, 1)) {
+            cluster.up();
+            program()
+                    .scriptSucceeds(
+                            "cluster up lab --yes;" + "put key 1;".repeat(10) + "cluster restart --yes --allow-outage");
+
+            assertThat(new SeenRevision(cluster.known().clusterDirectory())
+                            .of(cluster.state().clusterId()))
+                    .hasValueSatisfying(seen -> assertThat(seen.revision()).isGreaterThan(10));
+        }
+    }
+
+    @Test
+    void aSavedContextIsEnoughToNoticeIt() throws Exception {
+        try (EtcdCluster etcd = EtcdCluster.of(EtcdBinaries.V3_5).start()) {
+            program()
+                    .scriptSucceeds("connect %s --save shop;"
+                                    .formatted(etcd.endpoints().getFirst()) + "put key 1;".repeat(5) + "recover");
+            etcd.server(0).loseData();
+            etcd.server(0).start();
+            etcd.server(0).awaitHealthy();
+
+            assertThat(program().runScript("recover --context shop").output()).contains("shop: data lost");
         }
     }
 

@@ -2,6 +2,7 @@ package dev.quorate.feature.observe.doctor.check;
 
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.Readiness;
+import dev.quorate.base.failure.Refusal;
 import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
 import dev.quorate.feature.observe.doctor.reading.HostReading;
 import dev.quorate.feature.observe.doctor.reading.MemberReadings;
@@ -33,16 +34,19 @@ enum CheckInput {
     /** The snapshot schedules, which matter only if no recent backup is known without them. */
     SCHEDULES;
 
+    private static final CheckGap ELSEWHERE =
+            CheckGap.skipped("etcd serves its HTTP pages on another port than its client URL");
+
     List<CheckGap> gaps(ExaminedCluster cluster) {
-        boolean needsPages =
-                this == READINESS || this == METRICS || this == REQUEST_METRICS || this == QUOTA || this == V2_KEYS;
+        boolean needsPages = this == READINESS || this == METRICS || this == REQUEST_METRICS || this == QUOTA;
         boolean elsewhere = needsPages
                 && !cluster.members().isEmpty()
-                && cluster.members().stream().allMatch(MemberReadings::servesOnlyGrpc);
+                && cluster.members().stream().anyMatch(MemberReadings::servesOnlyGrpc)
+                && cluster.members().stream()
+                        .allMatch(member ->
+                                member.servesOnlyGrpc() || member.metrics().isPresent());
         List<CheckGap> gaps = missing(cluster);
-        return elsewhere && (this == READINESS || !gaps.isEmpty())
-                ? List.of(CheckGap.skipped("etcd serves its HTTP pages on another port than its client URL"))
-                : gaps;
+        return elsewhere && (this == READINESS || !gaps.isEmpty()) ? List.of(ELSEWHERE) : gaps;
     }
 
     private List<CheckGap> missing(ExaminedCluster cluster) {
@@ -67,7 +71,10 @@ enum CheckInput {
                 cluster.data()
                         .v2Keys()
                         .failure()
-                        .map(reason -> List.of(CheckGap.unknown("", reason)))
+                        .map(failure -> List.of(
+                                failure.refusal() == Refusal.ONLY_GRPC
+                                        ? ELSEWHERE
+                                        : CheckGap.unknown("", failure.what())))
                         .orElseGet(() -> MEMBERS.gaps(cluster));
             case DATA_FILES ->
                 hosts(cluster, host -> host.strayFiles().failure().isEmpty(), "data directory cannot be listed");

@@ -19,7 +19,9 @@ import static dev.quorate.feature.observe.doctor.check.CheckInput.V2_KEYS;
 
 import dev.quorate.diagnosis.rules.Assessment;
 import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
+import dev.quorate.kernel.finding.Finding;
 import dev.quorate.kernel.finding.Findings;
+import dev.quorate.kernel.finding.Severity;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -93,6 +95,14 @@ public final class DoctorChecks {
 
     public static List<String> ids() {
         return LISTED.stream().map(Row::id).toList();
+    }
+
+    /** The blockers among the findings of the checks. */
+    public static List<Finding> blockers(ExaminedCluster cluster) {
+        return LISTED.stream()
+                .flatMap(row -> row.run(cluster).findings().stream())
+                .filter(finding -> finding.severity() == Severity.BLOCKER)
+                .toList();
     }
 
     /** The findings of the diagnosis, followed by the outcome of each check. */

@@ -15,7 +15,7 @@ final class MissingMetricsCheck implements DoctorCheck {
                         member.name(),
                         "the metrics cannot be read, so latencies and error rates were not checked",
                         member.servesOnlyGrpc()
-                                ? "its client port serves only gRPC; collect /metrics from listen-client-http-urls or listen-metrics-urls with Prometheus"
+                                ? "its client port serves only gRPC; adopt the cluster, and set listen-metrics-urls to an address that this machine can reach"
                                 : "increase --command-timeout, and check that /metrics is available at the member's client URL");
             }
         }

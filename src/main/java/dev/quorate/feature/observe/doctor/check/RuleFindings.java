@@ -132,7 +132,7 @@ public record RuleFindings(Assessment assessment, ExaminedCluster cluster) {
     private ClusterCondition explaining(MemberCondition state, Map<ClusterCondition, List<Finding>> found) {
         List<ClusterCondition> candidates = new ArrayList<>();
         if (state == MemberCondition.UNSEEN) {
-            candidates.add(ClusterCondition.PARTLY_HIDDEN);
+            candidates.addAll(List.of(ClusterCondition.PARTLY_HIDDEN, ClusterCondition.MEMBER_TLS_FAILED));
         }
         if (state == MemberCondition.NO_LEADER) {
             candidates.add(ClusterCondition.NETWORK_SPLIT);

@@ -3,6 +3,8 @@ package dev.quorate.feature.observe.doctor.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.etcd.Member;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
 import dev.quorate.feature.observe.doctor.reading.DataReadings;
 import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
 import dev.quorate.feature.observe.doctor.reading.HostReadings;
@@ -36,7 +38,8 @@ class ClientSetupChecksTest {
 
     @Test
     void v2KeysThatCannotBeReadAreUnknown() {
-        CheckOutcome outcome = run("v2-keys", URL, new V2Keys(List.of(), Optional.of("status 401")));
+        CheckOutcome outcome =
+                run("v2-keys", URL, new V2Keys(List.of(), Optional.of(Failure.of(ExitCode.ERROR, "status 401"))));
 
         assertThat(outcome.gaps()).containsExactly(CheckGap.unknown("", "status 401"));
     }

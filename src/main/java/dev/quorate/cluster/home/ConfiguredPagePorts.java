@@ -1,0 +1,64 @@
+package dev.quorate.cluster.home;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.PagePorts;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.model.nodeconfig.NodeSettings;
+import dev.quorate.model.nodeconfig.Setting;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.MemberSettings;
+import dev.quorate.model.spec.MemberUrls;
+import dev.quorate.model.spec.file.ClusterFile;
+import dev.quorate.model.spec.file.ClusterFiles;
+import dev.quorate.session.StateDirectory;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Finds the HTTP ports of a member in the cluster files. A container's ports are not used, because its host may have others. */
+public record ConfiguredPagePorts(Supplier<StateDirectory> stateDirectory) implements PagePorts {
+
+    private static final Set<String> WILDCARDS = Set.of("0.0.0.0", "[::]");
+
+    @Override
+    public List<Endpoint> of(Endpoint endpoint) {
+        ClusterFiles files = new ClusterFiles(stateDirectory.get().clusters());
+        return files.names().stream()
+                .flatMap(name -> settings(files.of(name), endpoint))
+                .flatMap(settings -> Stream.of(Setting.LISTEN_METRICS_URLS, Setting.LISTEN_CLIENT_HTTP_URLS)
+                        .flatMap(option -> settings.list(option).stream()))
+                .flatMap(url -> reachable(url, endpoint).stream())
+                .distinct()
+                .toList();
+    }
+
+    private static Stream<NodeSettings> settings(Path file, Endpoint endpoint) {
+        try {
+            ClusterSpec spec = ClusterFile.load(file);
+            return spec.members().stream()
+                    .filter(member -> member.container().isEmpty())
+                    .filter(member -> new Endpoint(new MemberUrls(spec).advertiseClients(member))
+                            .authority()
+                            .equals(endpoint.authority()))
+                    .map(member -> new MemberSettings(spec).of(member, MemberSettings.State.EXISTING));
+        } catch (OperatorException _) {
+            return Stream.empty(); // the commands that use this file report its errors
+        }
+    }
+
+    /** Empty for the loopback address of another host, where this machine may have an etcd of its own. */
+    private static Optional<Endpoint> reachable(String url, Endpoint member) {
+        URI listening = URI.create(url);
+        String host = String.valueOf(listening.getHost());
+        String own = member.authority().replaceFirst(":\\d+$", "");
+        if (WILDCARDS.contains(host) || host.equals(own)) {
+            return Optional.of(new Endpoint("%s://%s:%d".formatted(listening.getScheme(), own, listening.getPort())));
+        }
+        boolean local = listening.getHost() == null || host.matches("localhost|127\\..*|\\[::1]");
+        return local ? Optional.empty() : Optional.of(new Endpoint(url));
+    }
+}
