@@ -16,6 +16,9 @@ public final class PodProblems {
     private static final String LAST_LINES = "--tail=50";
     private static final String IN_TEMPLATE = "in the chart's values or the manifest";
 
+    /** A pod that is not ready keeps its old template. Deleting it by hand would start Bitnami's script on unprotected data. */
+    private static final String THEN_START = ", and run 'cluster up' to create the pod again";
+
     private final StatefulSetDefinition definition;
     private final Kubectl kubectl;
     private final String name;
@@ -120,8 +123,8 @@ public final class PodProblems {
         return down;
     }
 
-    private void explainWaiting(MemberPod pod, List<PlainValue> events) {
-        PlainValue status = pod.json().get("status");
+    /** Whether one of them keeps failing. */
+    private boolean explainInitContainers(PlainValue status) {
         for (PlainValue container : status.get("initContainerStatuses").items()) {
             PlainValue waiting = container.get("state").get("waiting");
             if (waiting.text("reason").matches(".*(Err|Invalid|BackOff).*")) {
@@ -130,8 +133,16 @@ public final class PodProblems {
                         "its init container %s fails: %s: %s"
                                 .formatted(container.text("name"), waiting.text("reason"), waiting.text("message")),
                         "correct that container " + IN_TEMPLATE + details());
-                return;
+                return true;
             }
+        }
+        return false;
+    }
+
+    private void explainWaiting(MemberPod pod, List<PlainValue> events) {
+        PlainValue status = pod.json().get("status");
+        if (explainInitContainers(status)) {
+            return;
         }
         Optional<String> mount = last(events, "FailedMount|FailedAttachVolume|Pulling|Pulled|Created|Started", "")
                 .filter(event -> event.text("reason").startsWith("Failed")
@@ -150,7 +161,8 @@ public final class PodProblems {
                                     ? "make the image %s available to the node, or correct it "
                                             .formatted(definition.image())
                                     : "create what is missing, or correct the container ")
-                            + IN_TEMPLATE + " and then run: " + kubectl.line("delete", "pod", name));
+                            + IN_TEMPLATE
+                            + THEN_START);
         } else if (mount.isPresent()) {
             add(
                     Kind.DATA_OUT_OF_REACH,
@@ -174,11 +186,7 @@ public final class PodProblems {
                 last(events, "Killing", " probe").filter(event -> time(event).compareTo(exit.text("startedAt")) >= 0);
         if (exit.text("reason").equals("OOMKilled")) {
             String limit = definition.container().get("resources").get("limits").text("memory");
-            problems.add(RunProblem.outOfMemory(
-                    limit,
-                    restarts,
-                    "raise the memory limit " + IN_TEMPLATE + ", and then run: "
-                            + kubectl.line("delete", "pod", name)));
+            problems.add(RunProblem.outOfMemory(limit, restarts, "raise the memory limit " + IN_TEMPLATE + THEN_START));
             return;
         }
         problems.add(RunProblem.exited(exit.text("exitCode") + " at " + exit.text("finishedAt"), restarts));
@@ -186,17 +194,18 @@ public final class PodProblems {
             add(
                     Kind.PROBE_FAILED,
                     "the kubelet has stopped it: "
-                            + last(events, "Unhealthy", "")
-                                    .filter(event -> !event.text("message").startsWith("Readiness"))
-                                    .orElse(probe.get())
-                                    .text("message"),
-                    "correct that probe, or give etcd more time to start, " + IN_TEMPLATE + ", and then run: "
-                            + kubectl.line("delete", "pod", name));
+                            + failedProbe(events).orElse(probe.get()).text("message"),
+                    "correct that probe, or give etcd more time to start, " + IN_TEMPLATE + THEN_START);
         } else if (exit.has("message")) {
             add(Kind.LAST_WORDS, "Kubernetes reports: " + exit.text("message"), "");
         } else if (!exit.text("exitCode").equals(RunProblem.KILLED)) {
             explainLog(pod.process().isPresent());
         }
+    }
+
+    /** A readiness probe stops nothing. */
+    private static Optional<PlainValue> failedProbe(List<PlainValue> events) {
+        return last(events, "Unhealthy", "Liveness probe").or(() -> last(events, "Unhealthy", "Startup probe"));
     }
 
     private void explainLog(boolean previous) throws InterruptedException {

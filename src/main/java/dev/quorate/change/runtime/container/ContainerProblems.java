@@ -55,7 +55,7 @@ final class ContainerProblems {
             return List.of(RunProblem.outOfMemory(
                     limit == 0 ? "" : ByteSize.text(limit),
                     restarts,
-                    "raise the memory limit in the definition of %s, and create the container again"
+                    "raise the memory limit in the definition of %s, create the container again without starting it, and run 'cluster up'"
                             .formatted(id.name())));
         }
         if (Containers.STOPPED.contains(code)) {

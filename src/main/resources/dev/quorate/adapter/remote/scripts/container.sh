@@ -77,7 +77,10 @@ stop() {
     [ -z "$unit" ] || systemctl stop -- "$unit" || exit
     state=$(inspect '{{.State.Status}}' "$name") || exit
     [ "$state" != paused ] || "$engine" unpause "$name" >/dev/null
-    case $state in '' | exited | created) ;; *) "$engine" stop -t 30 "$name" >/dev/null ;; esac
+    # As the first process of a container, Bitnami's start-up script ignores the signal.
+    grace=30
+    ! grep -qas 'bash./opt/bitnami/scripts/etcd/entrypoint' "/proc/$(process)/cmdline" || grace=3
+    case $state in '' | exited | created) ;; *) "$engine" stop -t "$grace" "$name" >/dev/null ;; esac
 }
 
 restart() {
