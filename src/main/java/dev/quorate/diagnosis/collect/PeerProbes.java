@@ -1,5 +1,12 @@
 package dev.quorate.diagnosis.collect;
 
+import dev.quorate.adapter.remote.Host;
+import java.util.function.BiFunction;
+import dev.quorate.base.time.Sleeper;
+import dev.quorate.adapter.remote.local.LocalHost;
+import dev.quorate.adapter.remote.local.Supervisor;
+import dev.quorate.model.spec.NodeSpec;
+import java.util.function.Predicate;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.diagnosis.evidence.HostPeerProbe;
@@ -26,20 +33,39 @@ final class PeerProbes {
      * Tries every direction. Members that share this machine have no network between them.
      *
      * @param answering the members whose hosts answer; the others are known to be unreachable
+     * @param clientsConnect whether this machine has got an answer at a client port; if not, those ports are tried too
      */
-    static PeerNetwork between(List<NodeLayout> answering, Clock working) throws InterruptedException {
+    static PeerNetwork between(List<NodeLayout> answering, boolean clientsConnect, Clock working) throws InterruptedException {
         if (answering.size() < 2 || !answering.getFirst().runtime().hasSshHosts()) {
             return PeerNetwork.NONE;
         }
         if (answering.stream().anyMatch(PeerProbes::isInContainerNetwork)) {
             return PeerNetwork.NONE;
         }
-        Map<String, Endpoint> urls = new LinkedHashMap<>();
-        for (NodeLayout layout : answering) {
-            urls.put(
-                    layout.member().name(),
-                    new Endpoint(new MemberUrls(layout.spec()).advertisePeers(layout.member())));
+        PeerNetwork peers = attempts(answering, urls(answering, MemberUrls::advertisePeers), working);
+        return clientsConnect ? peers : new PeerNetwork(peers.links(), closedClientUrls(answering, working));
+    }
+
+    /** A firewall may admit only the clients, so a port counts as closed only if this machine does not reach it either. */
+    private static Map<String, Endpoint> closedClientUrls(List<NodeLayout> answering, Clock working) throws InterruptedException {
+        Map<String, Endpoint> urls = urls(answering, MemberUrls::advertiseClients);
+        urls.keySet().removeIf(Predicate.not(attempts(answering, urls, working)::isUnreachable));
+        if (!urls.isEmpty()) {
+            Host here = new LocalHost("this machine", new Supervisor(Map.of(), Sleeper.real()));
+            urls.keySet().removeIf(Predicate.not(new PeerNetwork(HostPeerProbe.from("", here, urls))::isUnreachable));
         }
+        return urls;
+    }
+
+    private static Map<String, Endpoint> urls(List<NodeLayout> members, BiFunction<MemberUrls, NodeSpec, String> url) {
+        Map<String, Endpoint> urls = new LinkedHashMap<>();
+        for (NodeLayout layout : members) {
+            urls.put(layout.member().name(), new Endpoint(url.apply(new MemberUrls(layout.spec()), layout.member())));
+        }
+        return urls;
+    }
+
+    private static PeerNetwork attempts(List<NodeLayout> answering, Map<String, Endpoint> urls, Clock working) throws InterruptedException {
         List<PeerLink> links = new ArrayList<>();
         try (var asked = HostAnswers.ask(
                 answering, working, layout -> HostPeerProbe.from(layout.member().name(), layout.host(), urls))) {

@@ -1,17 +1,33 @@
 package dev.quorate.diagnosis.evidence;
 
+import java.util.Map;
+import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.diagnosis.evidence.PeerLink.Result;
 import dev.quorate.diagnosis.result.Observation;
 import dev.quorate.diagnosis.result.Observation.Subject;
 import java.util.List;
 
-/** The attempts to connect to the peer URLs of the members. */
-public record PeerNetwork(List<PeerLink> links) {
+/**
+ * The attempts to connect to the peer URLs of the members.
+ *
+ * @param closedClientUrls by member: those that the network keeps both this machine and all other hosts from reaching
+ */
+public record PeerNetwork(List<PeerLink> links, Map<String, Endpoint> closedClientUrls) {
 
     public static final PeerNetwork NONE = new PeerNetwork(List.of());
 
     public PeerNetwork {
         links = List.copyOf(links);
+    }
+
+    public PeerNetwork(List<PeerLink> links) {
+        this(links, Map.of());
+    }
+
+    /** Whether there was an attempt from elsewhere to connect to {@code member}, and each one timed out or had no route. */
+    public boolean isUnreachable(String member) {
+        List<PeerLink> attempts = links.stream().filter(link -> link.to().equals(member) && !link.from().equals(member)).toList();
+        return !attempts.isEmpty() && attempts.stream().allMatch(link -> link.result() == Result.UNREACHABLE);
     }
 
     /** A member does not need to resolve its own name once it has data. */

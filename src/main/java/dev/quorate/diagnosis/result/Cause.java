@@ -28,6 +28,7 @@ public record Cause(Kind kind, String member, boolean observed, String text) {
         NAME_UNRESOLVED,
         PEER_UNREACHABLE,
         PEER_STALLED,
+        CLIENT_PORT_CLOSED,
         WILDCARD_URL,
         SETTING_REFUSED,
         WRONG_OWNER,

@@ -1,5 +1,7 @@
 package dev.quorate.diagnosis.rules;
 
+import java.util.Map;
+import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.diagnosis.advice.Action;
 import dev.quorate.diagnosis.advice.Advice;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
@@ -57,6 +59,15 @@ final class PeerRules {
                         targets,
                         text(links, PeerLink::from),
                         text(links, link -> link.url().text())));
+    }
+
+    static Optional<Verdict> closedClientPorts(ClusterEvidence evidence) {
+        Map<String, Endpoint> closed = evidence.site().peers().closedClientUrls();
+        List<Cause> causes = new ArrayList<>();
+        closed.forEach((member, url) -> causes.add(Cause.fact(
+                Cause.Kind.CLIENT_PORT_CLOSED, member, "its client URL %s cannot be reached from this machine or from the other hosts".formatted(url))));
+        Advice open = evidence.advise(Action.OPEN_CLIENT_PORT, List.copyOf(closed.keySet()));
+        return Verdict.ifAny(ClusterCondition.CLIENT_PORT_CLOSED, causes, List.of(open), Verdict.Placement.BEFORE);
     }
 
     /**

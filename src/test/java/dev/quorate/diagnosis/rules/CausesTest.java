@@ -2,6 +2,10 @@ package dev.quorate.diagnosis.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.diagnosis.evidence.SiteEvidence;
+import dev.quorate.diagnosis.evidence.PeerNetwork;
+import java.util.Map;
+import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.diagnosis.advice.Action;
 import dev.quorate.diagnosis.advice.Advice;
@@ -172,6 +176,27 @@ class CausesTest {
 
         assertThat(found.unchecked())
                 .contains(Observation.unknown(Observation.Subject.PEER_CONNECTIONS, "etcd1", "why"));
+    }
+
+    @Test
+    void membersThatNoClientCanReachAreNotHealthy() {
+        ClusterEvidence serving = new BrokenCluster().serving().serving().serving().evidence();
+        var closed = new PeerNetwork(List.of(), Map.of("etcd2", new Endpoint("http://etcd2.test:2379")));
+        Diagnosis found = DiagnosisRules.assess(new ClusterEvidence(
+                        serving.subject(), serving.client(), serving.members(), SiteEvidence.withoutHosts(closed), serving.past(), serving.records(), serving.inquiry()))
+                .diagnosis();
+
+        assertThat(found.condition()).isEqualTo(ClusterCondition.CLIENT_PORT_CLOSED);
+        assertThat(found.next()).contains("firewall on the host of etcd2");
+    }
+
+    @Test
+    void aPortIsUnreachableOnlyIfEveryAttemptFromElsewhereShowsIt() {
+        PeerLink lost = link("etcd1", "etcd2", Result.UNREACHABLE);
+
+        assertThat(new PeerNetwork(List.of(lost, link("etcd2", "etcd2", Result.CONNECTED))).isUnreachable("etcd2")).isTrue();
+        assertThat(new PeerNetwork(List.of(lost, link("etcd3", "etcd2", Result.UNKNOWN))).isUnreachable("etcd2")).isFalse();
+        assertThat(PeerNetwork.NONE.isUnreachable("etcd2")).isFalse();
     }
 
     private static PeerLink link(String from, String to, Result result) {

@@ -54,7 +54,7 @@ final class StatedCauses {
             case CLOCK_WRONG -> hit(cause, Kind.CLOCK_SKEW);
             case NAME_UNRESOLVED -> hit(cause, Kind.UNRESOLVED_NAMES);
             case PEER_UNREACHABLE -> hit(cause, Kind.ONE_WAY_BLOCK, Kind.NEW_ADDRESS) || any(Kind.PARTITION);
-            case PEER_STALLED -> networkFailed;
+            case PEER_STALLED, CLIENT_PORT_CLOSED -> networkFailed;
             case WRONG_OWNER -> hit(cause, Kind.WRONG_OWNER);
             case SETTING_REFUSED -> hit(cause, Kind.MISTYPED_SETTING);
             case CONFIGURATION_DIFFERS -> hit(cause, Kind.MISTYPED_SETTING) || any(Kind.NEW_ADDRESS) || repairing;
