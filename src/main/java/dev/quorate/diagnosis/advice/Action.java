@@ -67,7 +67,9 @@ public enum Action {
             "",
             "repair the network or firewall between {0} and {1}; the members then catch up"
                     + " automatically, and {loss}"),
-    OPEN_CLIENT_PORT("", "check that the firewall on the hosts of {members} admits your clients and this machine to the client port, then run recover again"),
+    OPEN_CLIENT_PORT(
+            "",
+            "check that the firewall on the hosts of {members} admits your clients and this machine to the client port, then run recover again"),
     WAIT_FOR_CONNECTIONS(
             "",
             "wait up to two minutes, which TCP can take to resume after a network failure, then run recover again;"

@@ -170,7 +170,10 @@ public record EvidenceCollector(
                 ClusterHistory.of(cluster, assessed.unknown().isEmpty(), layouts, answering),
                 recovery,
                 new KubernetesProbe(clock, working).of(cluster.spec(), answering),
-                PeerProbes.between(answering, assessed.unknown().isEmpty() && endpoints.state().isPresent(), working),
+                PeerProbes.between(
+                        answering,
+                        assessed.unknown().isEmpty() && endpoints.state().isPresent(),
+                        working),
                 new RunProbe(working)
                         .of(
                                 layouts.stream()

@@ -1,25 +1,25 @@
 package dev.quorate.diagnosis.collect;
 
+import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.remote.Host;
-import java.util.function.BiFunction;
-import dev.quorate.base.time.Sleeper;
 import dev.quorate.adapter.remote.local.LocalHost;
 import dev.quorate.adapter.remote.local.Supervisor;
-import dev.quorate.model.spec.NodeSpec;
-import java.util.function.Predicate;
-import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.base.time.Sleeper;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.diagnosis.evidence.HostPeerProbe;
 import dev.quorate.diagnosis.evidence.LocalPeerProbe;
 import dev.quorate.diagnosis.evidence.PeerLink;
 import dev.quorate.diagnosis.evidence.PeerNetwork;
 import dev.quorate.model.spec.MemberUrls;
+import dev.quorate.model.spec.NodeSpec;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
 
 /** Tries the peer URLs of a cluster: from the hosts of its members if they are known, else from this machine. */
 final class PeerProbes {
@@ -35,7 +35,8 @@ final class PeerProbes {
      * @param answering the members whose hosts answer; the others are known to be unreachable
      * @param clientsConnect whether this machine has got an answer at a client port; if not, those ports are tried too
      */
-    static PeerNetwork between(List<NodeLayout> answering, boolean clientsConnect, Clock working) throws InterruptedException {
+    static PeerNetwork between(List<NodeLayout> answering, boolean clientsConnect, Clock working)
+            throws InterruptedException {
         if (answering.size() < 2 || !answering.getFirst().runtime().hasSshHosts()) {
             return PeerNetwork.NONE;
         }
@@ -47,7 +48,8 @@ final class PeerProbes {
     }
 
     /** A firewall may admit only the clients, so a port counts as closed only if this machine does not reach it either. */
-    private static Map<String, Endpoint> closedClientUrls(List<NodeLayout> answering, Clock working) throws InterruptedException {
+    private static Map<String, Endpoint> closedClientUrls(List<NodeLayout> answering, Clock working)
+            throws InterruptedException {
         Map<String, Endpoint> urls = urls(answering, MemberUrls::advertiseClients);
         urls.keySet().removeIf(Predicate.not(attempts(answering, urls, working)::isUnreachable));
         if (!urls.isEmpty()) {
@@ -65,7 +67,8 @@ final class PeerProbes {
         return urls;
     }
 
-    private static PeerNetwork attempts(List<NodeLayout> answering, Map<String, Endpoint> urls, Clock working) throws InterruptedException {
+    private static PeerNetwork attempts(List<NodeLayout> answering, Map<String, Endpoint> urls, Clock working)
+            throws InterruptedException {
         List<PeerLink> links = new ArrayList<>();
         try (var asked = HostAnswers.ask(
                 answering, working, layout -> HostPeerProbe.from(layout.member().name(), layout.host(), urls))) {

@@ -1,11 +1,11 @@
 package dev.quorate.diagnosis.evidence;
 
-import java.util.Map;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.diagnosis.evidence.PeerLink.Result;
 import dev.quorate.diagnosis.result.Observation;
 import dev.quorate.diagnosis.result.Observation.Subject;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The attempts to connect to the peer URLs of the members.
@@ -26,7 +26,9 @@ public record PeerNetwork(List<PeerLink> links, Map<String, Endpoint> closedClie
 
     /** Whether there was an attempt from elsewhere to connect to {@code member}, and each one timed out or had no route. */
     public boolean isUnreachable(String member) {
-        List<PeerLink> attempts = links.stream().filter(link -> link.to().equals(member) && !link.from().equals(member)).toList();
+        List<PeerLink> attempts = links.stream()
+                .filter(link -> link.to().equals(member) && !link.from().equals(member))
+                .toList();
         return !attempts.isEmpty() && attempts.stream().allMatch(link -> link.result() == Result.UNREACHABLE);
     }
 

@@ -285,8 +285,16 @@ public enum ClusterCondition {
             "",
             Outage.NONE,
             null),
-    CLIENT_PORT_CLOSED("client-port-closed", WARNING, "the members have a quorum, but clients may be unable to reach them", "", "", Outage.NONE, null),
-    UNVERIFIED("unverified",
+    CLIENT_PORT_CLOSED(
+            "client-port-closed",
+            WARNING,
+            "the members have a quorum, but clients may be unable to reach them",
+            "",
+            "",
+            Outage.NONE,
+            null),
+    UNVERIFIED(
+            "unverified",
             WARNING,
             "unknown: the cluster is available, but a check could not be completed",
             "",

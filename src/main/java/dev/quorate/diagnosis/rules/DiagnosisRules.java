@@ -80,7 +80,7 @@ public final class DiagnosisRules {
             also(KubernetesNodeRules::notAdopted),
             then(PeerRules::stalledConnections),
             also(PeerRules::closedClientPorts),
- also(PeerRules::blockedPorts),
+            also(PeerRules::blockedPorts),
             also(PeerRules::unresolvedNames),
             also(PeerRules::seenFromHere),
             also(RiskRules::quota),

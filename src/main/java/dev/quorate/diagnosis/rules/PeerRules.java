@@ -1,6 +1,5 @@
 package dev.quorate.diagnosis.rules;
 
-import java.util.Map;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.diagnosis.advice.Action;
 import dev.quorate.diagnosis.advice.Advice;
@@ -11,6 +10,7 @@ import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.diagnosis.result.Diagnosis;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -65,7 +65,9 @@ final class PeerRules {
         Map<String, Endpoint> closed = evidence.site().peers().closedClientUrls();
         List<Cause> causes = new ArrayList<>();
         closed.forEach((member, url) -> causes.add(Cause.fact(
-                Cause.Kind.CLIENT_PORT_CLOSED, member, "its client URL %s cannot be reached from this machine or from the other hosts".formatted(url))));
+                Cause.Kind.CLIENT_PORT_CLOSED,
+                member,
+                "its client URL %s cannot be reached from this machine or from the other hosts".formatted(url))));
         Advice open = evidence.advise(Action.OPEN_CLIENT_PORT, List.copyOf(closed.keySet()));
         return Verdict.ifAny(ClusterCondition.CLIENT_PORT_CLOSED, causes, List.of(open), Verdict.Placement.BEFORE);
     }

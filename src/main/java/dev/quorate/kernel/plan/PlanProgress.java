@@ -132,7 +132,11 @@ public final class PlanProgress implements PlanListener, AutoCloseable {
 
     @Override
     public void planFinished(PlanReport report, Duration took) {
-        summary.planFinished(report, took);
+        if (leftOut.isEmpty() || report.changes() > 0) {
+            summary.planFinished(report, took);
+        } else {
+            lines.accept(report.plan().name() + ": nothing was changed");
+        }
         if (!leftOut.isEmpty()) {
             lines.accept("%s: skipped %s".formatted(report.plan().name(), StepDescription.list(leftOut)));
         }

@@ -132,7 +132,7 @@ public final class PkiStore {
         return OperatorException.of(
                 ExitCode.INVALID_INPUT,
                 "there is no CA in " + directory.directory(),
-                "create a CA with 'pki init', or import your CA with 'pki import'");
+                "if the cluster has a CA, import it with 'pki import'; for a new cluster, create a CA with 'pki init'");
     }
 
     private Optional<IndexEntry> authorityEntry() {

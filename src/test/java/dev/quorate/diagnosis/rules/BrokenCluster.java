@@ -331,7 +331,7 @@ public final class BrokenCluster {
     }
 
     BrokenCluster with(PeerLink... links) {
- peers = new PeerNetwork(List.of(links));
+        peers = new PeerNetwork(List.of(links));
         return this;
     }
 

@@ -2,21 +2,21 @@ package dev.quorate.diagnosis.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.diagnosis.evidence.SiteEvidence;
-import dev.quorate.diagnosis.evidence.PeerNetwork;
-import java.util.Map;
-import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.diagnosis.advice.Action;
 import dev.quorate.diagnosis.advice.Advice;
+import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.PeerLink;
 import dev.quorate.diagnosis.evidence.PeerLink.Result;
+import dev.quorate.diagnosis.evidence.PeerNetwork;
+import dev.quorate.diagnosis.evidence.SiteEvidence;
 import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.diagnosis.result.Diagnosis;
 import dev.quorate.diagnosis.result.Observation;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** A cause is a fact only if it was observed now. */
@@ -180,10 +180,17 @@ class CausesTest {
 
     @Test
     void membersThatNoClientCanReachAreNotHealthy() {
-        ClusterEvidence serving = new BrokenCluster().serving().serving().serving().evidence();
+        ClusterEvidence serving =
+                new BrokenCluster().serving().serving().serving().evidence();
         var closed = new PeerNetwork(List.of(), Map.of("etcd2", new Endpoint("http://etcd2.test:2379")));
         Diagnosis found = DiagnosisRules.assess(new ClusterEvidence(
-                        serving.subject(), serving.client(), serving.members(), SiteEvidence.withoutHosts(closed), serving.past(), serving.records(), serving.inquiry()))
+                        serving.subject(),
+                        serving.client(),
+                        serving.members(),
+                        SiteEvidence.withoutHosts(closed),
+                        serving.past(),
+                        serving.records(),
+                        serving.inquiry()))
                 .diagnosis();
 
         assertThat(found.condition()).isEqualTo(ClusterCondition.CLIENT_PORT_CLOSED);
@@ -194,8 +201,10 @@ class CausesTest {
     void aPortIsUnreachableOnlyIfEveryAttemptFromElsewhereShowsIt() {
         PeerLink lost = link("etcd1", "etcd2", Result.UNREACHABLE);
 
-        assertThat(new PeerNetwork(List.of(lost, link("etcd2", "etcd2", Result.CONNECTED))).isUnreachable("etcd2")).isTrue();
-        assertThat(new PeerNetwork(List.of(lost, link("etcd3", "etcd2", Result.UNKNOWN))).isUnreachable("etcd2")).isFalse();
+        assertThat(new PeerNetwork(List.of(lost, link("etcd2", "etcd2", Result.CONNECTED))).isUnreachable("etcd2"))
+                .isTrue();
+        assertThat(new PeerNetwork(List.of(lost, link("etcd3", "etcd2", Result.UNKNOWN))).isUnreachable("etcd2"))
+                .isFalse();
         assertThat(PeerNetwork.NONE.isUnreachable("etcd2")).isFalse();
     }
 

@@ -17,14 +17,15 @@ record RecoveredSpace(List<MemberSpace> before, List<MemberSpace> after) {
     String text() {
         MemberSpace now = largest(after);
         long history = largest(before).used() - now.used();
-        String taken = "old revisions used %s, and the current keys use %s"
-                .formatted(MemberSpace.sizeText(Math.max(0, history)), MemberSpace.sizeText(now.used()));
+        // An earlier run that was interrupted may have removed the old revisions already.
+        String taken = (history > 0 ? "old revisions used " + MemberSpace.sizeText(history) + ", and " : "")
+                + "the current keys use " + MemberSpace.sizeText(now.used());
         if (now.full().filter(percent -> percent >= MUCH).isPresent()) {
             return taken + "; the database will soon be full again unless you delete keys or increase"
                     + " quota-backend-bytes on every member";
         }
-        return taken + "; old revisions will fill the database again unless you enable automatic compaction"
-                + " (auto-compaction-retention: 1h) or run 'compaction --keep N' regularly";
+        return taken
+                + "; old revisions will fill the database again unless they are compacted in time: set auto-compaction-retention (for example to 1h), or lower it if it is set already";
     }
 
     private static MemberSpace largest(List<MemberSpace> members) {

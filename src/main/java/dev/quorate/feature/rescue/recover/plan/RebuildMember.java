@@ -101,7 +101,7 @@ record RebuildMember(ReplaceMember replacement, ApiServers apiServers) implement
     @Override
     public void done(Invocation invocation, KnownCluster cluster, PlanReport report) {
         invocation.note(("%1$s has rejoined the cluster with the data of the majority. No data was lost from the"
-                        + " majority. Any writes that only %1$s had are in its old data, which was moved aside on its host.")
+                        + " majority. Any writes that only %1$s had remain in its old data on its host, which was not deleted.")
                 .formatted(member()));
     }
 

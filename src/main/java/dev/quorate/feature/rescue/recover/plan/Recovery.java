@@ -15,7 +15,9 @@ import dev.quorate.cluster.home.AppliedFile;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.identity.ExcludedMember;
 import dev.quorate.cluster.node.HostNeeds.Room;
+import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.cluster.records.RevisionRecord;
 import dev.quorate.diagnosis.evidence.RecoveryPhase;
@@ -311,10 +313,12 @@ final class Recovery {
     }
 
     void noteLeftOut(Invocation invocation, KnownCluster cluster) {
+        String how = MemberOwner.of(cluster.spec()).allows(OwnerTask.MOVE)
+                ? "to add it again, run 'member replace %1$s %2$s' (with --host to use another host)"
+                : "to see how to add it again, run 'recover %2$s'";
         without.stream()
                 .sorted()
-                .map(name -> ("%1$s is not part of the new cluster; to add it again, run 'member replace %1$s %2$s'"
-                                + " (with --host to use another host)")
+                .map(name -> ("%1$s is not part of the new cluster; " + how)
                         .formatted(name, cluster.spec().name()))
                 .forEach(invocation::note);
         splitWarning.ifPresent(warning -> invocation.note("warning: " + warning));
