@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.feature.rescue.disasters.Fault.Kind;
 import dev.quorate.feature.rescue.disasters.Fault.Part;
 import dev.quorate.testing.SeedList;
+import dev.quorate.testing.hosts.Chart;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -39,6 +40,18 @@ class ScenarioTest {
             assertThat(all).extracting(each -> each.members().size()).containsOnly(1, 3, 5);
             assertThat(all).extracting(Scenario::login).containsOnly(Scenario.Login.values());
         }
+    }
+
+    @Test
+    void theSeedsOfStatefulSetsHaveEveryChartAndSize() {
+        List<Scenario> all = SeedList.parse("1-20").stream()
+                .map(StatefulSetScenarios::generated)
+                .toList();
+
+        assertThat(all).extracting(each -> Chart.of(each.layout().form())).containsOnly(Chart.values());
+        assertThat(all).extracting(each -> each.members().size()).containsOnly(1, 3);
+        assertThat(faults(all).map(Fault::kind)).contains(Kind.WIPE, Kind.FLIP, Kind.CUT, Kind.DELETE, Kind.ROLL_BACK);
+        all.forEach(each -> assertThat(each.faults()).flatMap(Fault::victims).isSubsetOf(each.members()));
     }
 
     private static List<Scenario> scenarios(String seeds, boolean hosts) {

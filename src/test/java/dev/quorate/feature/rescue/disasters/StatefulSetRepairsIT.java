@@ -181,8 +181,16 @@ class StatefulSetRepairsIT {
                     .untilAsserted(() -> assertThatThrownBy(() -> client.put("filler", "f".repeat(500_000)))
                             .hasMessageContaining("space exceeded"));
         }
+        String advised = Report.of(lab.type("recover -w json").output())
+                .advice()
+                .getFirst()
+                .command();
 
-        assertThat(rescue()).isNotEmpty();
+        timed(() -> succeeds(Lab.withFlag(advised, "--yes")));
+
+        clients.awaitWrites();
+        requireKeys(writtenKeys());
+        site.requireNoTraces();
     }
 
     @Tag("long")
@@ -230,9 +238,7 @@ class StatefulSetRepairsIT {
     /** Applies the faults, follows the advice, and returns the commands that it gave. */
     private List<String> rescue() throws Exception {
         try (var incident = new Incident(lab, clients)) {
-            if (!lab.scenario().faults().isEmpty()) {
-                incident.happen();
-            }
+            incident.happen();
             var operator = new Operator(lab, incident, new Rules(lab, incident, clients));
             assertThat(timed(operator::rescue))
                     .as("healthy after %s", operator.typed())
