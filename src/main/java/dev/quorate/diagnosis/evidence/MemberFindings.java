@@ -46,6 +46,9 @@ public record MemberFindings(
         List<String> differences = cluster.isNew() || layout.runtime().isIsolated() ? List.of() : differences(layout);
         MemberInstallation installation =
                 MemberInstallation.of(layout, data, differences.isEmpty(), cluster.pki(clock), peers);
+        if (service == State.RUNNING && !cluster.changesTls()) {
+            installation = installation.with(data.flatMap(found -> StoredPeerUrls.of(node, found)));
+        }
         // A member that fails at every start has a process for a moment.
         boolean failed = service == State.DEAD || installation.lastExit().isPresent();
         return new MemberFindings(

@@ -15,6 +15,7 @@ import dev.quorate.model.spec.ClusterAuthority;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What a member that does not serve would start with.
@@ -62,6 +63,15 @@ public record MemberInstallation(
                 List.copyOf(obstacles),
                 start.unchecked(),
                 node.services().lastExit(node.service()));
+    }
+
+    MemberInstallation with(Optional<StartObstacle> another) {
+        return new MemberInstallation(
+                version,
+                snapshotIndex,
+                Stream.concat(obstacles.stream(), another.stream()).toList(),
+                unchecked,
+                lastExit);
     }
 
     /** Whether nothing on its host was found to keep etcd from starting. */

@@ -1,0 +1,41 @@
+package dev.quorate.diagnosis.evidence;
+
+import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.StartObstacle;
+import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.model.nodeconfig.Setting;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/** The others connect to the peer URL in the member list, which a change of the member's settings does not update. */
+final class StoredPeerUrls {
+
+    private StoredPeerUrls() {}
+
+    static Optional<StartObstacle> of(Node node, DataDirectory data) {
+        List<String> stored = data.database().stream()
+                .flatMap(database -> database.cluster().members().stream())
+                .filter(member -> member.id() == data.memberId())
+                .flatMap(member -> member.peerUrls().stream())
+                .toList();
+        return mismatch(stored, node.settings().list(Setting.LISTEN_PEER_URLS));
+    }
+
+    /** Only the schemes are compared, because addresses and ports may be forwarded. */
+    static Optional<StartObstacle> mismatch(List<String> stored, List<String> listening) {
+        if (stored.isEmpty() || listening.isEmpty() || !Collections.disjoint(schemes(stored), schemes(listening))) {
+            return Optional.empty();
+        }
+        return Optional.of(new StartObstacle(
+                StartObstacle.Kind.ADDRESS,
+                "the member list in its data has the peer URL %s, but it listens on %s"
+                        .formatted(String.join(",", stored), String.join(",", listening)),
+                "change listen-peer-urls and initial-advertise-peer-urls back to %s://, restart etcd, and adopt the cluster again with --force; to switch later, run 'member update' for one member at a time before you change its settings"
+                        .formatted(schemes(stored).getFirst())));
+    }
+
+    private static List<String> schemes(List<String> urls) {
+        return urls.stream().map(url -> url.replaceFirst(":.*", "")).toList();
+    }
+}
