@@ -1,5 +1,6 @@
 package dev.quorate.diagnosis.evidence;
 
+import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.remote.ServiceStatus.State;
 import dev.quorate.backup.schedule.ScheduleStatus;
 import dev.quorate.cluster.home.KnownCluster;
@@ -59,6 +60,16 @@ public record MemberFindings(
                 installation,
                 ScheduleStatus.of(layout).flatMap(ScheduleStatus::age).map(clock.instant()::minus),
                 ExternalManagement.of(layout, data));
+    }
+
+    /** The cluster version in its data, if its program is older. etcd refuses such a downgrade. */
+    public Optional<EtcdVersion> newerCluster() {
+        return data.flatMap(DataDirectory::database)
+                .flatMap(database -> database.cluster().clusterVersion())
+                .filter(cluster -> installation
+                        .version()
+                        .filter(own -> !own.atLeast(cluster))
+                        .isPresent());
     }
 
     public MemberFindings with(DataDirectory other) {

@@ -128,6 +128,7 @@ final class MemberCauses {
                 && found.management().obstacle().isEmpty()) {
             causes.add(Cause.fact(Kind.PROGRAM_MISSING, name, "its etcd binary is missing or cannot be run"));
         }
+        olderProgram(name, found).ifPresent(causes::add);
         if (!found.differences().isEmpty()) {
             causes.add(Cause.fact(
                     Kind.CONFIGURATION_DIFFERS,
@@ -136,6 +137,15 @@ final class MemberCauses {
                             + " on the host"));
         }
         return causes;
+    }
+
+    private static Optional<Cause> olderProgram(String name, MemberFindings found) {
+        return found.newerCluster()
+                .map(cluster -> Cause.fact(
+                        Kind.VERSION,
+                        name,
+                        "its etcd binary has version %s, but its data needs at least %s"
+                                .formatted(found.installation().version().orElseThrow(), cluster)));
     }
 
     private static Kind kindOf(StartObstacle obstacle) {

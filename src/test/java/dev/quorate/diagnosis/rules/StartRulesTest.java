@@ -2,6 +2,7 @@ package dev.quorate.diagnosis.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.cluster.node.StartObstacle;
 import dev.quorate.diagnosis.advice.Action;
 import dev.quorate.diagnosis.advice.Advice;
@@ -14,7 +15,10 @@ import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.diagnosis.result.Diagnosis;
 import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.format.datadir.MemberDatabase;
+import dev.quorate.format.store.StoredCluster;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -140,6 +144,25 @@ class StartRulesTest {
         assertThat(diagnosis.condition()).isEqualTo(ClusterCondition.CANNOT_START);
         assertThat(diagnosis.reasons())
                 .contains("etcd2: its last process exited with status 1, and it was restarted 12 times");
+    }
+
+    @Test
+    void aProgramThatIsOlderThanItsDataIsNamed() {
+        var cluster = new StoredCluster(
+                EtcdVersion.parse("3.6.0"), 9, 2, List.of(), false, List.of(), Map.of(), List.of(), 0, 0);
+        var data = new DataDirectory(
+                MemberFixtures.log(MemberFixtures.CLUSTER, 2, 9),
+                Optional.of(new MemberDatabase(5, Optional.empty(), 20_000, cluster)),
+                Optional.empty());
+
+        Diagnosis diagnosis = new BrokenCluster()
+                .serving()
+                .serving()
+                .stopped(MemberFixtures.findings(Optional.of(data), "", List.of()))
+                .diagnosis();
+
+        assertThat(diagnosis.reasons())
+                .contains("etcd3: its etcd binary has version 3.5.30, but its data needs at least 3.6.0");
     }
 
     @Test
