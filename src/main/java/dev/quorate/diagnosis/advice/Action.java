@@ -94,7 +94,7 @@ public enum Action {
             "for {members}: correct the setting that etcd rejects, unless you have done so; search for it in the cluster file, and on the host in the files that start etcd (for systemd, 'systemctl cat' shows them; run systemctl daemon-reload after a change)"),
     STOP_COPY(
             "",
-            "stop etcd on {members}, and keep it stopped. Then restart etcd on {0}, so that it announces its own name again; the cluster may be unavailable for a moment. Then run recover again"),
+            "stop etcd on {members}, and keep it stopped. Then restart etcd on {0}, so that it announces its own name again; the cluster may be unavailable for a moment. If it keeps exiting, restart the leader too. Then run recover again"),
     REMOVE_FORCE_FLAG(
             "",
             "for {members}: remove force-new-cluster from {0} (if that is a unit, also run systemctl daemon-reload); then run recover again"),

@@ -14,6 +14,7 @@ import dev.quorate.kernel.output.ByteSize;
 import dev.quorate.session.health.MemberState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** What the hosts say that the conditions of the members do not: full disks, wrong clocks, the end of a log. */
 final class MemberCauses {

@@ -6,6 +6,7 @@ import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.diagnosis.advice.Action;
 import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.feature.rescue.disasters.Report.Step;
+import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.IndependentClient;
 import dev.quorate.testing.etcd.Shell;
 import io.etcd.jetcd.ByteSequence;
@@ -173,7 +174,11 @@ final class DamageTrial {
         if (step.action() == Action.STOP_COPY) {
             followed.add("by hand: " + step.action().id());
             victims.forEach(site::kill);
-            site.shell(DONOR, "systemctl restart etcd");
+            // It exits until the leader has stepped down, because the copy has acknowledged entries in its name.
+            site.shell(DONOR, "systemctl restart etcd; true");
+            Waits.await(DONOR + " is ready")
+                    .until(() ->
+                            site.shell(DONOR, "systemctl is-active etcd; true").equals("active"));
             return false;
         }
         if (isForPerson(step)) {
