@@ -226,18 +226,27 @@ final class DamageTrial {
         }
     }
 
+    /** Each as itself: a member with the data of the donor can answer in the donor's name. */
     private boolean serves() throws InterruptedException {
         for (String member : victims) {
-            if (!site.shell(member, "systemctl is-active etcd; true").equals("active")) {
-                return false;
-            }
-            try (var client = new IndependentClient(lab.client(member))) {
-                client.call(etcd -> etcd.getKVClient().get(ByteSequence.from("key", StandardCharsets.UTF_8)));
+            try {
+                if (!site.shell(member, "systemctl is-active etcd; true").equals("active")
+                        || answeringId(member) == answeringId(DONOR)) {
+                    return false;
+                }
             } catch (IOException e) {
                 lab.transcript().add(member + " does not serve: " + e);
                 return false;
             }
         }
         return true;
+    }
+
+    private long answeringId(String member) throws IOException, InterruptedException {
+        try (var client = new IndependentClient(lab.client(member))) {
+            return client.call(etcd -> etcd.getKVClient().get(ByteSequence.from("key", StandardCharsets.UTF_8)))
+                    .getHeader()
+                    .getMemberId();
+        }
     }
 }
