@@ -90,6 +90,10 @@ final class DamageTrial {
                                 site.root(member).resolve(Damage.OTHER).toString()));
             }
             site.kill(member);
+            site.shell(
+                    member,
+                    "rm -rf /var/lib/etcd*/.parked-* /var/lib/etcd*/*.parked-*"); // earlier rebuilds would fill the
+            // disk
             site.shell(member, damage.applyScript(names.get(member)));
         }
         start();
