@@ -133,13 +133,17 @@ final class StatusOverSsh {
                 .toList();
         return ids.stream()
                 .max(Comparator.comparingInt(id -> Collections.frequency(ids, id)))
-                .map(id -> new ClusterState(
-                        id,
-                        Stream.concat(
-                                        members.stream().map(layout -> state(layout, id, answers)),
-                                        others(members, id, answers))
-                                .toList(),
-                        Optional.empty()));
+                .map(id -> state(members, id, answers));
+    }
+
+    /** Unstarted members are known only from a member that has a leader, so they are no reason to doubt the quorum. */
+    private static ClusterState state(List<NodeLayout> members, long clusterId, Map<String, Answer> answers) {
+        List<MemberState> unstarted = others(members, clusterId, answers).toList();
+        return new ClusterState(
+                clusterId,
+                Stream.concat(members.stream().map(layout -> state(layout, clusterId, answers)), unstarted.stream())
+                        .toList(),
+                unstarted.isEmpty() ? Optional.empty() : Optional.of(true));
     }
 
     private static Stream<MemberState> others(List<NodeLayout> members, long clusterId, Map<String, Answer> answers) {

@@ -1,6 +1,8 @@
 package dev.quorate.diagnosis.rules;
 
+import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.KnownLogLine;
+import dev.quorate.adapter.etcd.Member;
 import dev.quorate.cluster.node.StartObstacle;
 import dev.quorate.diagnosis.advice.Action;
 import dev.quorate.diagnosis.advice.Advice;
@@ -9,10 +11,13 @@ import dev.quorate.diagnosis.advice.Precondition;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.MemberCondition;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
+import dev.quorate.diagnosis.evidence.UnknownCluster;
+import dev.quorate.kernel.output.Quoting;
 import dev.quorate.session.health.Role;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What to do about one member while the others have a quorum. */
@@ -57,6 +62,17 @@ record MemberAdvice(ClusterEvidence evidence) {
     private Advice silent(MemberEvidence member) {
         boolean unstarted =
                 member.state().filter(state -> state.role() == Role.UNSTARTED).isPresent();
+        // A quorum without enough known votes shows that such a member takes part, and that the list is out of date.
+        if (unstarted
+                && member.votes()
+                && evidence.quorum()
+                && !evidence.state().orElseThrow().votes().present()) {
+            String flags =
+                    evidence.subject().unknown().map(UnknownCluster::flags).orElse("");
+            return evidence.advise(
+                    Action.DIAGNOSE_OVER_SSH,
+                    hostsFlag(member.state().orElseThrow().member()) + flags);
+        }
         if (!unstarted && !evidence.hosts()) {
             return checkHosts();
         }
@@ -68,6 +84,15 @@ record MemberAdvice(ClusterEvidence evidence) {
                                 ? "removes the member, which was added but never joined"
                                 : "removes the member from the cluster")
                 .onlyIf(Precondition.Kind.MEMBER_GONE, name);
+    }
+
+    /** The flag with which {@code recover} inspects the host in the peer URL of {@code member}. */
+    static String hostsFlag(Member member) {
+        return " --hosts "
+                + Quoting.of(member.peerUrls().stream()
+                        .map(url -> new Endpoint(url).host())
+                        .distinct()
+                        .collect(Collectors.joining(",")));
     }
 
     /** For a cluster whose hosts were not checked. */

@@ -74,10 +74,11 @@ final class MemberCauses {
     }
 
     private static Cause neverJoined(String name, Member listed) {
-        String text =
-                "it was added with the peer URL %s, but has never joined; etcd must start there with an empty data directory and initial-cluster-state=existing"
-                        .formatted(String.join(",", listed.peerUrls()));
-        return Cause.fact(Kind.UNSTARTED, name, text);
+        return Cause.fact(
+                Kind.UNSTARTED,
+                name,
+                "it is listed as never started, with the peer URL %s; to join, etcd must advertise that URL (or change it with 'member update'), and have initial-cluster-state=existing; 'recover%s' inspects its host"
+                        .formatted(String.join(",", listed.peerUrls()), MemberAdvice.hostsFlag(listed)));
     }
 
     /** That the log has a line is a fact. What the line means, and whether that is still so, is a guess. */

@@ -1,0 +1,48 @@
+package dev.quorate.diagnosis.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.adapter.etcd.Member;
+import dev.quorate.diagnosis.advice.Advice;
+import dev.quorate.diagnosis.evidence.ClientEvidence;
+import dev.quorate.diagnosis.evidence.ClusterEvidence;
+import dev.quorate.diagnosis.evidence.MemberEvidence;
+import dev.quorate.diagnosis.evidence.ServingEvidence;
+import dev.quorate.diagnosis.result.ClusterCondition;
+import dev.quorate.diagnosis.result.Diagnosis;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.MemberState;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class UnstartedMembersTest {
+
+    @Test
+    void aMemberWhoseVoteTheQuorumNeedsIsInspectedAndNotRemoved() {
+        ClusterEvidence all = new BrokenCluster().serving().serving().serving().evidence();
+        MemberEvidence leader = all.members().getFirst();
+        var unstarted = new MemberState(
+                new Member(9, "", List.of("http://b.test:2380"), List.of(), false),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Duration.ZERO);
+        var state = new ClusterState(
+                all.clusterId().orElseThrow(), List.of(leader.state().orElseThrow(), unstarted), Optional.of(true));
+
+        Diagnosis found = DiagnosisRules.assess(new ClusterEvidence(
+                        all.subject(),
+                        ClientEvidence.of(state, ServingEvidence.NONE),
+                        List.of(leader, MemberEvidence.withoutHost(unstarted)),
+                        all.site(),
+                        all.past(),
+                        all.records(),
+                        all.inquiry()))
+                .diagnosis();
+
+        assertThat(found.condition()).isEqualTo(ClusterCondition.DEGRADED);
+        assertThat(found.advice()).extracting(Advice::command).containsExactly("recover --hosts b.test");
+    }
+}
