@@ -163,8 +163,10 @@ record RecoverCertificates(
             invocation.note("to stop trusting the old CA later, run: pki rotate-ca "
                     + cluster.spec().name());
         } else {
-            invocation.note("no data was lost, and the CA is unchanged (" + store.authorityFile()
-                    + "); if a client's own certificate has expired, renew it too");
+            invocation.note(
+                    "no data was lost, and the CA has the same key as before; if a client's own certificate has expired, renew it too");
+            invocation.note("if the CA certificate had expired, clients fail until they have the renewed one: "
+                    + store.authorityFile());
         }
 
         if (report.outcomes().stream()
