@@ -1,5 +1,7 @@
 package dev.quorate.adapter.remote;
 
+import java.util.Map;
+
 /**
  * How the last process of a service failed.
  *
@@ -19,10 +21,32 @@ public record ProcessExit(Kind kind, int code, int restarts, boolean retrying) {
         UNKNOWN
     }
 
+    /** By the statuses of {@code systemd.exec(5)}. */
+    private static final Map<Integer, String> UNIT_SETTINGS = Map.of(
+            200,
+            "WorkingDirectory",
+            203,
+            "ExecStart",
+            216,
+            "Group",
+            217,
+            "User",
+            226,
+            "the paths of ReadWritePaths and similar settings");
+
+    /** Whether the status is one with which systemd reports that it could not run the program. */
+    public boolean isBeforeProgram() {
+        return kind == Kind.STATUS && code >= 200 && code <= 245;
+    }
+
     /** As a sentence about the member. */
     public String text() {
         String end = switch (kind) {
-            case STATUS -> "its last process exited with status " + code;
+            case STATUS ->
+                isBeforeProgram()
+                        ? "systemd could not run etcd (status %d): check %s in its unit"
+                                .formatted(code, UNIT_SETTINGS.getOrDefault(code, "the settings"))
+                        : "its last process exited with status " + code;
             case SIGNAL -> "its last process was killed by signal " + code;
             case OUT_OF_MEMORY -> "its last process was killed because it ran out of memory";
             case START_TIMEOUT -> "its last process was killed because it did not start or stop in time";

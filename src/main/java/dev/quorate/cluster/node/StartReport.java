@@ -57,6 +57,11 @@ record StartReport(Node node) {
                                 Kind.PERMISSION,
                                 user + " has no permission to run " + detail,
                                 "let %s run %s".formatted(named, detail));
+                    case "no-directory" ->
+                        new StartObstacle(
+                                Kind.PERMISSION,
+                                detail + ", the WorkingDirectory of its unit, does not exist",
+                                "create or mount " + detail);
                     case "no-user" ->
                         new StartObstacle(
                                 Kind.PERMISSION,

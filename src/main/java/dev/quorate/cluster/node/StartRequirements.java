@@ -140,6 +140,9 @@ public record StartRequirements(Node node) {
                 .filter(address -> !address.isAnyLocalAddress() && !address.isLoopbackAddress())
                 .distinct()
                 .forEach(address -> queries.addAll(List.of("address", address.getHostAddress())));
+        if (installed && !node.runtime().isLocal()) {
+            queries.addAll(List.of("working-directory", node.service()));
+        }
         if (installed && node.configuration().form() == ConfigurationForm.YAML_FILE) {
             queries.addAll(List.of("settings", node.configuration().file()));
         }

@@ -130,11 +130,11 @@ public record MemberEvidence(
 
     /** Whether it is restarted automatically, and has exited with an error again. */
     public boolean keepsFailing() {
-        return !diskWasFull()
-                && findings.filter(found -> !found.reason().isEmpty())
-                        .flatMap(found -> found.installation().lastExit())
-                        .filter(exit -> exit.retrying() && exit.restarts() > 0)
-                        .isPresent();
+        boolean logged = !diskWasFull()
+                && findings.filter(found -> !found.reason().isEmpty()).isPresent();
+        return findings.flatMap(found -> found.installation().lastExit())
+                .filter(exit -> exit.retrying() && (exit.isBeforeProgram() || (logged && exit.restarts() > 0)))
+                .isPresent();
     }
 
     public boolean hasCopiedData() {

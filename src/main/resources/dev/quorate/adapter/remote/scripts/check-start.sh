@@ -3,7 +3,7 @@
 # OWNER runs etcd, and is empty for the caller. If ISOLATED is true, etcd does not pass through the directories of the host.
 # PID is the member's own process, or 0. DATA is empty if only the queries count. A test that cannot be made prints "unchecked WHAT".
 # A QUERY is one of: program FILE, settings FILE, certificate FILE, key FILE (that of the certificate before it), address IP,
-# unit NAME (whose processes may hold the lock on the database).
+# working-directory UNIT, unit NAME (whose processes may hold the lock on the database).
 export LC_ALL=C
 owner=$1 isolated=$2 own=$3 data=$4 wal=$5
 shift 5
@@ -111,6 +111,12 @@ check_address() {
     fi
 }
 
+# systemd marks an optional one with a sign, and may create it as the state or runtime directory.
+check_working_directory() {
+    shown=$(systemctl show -p WorkingDirectory,StateDirectory,RuntimeDirectory,RootDirectory -- "$1" 2>/dev/null | grep '=.') || return
+    case $shown in *[et]Directory=*) ;; WorkingDirectory=/*) [ -d "${shown#*=}" ] || echo "no-directory ${shown#*=}" ;; esac
+}
+
 caller=$(id -un 2>/dev/null)
 if as_owner true; then
     [ -z "$data" ] || permissions | grep . || unwritable
@@ -127,6 +133,7 @@ while [ $# -gt 1 ]; do
     certificate) certificate=$2 && check_certificate "$2" ;;
     key) check_key "$2" ;;
     unit) unit=$2 ;;
+    working-directory) check_working_directory "$2" ;;
     address) check_address "$2" ;;
     esac
     shift 2

@@ -16,6 +16,7 @@ class SystemdExitTest {
             delimiter = '|',
             value = {
                 "Result=exit-code ExecMainCode=1 ExecMainStatus=2 NRestarts=14 | its last process exited with status 2, and it was restarted 14 times",
+                "Result=exit-code ExecMainCode=1 ExecMainStatus=200 | systemd could not run etcd (status 200): check WorkingDirectory in its unit",
                 "Result=signal ExecMainCode=2 ExecMainStatus=9 NRestarts=0 | its last process was killed by signal 9",
                 "Result=oom-kill ExecMainCode=2 ExecMainStatus=9 | its last process was killed because it ran out of memory",
                 "Result=success ExecMainCode=0 ExecMainStatus=0 NRestarts=1 | it has failed, and it was restarted once",
