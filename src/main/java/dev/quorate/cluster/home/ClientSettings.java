@@ -1,5 +1,7 @@
 package dev.quorate.cluster.home;
 
+import dev.quorate.model.nodeconfig.NodeSettings;
+import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.x509.CertificateProfile;
@@ -15,6 +17,8 @@ import dev.quorate.model.spec.MemberUrls;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.TlsMode;
 import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -157,7 +161,7 @@ public final class ClientSettings {
 
     private static Endpoint endpoint(ClusterSpec spec, NodeSpec member) {
         Endpoint advertised = new Endpoint(new MemberUrls(spec).advertiseClients(member));
-        if (MemberRuntime.of(spec).isIsolated() || (member.publicNames().isEmpty() && resolves(advertised.host()))) {
+        if (MemberRuntime.of(spec).isIsolated() || (member.publicNames().isEmpty() && leadsTo(member, advertised.host()))) {
             return advertised;
         }
         String host = member.publicNames().isEmpty()
@@ -175,13 +179,38 @@ public final class ClientSettings {
     }
 
     /**
-     * Whether this machine can resolve {@code host}. If not, the address is used, which the certificates contain too.
+     * Whether {@code host} means {@code member} on this machine too. If not, the address is used, which the certificates contain too.
+     * A member on another machine may advertise {@code localhost}, which is etcd's default. That is kept only if it listens nowhere
+     * else, because then the operator must have forwarded the port.
      */
-    private static boolean resolves(String host) {
+    private static boolean leadsTo(NodeSpec member, String host) {
+        Optional<InetAddress> advertised = resolve(host);
+        if (advertised.filter(ClientSettings::meansOwnMachine).isEmpty()) {
+            return advertised.isPresent();
+        }
+        List<String> listening = new NodeSettings(member.overrides().options()).list(Setting.LISTEN_CLIENT_URLS);
+        boolean onlyLoopback = !listening.isEmpty()
+                && listening.stream().allMatch(url -> resolve(new Endpoint(url).host()).filter(InetAddress::isLoopbackAddress).isPresent());
+        return onlyLoopback || resolve(member.address()).map(ClientSettings::isOfThisMachine).orElse(true);
+    }
+
+    private static boolean meansOwnMachine(InetAddress address) {
+        return address.isLoopbackAddress() || address.isAnyLocalAddress();
+    }
+
+    private static boolean isOfThisMachine(InetAddress address) {
         try {
-            return InetAddress.getByName(host) != null;
-        } catch (UnknownHostException e) {
+            return meansOwnMachine(address) || NetworkInterface.getByInetAddress(address) != null;
+        } catch (SocketException _) {
             return false;
+        }
+    }
+
+    private static Optional<InetAddress> resolve(String host) {
+        try {
+            return Optional.of(InetAddress.getByName(host));
+        } catch (UnknownHostException _) {
+            return Optional.empty();
         }
     }
 }
