@@ -47,7 +47,7 @@ public record MemberFindings(
         List<String> differences = cluster.isNew() || layout.runtime().isIsolated() ? List.of() : differences(layout);
         MemberInstallation installation =
                 MemberInstallation.of(layout, data, differences.isEmpty(), cluster.pki(clock), peers);
-        if (service == State.RUNNING && !cluster.changesTls()) {
+        if (service == State.RUNNING && !cluster.changesTls() && !cluster.hasNewAddresses()) {
             installation = installation.with(data.flatMap(found -> StoredPeerUrls.of(node, found)));
         }
         // A member that fails at every start has a process for a moment.

@@ -1,5 +1,6 @@
 package dev.quorate.diagnosis.evidence;
 
+import java.util.stream.Stream;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.StartObstacle;
 import dev.quorate.format.datadir.DataDirectory;
@@ -19,7 +20,9 @@ final class StoredPeerUrls {
                 .filter(member -> member.id() == data.memberId())
                 .flatMap(member -> member.peerUrls().stream())
                 .toList();
-        return mismatch(stored, node.settings().list(Setting.LISTEN_PEER_URLS));
+        List<String> listening = node.settings().list(Setting.LISTEN_PEER_URLS);
+        return mismatch(stored, listening)
+                .or(() -> moved(node.name(), stored, node.settings().list(Setting.INITIAL_ADVERTISE_PEER_URLS), listening));
     }
 
     /** Only the schemes are compared, because addresses and ports may be forwarded. */
@@ -33,6 +36,22 @@ final class StoredPeerUrls {
                         .formatted(String.join(",", stored), String.join(",", listening)),
                 "change listen-peer-urls and initial-advertise-peer-urls back to %s://, restart etcd, and adopt the cluster again with --force; to switch later, run 'member update' for one member at a time before you change its settings"
                         .formatted(schemes(stored).getFirst())));
+    }
+
+    /** Names are not compared: two of them, or a name and an address, may mean the same host. */
+    static Optional<StartObstacle> moved(String member, List<String> stored, List<String> advertised, List<String> listening) {
+        boolean comparable = !stored.isEmpty()
+                && !advertised.isEmpty()
+                && Stream.concat(stored.stream(), advertised.stream()).allMatch(url -> url.matches("https?://([0-9.]+|\\[.*]):\\d+"));
+        if (!comparable || !Collections.disjoint(stored, advertised) || !Collections.disjoint(stored, listening)) {
+            return Optional.empty();
+        }
+        String urls = String.join(",", advertised);
+        return Optional.of(new StartObstacle(
+                StartObstacle.Kind.ADDRESS,
+                "the member list in its data has the peer URL %s, but its settings now have %s".formatted(String.join(",", stored), urls),
+                "if the cluster has a quorum, run 'member update %s --peer-urls %s'; otherwise give the hosts their old addresses again, or create a cluster at the new addresses with 'recover force-new-cluster --from MEMBER', from the member with the highest term and index"
+                        .formatted(member, urls)));
     }
 
     private static List<String> schemes(List<String> urls) {
