@@ -25,7 +25,6 @@ import dev.quorate.feature.data.mirror.MirrorFeature;
 import dev.quorate.feature.data.watch.WatchFeature;
 import dev.quorate.feature.observe.audit.AuditFeature;
 import dev.quorate.feature.observe.check.CheckFeature;
-import dev.quorate.feature.observe.doctor.DoctorBlockers;
 import dev.quorate.feature.observe.doctor.DoctorFeature;
 import dev.quorate.feature.observe.status.StatusFeature;
 import dev.quorate.feature.observe.top.TopFeature;
@@ -71,7 +70,7 @@ record QuorateWiring(SharedServices shared, ConsoleWiring console) implements Au
                                 snapshots::toRestoreContext,
                                 parser,
                                 dryRuns,
-                                new DoctorBlockers(shared))),
+                                DoctorFeature.blockers(shared))),
                 status::versions,
                 jobs);
         return new QuorateWiring(shared, console.forLine(start.arguments()));

@@ -94,21 +94,29 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
         List<NodeSpec> before = missing(found);
         found.addAll(atConfiguredAddresses(found, untried));
         List<NodeSpec> after = missing(found);
-        before.stream().filter(member -> !after.contains(member)).map(NodeSpec::address).forEach(failures::remove);
+        before.stream()
+                .filter(member -> !after.contains(member))
+                .map(NodeSpec::address)
+                .forEach(failures::remove);
         return adoption(name, found, login, failures);
     }
 
     /** The missing members that have moved to the addresses in {@code initial-cluster}. That may be out of date, so their data must fit. */
-    private List<Installed> atConfiguredAddresses(List<Installed> found, Function<Stream<String>, List<NodeSpec>> untried)
-            throws InterruptedException {
+    private List<Installed> atConfiguredAddresses(
+            List<Installed> found, Function<Stream<String>, List<NodeSpec>> untried) throws InterruptedException {
         Set<String> missing = missing(found).stream().map(NodeSpec::name).collect(Collectors.toSet());
-        Set<Long> clusters = found.stream().flatMap(each -> each.data().stream()).map(DataDirectory::clusterId).collect(Collectors.toSet());
+        Set<Long> clusters = found.stream()
+                .flatMap(each -> each.data().stream())
+                .map(DataDirectory::clusterId)
+                .collect(Collectors.toSet());
         Stream<String> addresses = Adopter.nodes(configured(found), Map.of()).stream()
                 .filter(node -> missing.contains(node.name()))
                 .map(NodeSpec::address);
         return inspect(untried.apply(addresses), mainUnit(found), Collections.synchronizedMap(new TreeMap<>())).stream()
                 .filter(each -> missing.contains(each.member().member().name()))
-                .filter(each -> each.data().filter(data -> clusters.contains(data.clusterId())).isPresent())
+                .filter(each -> each.data()
+                        .filter(data -> clusters.contains(data.clusterId()))
+                        .isPresent())
                 .toList();
     }
 

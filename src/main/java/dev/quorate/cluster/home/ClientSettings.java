@@ -1,7 +1,5 @@
 package dev.quorate.cluster.home;
 
-import dev.quorate.model.nodeconfig.NodeSettings;
-import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.x509.CertificateProfile;
@@ -10,6 +8,8 @@ import dev.quorate.adapter.x509.FileNames;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.node.MemberRuntime;
+import dev.quorate.model.nodeconfig.NodeSettings;
+import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.spec.ClusterAuthority;
 import dev.quorate.model.spec.ClusterSpec;
@@ -161,7 +161,8 @@ public final class ClientSettings {
 
     private static Endpoint endpoint(ClusterSpec spec, NodeSpec member) {
         Endpoint advertised = new Endpoint(new MemberUrls(spec).advertiseClients(member));
-        if (MemberRuntime.of(spec).isIsolated() || (member.publicNames().isEmpty() && leadsTo(member, advertised.host()))) {
+        if (MemberRuntime.of(spec).isIsolated()
+                || (member.publicNames().isEmpty() && leadsTo(member, advertised.host()))) {
             return advertised;
         }
         String host = member.publicNames().isEmpty()
@@ -190,8 +191,14 @@ public final class ClientSettings {
         }
         List<String> listening = new NodeSettings(member.overrides().options()).list(Setting.LISTEN_CLIENT_URLS);
         boolean onlyLoopback = !listening.isEmpty()
-                && listening.stream().allMatch(url -> resolve(new Endpoint(url).host()).filter(InetAddress::isLoopbackAddress).isPresent());
-        return onlyLoopback || resolve(member.address()).map(ClientSettings::isOfThisMachine).orElse(true);
+                && listening.stream()
+                        .allMatch(url -> resolve(new Endpoint(url).host())
+                                .filter(InetAddress::isLoopbackAddress)
+                                .isPresent());
+        return onlyLoopback
+                || resolve(member.address())
+                        .map(ClientSettings::isOfThisMachine)
+                        .orElse(true);
     }
 
     private static boolean meansOwnMachine(InetAddress address) {

@@ -3,6 +3,7 @@ package dev.quorate.cluster.home;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.PagePorts;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.spec.ClusterSpec;
@@ -39,8 +40,10 @@ public record ConfiguredPagePorts(Supplier<StateDirectory> stateDirectory) imple
     private static Stream<NodeSettings> settings(Path file, Endpoint endpoint) {
         try {
             ClusterSpec spec = ClusterFile.load(file);
+            if (MemberRuntime.of(spec).translatesPorts()) {
+                return Stream.empty();
+            }
             return spec.members().stream()
-                    .filter(member -> member.container().isEmpty())
                     .filter(member -> new Endpoint(new MemberUrls(spec).advertiseClients(member))
                             .authority()
                             .equals(endpoint.authority()))

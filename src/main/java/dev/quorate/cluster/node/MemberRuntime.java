@@ -85,6 +85,11 @@ public interface MemberRuntime {
         return hasSshHosts() && owner().allows(OwnerTask.CREATE);
     }
 
+    /** Whether the ports in a member's settings may have other numbers on its host. */
+    default boolean translatesPorts() {
+        return false;
+    }
+
     /** Whether commands on the host of {@code member} reach its client port only from inside the network of its process. */
     default boolean servesOnlyInside(NodeSpec member) {
         return false;

@@ -1,6 +1,5 @@
 package dev.quorate.diagnosis.evidence;
 
-import java.util.stream.Stream;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.StartObstacle;
 import dev.quorate.format.datadir.DataDirectory;
@@ -8,6 +7,7 @@ import dev.quorate.model.nodeconfig.Setting;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The others connect to the peer URL in the member list, which a change of the member's settings does not update. */
 final class StoredPeerUrls {
@@ -22,7 +22,8 @@ final class StoredPeerUrls {
                 .toList();
         List<String> listening = node.settings().list(Setting.LISTEN_PEER_URLS);
         return mismatch(stored, listening)
-                .or(() -> moved(node.name(), stored, node.settings().list(Setting.INITIAL_ADVERTISE_PEER_URLS), listening));
+                .or(() -> moved(
+                        node.name(), stored, node.settings().list(Setting.INITIAL_ADVERTISE_PEER_URLS), listening));
     }
 
     /** Only the schemes are compared, because addresses and ports may be forwarded. */
@@ -39,17 +40,20 @@ final class StoredPeerUrls {
     }
 
     /** Names are not compared: two of them, or a name and an address, may mean the same host. */
-    static Optional<StartObstacle> moved(String member, List<String> stored, List<String> advertised, List<String> listening) {
+    static Optional<StartObstacle> moved(
+            String member, List<String> stored, List<String> advertised, List<String> listening) {
         boolean comparable = !stored.isEmpty()
                 && !advertised.isEmpty()
-                && Stream.concat(stored.stream(), advertised.stream()).allMatch(url -> url.matches("https?://([0-9.]+|\\[.*]):\\d+"));
+                && Stream.concat(stored.stream(), advertised.stream())
+                        .allMatch(url -> url.matches("https?://([0-9.]+|\\[.*]):\\d+"));
         if (!comparable || !Collections.disjoint(stored, advertised) || !Collections.disjoint(stored, listening)) {
             return Optional.empty();
         }
         String urls = String.join(",", advertised);
         return Optional.of(new StartObstacle(
                 StartObstacle.Kind.ADDRESS,
-                "the member list in its data has the peer URL %s, but its settings now have %s".formatted(String.join(",", stored), urls),
+                "the member list in its data has the peer URL %s, but its settings now have %s"
+                        .formatted(String.join(",", stored), urls),
                 "if the cluster has a quorum, run 'member update %s --peer-urls %s'; otherwise give the hosts their old addresses again, or create a cluster at the new addresses with 'recover force-new-cluster --from MEMBER', from the member with the highest term and index"
                         .formatted(member, urls)));
     }

@@ -30,9 +30,12 @@ class StoredPeerUrlsTest {
         List<String> old = List.of("http://10.0.0.21:2380");
         List<String> changed = List.of("http://10.0.0.11:2380");
 
-        assertThat(StoredPeerUrls.moved("etcd1", old, changed, changed).orElseThrow().remedy())
+        assertThat(StoredPeerUrls.moved("etcd1", old, changed, changed)
+                        .orElseThrow()
+                        .remedy())
                 .contains("member update etcd1 --peer-urls http://10.0.0.11:2380");
         assertThat(StoredPeerUrls.moved("etcd1", old, old, changed)).isEmpty();
-        assertThat(StoredPeerUrls.moved("etcd1", List.of("http://etcd1:2380"), changed, changed)).isEmpty();
+        assertThat(StoredPeerUrls.moved("etcd1", List.of("http://etcd1:2380"), changed, changed))
+                .isEmpty();
     }
 }

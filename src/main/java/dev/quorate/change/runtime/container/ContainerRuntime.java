@@ -99,6 +99,11 @@ public final class ContainerRuntime implements MemberRuntime {
     }
 
     @Override
+    public boolean translatesPorts() {
+        return true;
+    }
+
+    @Override
     public boolean servesOnlyInside(NodeSpec member) {
         return member.container()
                 .filter(container -> container.endpoint().isEmpty())

@@ -31,7 +31,7 @@ import java.util.concurrent.Callable;
  * Runs all checks of {@code doctor} on the readings that can show a blocker. Free space, clocks and {@code force-new-cluster} are not
  * read again, because the rules of the diagnosis judge them by the same limits.
  */
-public record DoctorBlockers(SharedServices shared) implements BlockerSearch {
+record DoctorBlockers(SharedServices shared) implements BlockerSearch {
 
     /** As long as {@code recover} measures the disks. */
     private static final Duration PERIOD = Duration.ofSeconds(1);

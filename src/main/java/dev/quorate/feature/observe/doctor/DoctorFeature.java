@@ -3,6 +3,7 @@ package dev.quorate.feature.observe.doctor;
 import dev.quorate.backup.snapshot.LastSnapshot;
 import dev.quorate.base.time.Sleeper;
 import dev.quorate.cluster.home.ClusterChoice;
+import dev.quorate.diagnosis.collect.BlockerSearch;
 import dev.quorate.diagnosis.rules.AssessmentSource;
 import dev.quorate.feature.Feature;
 import dev.quorate.feature.SharedServices;
@@ -30,6 +31,11 @@ public record DoctorFeature(
         return List.of(new DoctorCommands(
                 new FirstDiagnosis(shared, recover),
                 new Examination(sessions, shared.connections(), data, hosts(shared), shared.clock(), Sleeper.real())));
+    }
+
+    /** Runs the checks of {@code doctor} for {@code recover}. */
+    public static BlockerSearch blockers(SharedServices shared) {
+        return new DoctorBlockers(shared);
     }
 
     static HostExamination hosts(SharedServices shared) {
