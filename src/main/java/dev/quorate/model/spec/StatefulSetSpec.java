@@ -30,7 +30,7 @@ public record StatefulSetSpec(
         String container,
         String helperImage) {
 
-    public static final String DEFAULT_HELPER_IMAGE = "docker.io/library/busybox:1.37";
+    public static final String DEFAULT_HELPER_IMAGE = "busybox:1.37";
 
     private static final List<String> ROUTE_KEYS =
             List.of("name", "namespace", "context", "container", "uid", "kubeconfig");
