@@ -36,7 +36,7 @@ class AdvisedLinesTest {
     private static final String FLAG = "--?[a-z][a-z-]*";
 
     /** Names of commands that are also words of English or of the shell: "use --all", "ended with status 1". */
-    private static final Pattern PROSE = Pattern.compile("use (--|https:).*|(status|top) [1" + FILLED + "]|set -\\w+");
+    private static final Pattern PROSE = Pattern.compile("use (--|https:).*|(status|top) [1" + FILLED + "]+|set -\\w+");
 
     /** A text may name a command or a flag without what it needs, and the values that are filled in are not known. */
     private static final Pattern INCOMPLETE = Pattern.compile("invalid value .*|.* needs (a value|[<\\[].*)");
