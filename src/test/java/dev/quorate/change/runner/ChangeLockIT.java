@@ -183,6 +183,7 @@ class ChangeLockIT {
     void hostsThatCannotBeLockedKeepNobodyOut() throws IOException {
         for (String host : HOSTS) {
             Files.delete(file(host).getParent());
+            Files.createFile(file(host).getParent());
         }
 
         assertThatCode(() -> take("ann", LockKind.RECOVERY).before(CHANGE)).doesNotThrowAnyException();
