@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -102,8 +103,7 @@ final class BackupRules {
 
     /** Rule 5, while the agent is stopped. {@code latest} is the latest point. */
     void judgeDifferences(Path latest) throws Exception {
-        List<JsonNode> spans = offered().orElseThrow();
-        require(5, spans.size() <= seenSeries.size(), "a series is listed with a gap: " + spans);
+        requireNoGapWithinASeries();
         Program.Result difference = agent.console(cluster.endpoint()).run("snapshot", "diff", latest.toString());
         require(
                 5,
@@ -113,6 +113,32 @@ final class BackupRules {
         cluster.save(fresh);
         Program.Result drill = agent.consoleElsewhere().run("snapshot", "drill", fresh.toString());
         require(5, drill.status() == 0, "the drill of a new snapshot fails: " + drill.output() + drill.errorText());
+    }
+
+    /** A series can end before its changes have reached its last snapshots. Each of these is then rightly listed alone. */
+    private void requireNoGapWithinASeries() throws IOException {
+        List<JsonNode> spans = offered().orElseThrow();
+        List<Series> all = Series.among(destination.names());
+        for (Series series : all) {
+            List<JsonNode> own = spans.stream()
+                    .filter(span -> belongsTo(series, span))
+                    .sorted(Comparator.comparingLong(
+                            span -> span.path("firstRevision").asLong()))
+                    .toList();
+            boolean ended = !series.equals(all.getLast());
+            require(
+                    5,
+                    own.stream()
+                            .skip(1)
+                            .allMatch(
+                                    span -> ended && span.path("firstRevision").equals(span.path("lastRevision"))),
+                    "a series is listed with a gap: " + own);
+        }
+    }
+
+    private static boolean belongsTo(Series series, JsonNode span) {
+        Instant from = Instant.parse(span.path("from").asText());
+        return series.snapshots().stream().anyMatch(name -> name.saved().equals(from));
     }
 
     /** Rule 6, while the agent is stopped. Damages the newest snapshot, if its series has an older one. */
@@ -232,10 +258,8 @@ final class BackupRules {
     }
 
     private static NavigableMap<Long, Integer> digests(BackupDestination destination, JsonNode span) throws Exception {
-        Instant from = Instant.parse(span.path("from").asText());
         Instant series = destination.series().stream()
-                .filter(each ->
-                        each.snapshots().stream().anyMatch(name -> name.saved().equals(from)))
+                .filter(each -> belongsTo(each, span))
                 .findFirst()
                 .orElseThrow()
                 .id();
