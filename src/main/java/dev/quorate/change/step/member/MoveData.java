@@ -107,7 +107,7 @@ public record MoveData(Node former, Node node, RunningCluster cluster, boolean o
     }
 
     private StopMember stop() {
-        return outage ? StopMember.regardlessOfQuorum(former) : StopMember.keepingQuorum(former, cluster);
+        return outage ? StopMember.forOutage(former) : StopMember.keepingQuorum(former, cluster);
     }
 
     private void moveLeader() throws InterruptedException {

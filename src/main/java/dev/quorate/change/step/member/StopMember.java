@@ -22,27 +22,38 @@ public final class StopMember implements Step {
 
     private final Node node;
     private final Optional<RunningCluster> cluster;
-    private final boolean removed;
+    private final Purpose purpose;
 
-    private StopMember(Node node, Optional<RunningCluster> cluster, boolean removed) {
+    private enum Purpose {
+        SINGLE,
+        AFTER_REMOVAL,
+        OUTAGE
+    }
+
+    private StopMember(Node node, Optional<RunningCluster> cluster, Purpose purpose) {
         this.node = node;
         this.cluster = cluster;
-        this.removed = removed;
+        this.purpose = purpose;
     }
 
     /** Refuses if {@code cluster} would have no quorum without the member. */
     public static StopMember keepingQuorum(Node node, RunningCluster cluster) {
-        return new StopMember(node, Optional.of(cluster), false);
+        return new StopMember(node, Optional.of(cluster), Purpose.SINGLE);
     }
 
     /** Like {@link #keepingQuorum}, but waits for an earlier {@link RemoveMember}, after which fewer votes are needed. */
     public static StopMember afterRemoval(Node node, RunningCluster others) {
-        return new StopMember(node, Optional.of(others), true);
+        return new StopMember(node, Optional.of(others), Purpose.AFTER_REMOVAL);
     }
 
-    /** For the end of a whole cluster, an etcd that is not one of its members, or an outage that the operator has asked for. */
+    /** For the end of a whole cluster, or an etcd that has no vote in it. */
     public static StopMember regardlessOfQuorum(Node node) {
-        return new StopMember(node, Optional.empty(), false);
+        return new StopMember(node, Optional.empty(), Purpose.SINGLE);
+    }
+
+    /** For an outage that the operator has agreed to. Refuses if the cluster could not be started again. */
+    public static StopMember forOutage(Node node) {
+        return new StopMember(node, Optional.empty(), Purpose.OUTAGE);
     }
 
     @Override
@@ -52,11 +63,17 @@ public final class StopMember implements Step {
 
     @Override
     public StepState inspect() throws InterruptedException {
+        Optional<StepState.Blocked> noReturn = refusalOfOutage();
+        if (noReturn.isPresent()) {
+            return noReturn.get();
+        }
         ServiceStatus status = node.status();
         return switch (status.state()) {
             case RUNNING ->
                 refusal()
-                        .map(refusal -> removed ? StepState.waiting("running", RemoveMember.TITLE) : refusal)
+                        .map(refusal -> purpose == Purpose.AFTER_REMOVAL
+                                ? StepState.waiting("running", RemoveMember.TITLE)
+                                : refusal)
                         .orElse(StepState.needed("running"));
             case PAUSED -> StepState.needed("paused");
             case STOPPED, DEAD ->
@@ -66,12 +83,16 @@ public final class StopMember implements Step {
         };
     }
 
+    private Optional<StepState.Blocked> refusalOfOutage() throws InterruptedException {
+        return purpose == Purpose.OUTAGE ? node.runtime().refusalOfOutage(node) : Optional.empty();
+    }
+
     private Optional<StepState.Blocked> refusal() throws InterruptedException {
         if (cluster.isEmpty()) {
             return Optional.empty();
         }
         try (EtcdClient client = cluster.get().connect()) {
-            if (removed
+            if (purpose == Purpose.AFTER_REMOVAL
                     && new JoiningMember(node)
                             .among(RunningCluster.members(client))
                             .isEmpty()) {
@@ -86,11 +107,22 @@ public final class StopMember implements Step {
     /** Asks again: other steps call this without an inspection, and the operator may have been asked since the last. */
     @Override
     public void apply() throws InterruptedException {
-        if (cluster.isPresent() && node.state() == State.RUNNING) {
-            refusal().ifPresent(refusal -> {
-                throw refusal.failure();
-            });
-        }
+        requireAllowed();
         node.services().stop(node.service());
+    }
+
+    /** Like {@link #apply}, for a leader that would wait 7 s for a successor. All that it acknowledged is in its log. */
+    public void kill() throws InterruptedException {
+        requireAllowed();
+        node.services().kill(node.service());
+        node.services().stop(node.service());
+    }
+
+    private void requireAllowed() throws InterruptedException {
+        Optional<StepState.Blocked> refusal =
+                cluster.isPresent() && node.state() == State.RUNNING ? refusal() : refusalOfOutage();
+        if (refusal.isPresent()) {
+            throw refusal.get().failure();
+        }
     }
 }

@@ -77,7 +77,7 @@ record ForceInPlace(KnownCluster cluster, NodeSpec survivor, Recovery recovery) 
                                 .toList()))),
                 Stage.of(recovery.recordInPlace(context, survivor.name()).keep("record recovery", context)),
                 recovery.apiServers().stop(() -> false),
-                Stage.parallel(nodes, StopMember::regardlessOfQuorum),
+                Stage.parallel(nodes, StopMember::forOutage),
                 Stage.of(new RecordCluster(context, List.of(member), List.of())),
                 Stage.of(new ForceMember(
                         member.node(),

@@ -19,6 +19,9 @@ record PutBackData(StagedData data) implements Step {
         if (!data.isTouched()) {
             return StepState.done("has its old data");
         }
+        if (StopMember.forOutage(data.node()).inspect() instanceof StepState.Blocked refusal) {
+            return refusal;
+        }
         List<String> changes = new ArrayList<>(List.of("stop the member, and move its new data aside"));
         data.parked().forEach(path -> changes.add("move the contents of " + path + " back"));
         return StepState.needed("its data was replaced", changes);
@@ -26,7 +29,7 @@ record PutBackData(StagedData data) implements Step {
 
     @Override
     public void apply() throws InterruptedException {
-        StopMember.regardlessOfQuorum(data.node()).apply();
+        StopMember.forOutage(data.node()).apply();
         data.putBack();
     }
 }

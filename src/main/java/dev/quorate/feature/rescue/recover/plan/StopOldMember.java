@@ -27,20 +27,15 @@ record StopOldMember(StagedData data, Node installed) implements Step {
             return StepState.done("has its new data");
         }
         Optional<StepState.Blocked> elsewhere = OpenFiles.of(installed).refusal();
-        Optional<StepState.Blocked> refusal =
-                elsewhere.isPresent() ? elsewhere : data.node().runtime().refusalOfOutage(data.node());
-        return refusal.isPresent() ? refusal.get() : member().inspect();
+        return elsewhere.isPresent() ? elsewhere.get() : member().inspect();
     }
 
     @Override
     public void apply() throws InterruptedException {
-        // A leader that is asked to stop waits 7 s for a successor, and there is none. All that it acknowledged is in
-        // its log.
-        data.node().services().kill(data.node().service());
-        member().apply();
+        member().kill();
     }
 
     private StopMember member() {
-        return StopMember.regardlessOfQuorum(data.node());
+        return StopMember.forOutage(data.node());
     }
 }
