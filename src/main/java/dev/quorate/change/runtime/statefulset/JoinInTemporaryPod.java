@@ -16,6 +16,7 @@ import dev.quorate.model.nodeconfig.Setting;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Gives a member that was added to the cluster its first data. The template may say that the cluster is new, and an image may have a
@@ -25,7 +26,9 @@ record JoinInTemporaryPod(Node node) implements Step {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(30);
     private static final Duration STOP_TIMEOUT = Duration.ofMinutes(2);
-    private static final int ALL_LINES = -1;
+
+    /** Far more than etcd logs between two polls. */
+    private static final int LOG_LINES = 1000;
 
     /** etcd can start before DNS has the address of its pod. Peers then reject its certificate, and it exits. */
     private static final int MAX_RESTARTS = 3;
@@ -56,6 +59,7 @@ record JoinInTemporaryPod(Node node) implements Step {
                 access.joiningName(),
                 manifests.joining(
                         access.joiningName(), variables(manifests.definition().settings(access.name()))));
+        awaitStart(access);
         boolean joined = access.await(TIMEOUT, () -> hasCaughtUp(access));
         deletePod(access);
         if (!joined) {
@@ -74,22 +78,41 @@ record JoinInTemporaryPod(Node node) implements Step {
         return FirstStart.variables(local, String.join(",", node.settings().list(Setting.INITIAL_CLUSTER)));
     }
 
+    private static void awaitStart(PodAccess access) throws InterruptedException {
+        boolean started = access.await(HelperPod.START_TIMEOUT, () -> {
+            MemberPod pod = runnablePod(access);
+            return pod.process().isPresent() || pod.hasExited();
+        });
+        if (!started) {
+            throw abandon(access, "did not start within %d s".formatted(HelperPod.START_TIMEOUT.toSeconds()));
+        }
+    }
+
+    private static MemberPod runnablePod(PodAccess access) throws InterruptedException {
+        Optional<MemberPod> pod = access.get(access.joiningName())
+                .filter(found -> found.startFailure().isEmpty() && (found.hasExited() || !found.hasFinished()));
+        if (pod.isEmpty()) {
+            throw abandon(access, "cannot run");
+        }
+        return pod.get();
+    }
+
+    /** Deletes the pod, and returns the failure with what Kubernetes said about it. */
+    private static OperatorException abandon(PodAccess access, String what) throws InterruptedException {
+        OperatorException failure = access.failure(access.joiningName(), what);
+        deletePod(access);
+        return failure;
+    }
+
     private static boolean hasCaughtUp(PodAccess access) throws InterruptedException {
         String name = access.joiningName();
-        MemberPod pod = access.get(name)
-                .filter(found -> found.startFailure().isEmpty() && (found.hasExited() || !found.hasFinished()))
-                .orElse(null);
-        if (pod == null) {
-            OperatorException failure = access.failure(name, "cannot run");
-            deletePod(access);
-            throw failure;
-        }
+        MemberPod pod = runnablePod(access);
         boolean exited = pod.process().isEmpty() && pod.hasExited();
         boolean failed = exited && (pod.hasFinished() || pod.restarts() >= MAX_RESTARTS);
         if (pod.process().isEmpty() && !failed) {
             return false;
         }
-        List<String> log = access.log(name, ALL_LINES, false).stream()
+        List<String> log = access.log(name, LOG_LINES, false).stream()
                 .map(PodLogLine::text)
                 .toList();
         if (failed) {
