@@ -1,6 +1,9 @@
 package dev.quorate.backup.snapshot;
 
 import dev.quorate.adapter.remote.Host;
+import dev.quorate.base.concurrent.Pending;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.PrivateFiles;
 import dev.quorate.base.files.Sha256;
 import dev.quorate.format.snapshot.SnapshotFaults;
@@ -12,6 +15,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
+import java.util.HexFormat;
 import java.util.function.Consumer;
 
 /** Makes a snapshot of the database file of a stopped member: a copy with its SHA-256 at the end, as etcd writes it. */
@@ -30,10 +34,13 @@ public final class DownloadedSnapshot {
         try {
             PrivateFiles.createDirectory(file.toAbsolutePath().resolveSibling(""));
             Files.deleteIfExists(part);
-            try (OutputStream out = Channels.newOutputStream(PrivateFiles.open(part))) {
-                MessageDigest digest = Sha256.digest();
-                HostDownload.copy(host, database, new DigestOutputStream(out, digest));
-                out.write(digest.digest());
+            if (!arrivesUnchanged(host, database, part)) {
+                Files.delete(part);
+                throw OperatorException.of(
+                        ExitCode.IO,
+                        "the copy of %s from %s has another SHA-256 checksum than the file"
+                                .formatted(database, host.name()),
+                        "check that no etcd is using the file, and run the command again");
             }
             VerifiedSnapshot snapshot = VerifiedSnapshot.of(part);
             check.accept(snapshot);
@@ -41,6 +48,19 @@ public final class DownloadedSnapshot {
             return snapshot.movedTo(file);
         } catch (IOException e) {
             throw SnapshotFaults.unwritable(file, e);
+        }
+    }
+
+    /** The checksum that is appended here cannot show a fault of the transfer, so the host computes one meanwhile. */
+    private static boolean arrivesUnchanged(Host host, Path database, Path part)
+            throws IOException, InterruptedException {
+        try (Pending<String> onHost = Pending.of(true, () -> host.files().sha256(database));
+                OutputStream out = Channels.newOutputStream(PrivateFiles.open(part))) {
+            MessageDigest digest = Sha256.digest();
+            HostDownload.copy(host, database, new DigestOutputStream(out, digest));
+            byte[] sum = digest.digest();
+            out.write(sum);
+            return HexFormat.of().formatHex(sum).equals(onHost.get());
         }
     }
 }

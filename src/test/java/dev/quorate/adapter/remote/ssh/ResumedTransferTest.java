@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.TransferRetry;
+import dev.quorate.backup.snapshot.DownloadedSnapshot;
 import dev.quorate.backup.snapshot.HostDownload;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
@@ -102,6 +103,15 @@ class ResumedTransferTest {
         }
 
         assertThat(copy.toByteArray()).isEqualTo(content);
+    }
+
+    @Test
+    void aDatabaseThatIsChangedOnItsWayIsNotKept() {
+        try (var program = breaking("cat --", "sh -c \"$1\" | tr '\\001' '\\002'", PLAIN)) {
+            assertThatThrownBy(() -> DownloadedSnapshot.save(program.host(), local, directory.resolve("copy"), _ -> {}))
+                    .hasMessageContaining("another SHA-256 checksum");
+        }
+        assertThat(directory.toFile().list()).containsExactly("local");
     }
 
     @Test
