@@ -65,6 +65,7 @@ add_busybox() {
     mkdir -p "$1"/{bin,etc}
     mkdir -m 1777 "$1/tmp"
     add_c_library "$1"
-    cp "$unpacked/bin/busybox" "$1/bin/"
+    # The published image of busybox has flock, but Debian's build lacks it.
+    cp "$unpacked/bin/busybox" "$(debian_base "$cache")/usr/bin/flock" "$1/bin/"
     for program in $(chroot "$1" /bin/busybox --list); do [[ -e $1/bin/$program ]] || ln -s busybox "$1/bin/$program"; done
 }
