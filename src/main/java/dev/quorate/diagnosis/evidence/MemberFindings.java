@@ -1,5 +1,6 @@
 package dev.quorate.diagnosis.evidence;
 
+import dev.quorate.cluster.node.StartObstacle;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.remote.ServiceStatus.State;
 import dev.quorate.backup.schedule.ScheduleStatus;
@@ -47,7 +48,10 @@ public record MemberFindings(
         List<String> differences = cluster.isNew() || layout.runtime().isIsolated() ? List.of() : differences(layout);
         MemberInstallation installation =
                 MemberInstallation.of(layout, data, differences.isEmpty(), cluster.pki(clock), peers);
-        if (service == State.RUNNING && !cluster.changesTls() && !cluster.hasNewAddresses()) {
+        if (service == State.RUNNING
+                && !cluster.changesTls()
+                && !cluster.hasNewAddresses()
+                && !installation.has(StartObstacle.Kind.COPIED_DATA)) {
             installation = installation.with(data.flatMap(found -> StoredPeerUrls.of(node, found)));
         }
         // A member that fails at every start has a process for a moment.

@@ -35,6 +35,7 @@ public final class DiagnosisRules {
             always(SplitRules::foreignEndpoints),
             // What endangers data.
             withQuorum(StartRules::renamedByCopy),
+            withQuorum(StartRules::displacedByCopy),
             withQuorum(DataRules::olderData),
             withQuorum(DataRules::corrupt),
             // Why there is no quorum, from the cheapest repair to the most expensive.

@@ -1,6 +1,8 @@
 package dev.quorate.diagnosis.rules;
 
+import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.adapter.etcd.Quorum;
+import dev.quorate.adapter.remote.ServiceStatus.State;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.cluster.node.StartObstacle;
 import dev.quorate.diagnosis.advice.Action;
@@ -72,6 +74,32 @@ final class StartRules {
             }
         }
         return Optional.empty();
+    }
+
+    /** Two processes with one member ID make the original exit, so the copy cannot be rebuilt until it is stopped. */
+    static Optional<Verdict> displacedByCopy(ClusterEvidence evidence, ClusterState state) {
+        for (MemberEvidence copy : evidence.members()) {
+            boolean runs =
+                    copy.host().filter(host -> host.service() == State.RUNNING).isPresent();
+            Optional<MemberEvidence> owner = evidence.members().stream()
+                    .filter(other -> !other.hasCopiedData() && memberId(other).equals(memberId(copy)))
+                    .findFirst();
+            if (runs && copy.hasCopiedData() && owner.isPresent()) {
+                return Verdict.of(
+                        ClusterCondition.DEGRADED,
+                        List.of(),
+                        List.of(evidence.advise(
+                                Action.STOP_COPY,
+                                List.of(copy.name()),
+                                owner.get().name())));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Known only for a member that does not serve. */
+    private static Optional<Long> memberId(MemberEvidence member) {
+        return member.data().map(DataDirectory::memberId);
     }
 
     /** Every other repair of such a member fails until these are done. */

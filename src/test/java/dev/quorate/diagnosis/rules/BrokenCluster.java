@@ -95,7 +95,10 @@ public final class BrokenCluster {
 
     /** A member that runs but does not answer. */
     BrokenCluster unanswering() {
-        MemberFindings findings = findings(data(2, 10, Optional.empty()), "", List.of());
+        return unanswering(findings(data(2, 10, Optional.empty()), "", List.of()));
+    }
+
+    BrokenCluster unanswering(MemberFindings findings) {
         return add(Optional.empty(), Optional.of(host(State.RUNNING, ROOM)), "", Optional.of(findings));
     }
 
@@ -197,6 +200,14 @@ public final class BrokenCluster {
                 new Endpoint(member + ":2379"),
                 Optional.of(new Identity(CLUSTER + 1, member, Set.of(7L), 7, revision)),
                 List.of()));
+        return this;
+    }
+
+    /** A voting member that was added, but has never started. The cluster file does not have it. */
+    BrokenCluster unstarted() {
+        var member = new Member(0xab, "", List.of("https://10.0.0.9:2380"), List.of(), false);
+        members.add(MemberEvidence.withoutHost(
+                new MemberState(member, Optional.empty(), Optional.empty(), Optional.empty(), Duration.ZERO)));
         return this;
     }
 

@@ -179,6 +179,21 @@ class StartRulesTest {
     }
 
     @Test
+    void aRunningCopyIsStoppedBeforeAnythingElseIfTheOriginalIsDown() {
+        var copy = new StartObstacle(StartObstacle.Kind.COPIED_DATA, "/data has the data of etcd4", "");
+        Optional<DataDirectory> data = MemberFixtures.data(2, 9, Optional.empty());
+        Diagnosis diagnosis = new BrokenCluster()
+                .serving()
+                .serving()
+                .serving()
+                .stopped(MemberFixtures.findings(data, "", List.of()))
+                .unanswering(blocked(data, copy))
+                .diagnosis();
+
+        assertThat(diagnosis.advice()).extracting(Advice::action).containsExactly(Action.STOP_COPY);
+    }
+
+    @Test
     void aMemberWhoseNameACopyHasOverwrittenIsNotRebuilt() {
         ClusterEvidence listed =
                 new BrokenCluster().serving().serving().serving().evidence();
