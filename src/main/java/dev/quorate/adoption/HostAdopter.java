@@ -1,5 +1,6 @@
 package dev.quorate.adoption;
 
+import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.remote.Host;
@@ -91,6 +92,7 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
                 found.addAll(inspect(next, mainUnit(found), failures));
             }
         } while (!next.isEmpty());
+        found.addAll(unstarted(found, untried));
         List<NodeSpec> before = missing(found);
         found.addAll(atConfiguredAddresses(found, untried));
         List<NodeSpec> after = missing(found);
@@ -99,6 +101,30 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
                 .map(NodeSpec::address)
                 .forEach(failures::remove);
         return adoption(name, found, login, failures);
+    }
+
+    /** The members that were added, but have no name in the list yet. One without data must have a known member as its peer. */
+    private List<Installed> unstarted(List<Installed> found, Function<Stream<String>, List<NodeSpec>> untried)
+            throws InterruptedException {
+        Optional<DataDirectory> best =
+                found.stream().flatMap(each -> each.data().stream()).min(DataDirectory.BEST_FIRST);
+        List<Member> members = best.flatMap(DataDirectory::database)
+                .map(database -> database.cluster().members())
+                .orElse(List.of());
+        Stream<String> addresses = members.stream()
+                .filter(member -> !member.started())
+                .flatMap(member -> member.peerUrls().stream())
+                .map(url -> new Endpoint(url).host());
+        List<String> peers = members.stream()
+                .filter(Member::started)
+                .flatMap(member -> member.peerUrls().stream())
+                .toList();
+        return inspect(untried.apply(addresses), mainUnit(found), Collections.synchronizedMap(new TreeMap<>())).stream()
+                .filter(each -> each.data()
+                        .map(data -> data.clusterId() == best.orElseThrow().clusterId())
+                        .orElseGet(() -> configured(List.of(each)).stream()
+                                .anyMatch(peer -> peers.containsAll(peer.peerUrls()))))
+                .toList();
     }
 
     /** The missing members that have moved to the addresses in {@code initial-cluster}. That may be out of date, so their data must fit. */

@@ -15,6 +15,7 @@ import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.hosts.ClusterHosts;
 import dev.quorate.cluster.hosts.ClusterHosts.Hosts;
+import dev.quorate.cluster.node.JoiningMember;
 import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.records.RevisionRecord;
@@ -229,20 +230,19 @@ public record EvidenceCollector(
     }
 
     /**
-     * The members of the cluster that its file does not have. One that has never started has no name, so it may be a member of the
-     * file that is about to join.
-     */
+     * The members of the cluster that its file does not have. One that has never started has no name, so its peer URLs decide. */
     private static Stream<MemberEvidence> others(EndpointAnswers endpoints, List<NodeLayout> layouts) {
         Set<String> names =
                 layouts.stream().map(layout -> layout.member().name()).collect(Collectors.toSet());
-        boolean allListed =
-                names.stream().allMatch(name -> state(endpoints, name).isPresent());
+        List<JoiningMember> unlisted = layouts.stream()
+                .filter(layout -> state(endpoints, layout.member().name()).isEmpty())
+                .map(layout -> new JoiningMember(layout.node()))
+                .toList();
         return unhosted(endpoints).stream()
                 .filter(other -> !names.contains(other.name()))
-                .filter(other -> allListed
-                        || other.state()
-                                .filter(state -> state.member().started())
-                                .isPresent());
+                .filter(other -> unlisted.stream()
+                        .noneMatch(joining ->
+                                joining.is(other.state().orElseThrow().member())));
     }
 
     private static List<MemberEvidence> unhosted(EndpointAnswers endpoints) {

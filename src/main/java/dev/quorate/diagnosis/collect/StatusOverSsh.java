@@ -36,11 +36,11 @@ final class StatusOverSsh {
     private static final ShellScript ASK = ShellScript.file("ask-member", "ask the member for its status");
     private static final Pattern FIELD = Pattern.compile("(?m)^\"(\\w+)\" : \"?(.*?)\"?$");
 
-    private static final Pattern UNSTARTED =
-            Pattern.compile("(?m)^(\\p{XDigit}{1,16}), unstarted, , (\\S+), , (true|false)$");
+    private static final Pattern MEMBER =
+            Pattern.compile("(?m)^(\\p{XDigit}{1,16}), (?:un)?started, (.*), (\\S+), \\S*, (true|false)$");
 
-    /** @param unstarted the members in its list that have never joined. They have no name, so no host is known for them */
-    record Answer(EndpointStatus status, List<Member> unstarted) {}
+    /** @param members its member list; empty if that could not be read. Those that have never joined have no name */
+    record Answer(EndpointStatus status, List<Member> members) {}
 
     private StatusOverSsh() {}
 
@@ -55,7 +55,7 @@ final class StatusOverSsh {
             return status.map(found -> new Answer(found, List.of()));
         }
         return Optional.of(new Answer(
-                status.get(), unstarted(ask(layout, "member", "list", "--write-out=simple", "--command-timeout=2s"))));
+                status.get(), members(ask(layout, "member", "list", "--write-out=simple", "--command-timeout=2s"))));
     }
 
     /** What etcdctl prints; empty if it fails. */
@@ -78,16 +78,15 @@ final class StatusOverSsh {
     }
 
     /** @param text as {@code member list} prints it */
-    private static List<Member> unstarted(String text) {
-        return UNSTARTED
-                .matcher(text)
+    private static List<Member> members(String text) {
+        return MEMBER.matcher(text)
                 .results()
                 .map(line -> new Member(
                         Long.parseUnsignedLong(line.group(1), 16),
-                        "",
-                        List.of(line.group(2).split(",")),
+                        line.group(2),
+                        List.of(line.group(3).split(",")),
                         List.of(),
-                        Boolean.parseBoolean(line.group(3))))
+                        Boolean.parseBoolean(line.group(4))))
                 .toList();
     }
 
@@ -141,18 +140,34 @@ final class StatusOverSsh {
         List<MemberState> unstarted = others(members, clusterId, answers).toList();
         return new ClusterState(
                 clusterId,
-                Stream.concat(members.stream().map(layout -> state(layout, clusterId, answers)), unstarted.stream())
+                Stream.concat(
+                                members.stream()
+                                        .filter(layout -> mayBeListed(layout, clusterId, answers))
+                                        .map(layout -> state(layout, clusterId, answers)),
+                                unstarted.stream())
                         .toList(),
                 unstarted.isEmpty() ? Optional.empty() : Optional.of(true));
+    }
+
+    private static boolean mayBeListed(NodeLayout layout, long clusterId, Map<String, Answer> answers) {
+        List<Member> listed = listed(clusterId, answers).toList();
+        return listed.isEmpty()
+                || answers.containsKey(layout.member().name())
+                || listed.stream().anyMatch(new JoiningMember(layout.node())::is);
+    }
+
+    private static Stream<Member> listed(long clusterId, Map<String, Answer> answers) {
+        return answers.values().stream()
+                .filter(answer -> answer.status().header().clusterId() == clusterId)
+                .flatMap(answer -> answer.members().stream());
     }
 
     private static Stream<MemberState> others(List<NodeLayout> members, long clusterId, Map<String, Answer> answers) {
         List<String> known = members.stream()
                 .flatMap(layout -> new JoiningMember(layout.node()).peerUrls().stream())
                 .toList();
-        return answers.values().stream()
-                .filter(answer -> answer.status().header().clusterId() == clusterId)
-                .flatMap(answer -> answer.unstarted().stream())
+        return listed(clusterId, answers)
+                .filter(member -> !member.started())
                 .filter(member -> Collections.disjoint(known, member.peerUrls()))
                 .distinct()
                 .map(member ->

@@ -59,14 +59,20 @@ record MemberAdvice(ClusterEvidence evidence) {
         return evidence.advise(evidence.hosts() ? Action.READ_LOGS : Action.READ_LOGS_ON_HOST, names, why, hosts);
     }
 
-    private Advice silent(MemberEvidence member) {
-        boolean unstarted =
-                member.state().filter(state -> state.role() == Role.UNSTARTED).isPresent();
-        // A quorum without enough known votes shows that such a member takes part, and that the list is out of date.
-        if (unstarted
-                && member.votes()
+    private static boolean isUnstarted(MemberEvidence member) {
+        return member.state().filter(state -> state.role() == Role.UNSTARTED).isPresent();
+    }
+
+    /** A quorum without enough known votes shows that an unstarted member takes part, and that the list is out of date. */
+    private boolean takesPart(MemberEvidence unstarted) {
+        return unstarted.votes()
                 && evidence.quorum()
-                && !evidence.state().orElseThrow().votes().present()) {
+                && !evidence.state().orElseThrow().votes().present();
+    }
+
+    private Advice silent(MemberEvidence member) {
+        boolean unstarted = isUnstarted(member);
+        if (unstarted && takesPart(member)) {
             String flags =
                     evidence.subject().unknown().map(UnknownCluster::flags).orElse("");
             return evidence.advise(
@@ -112,8 +118,15 @@ record MemberAdvice(ClusterEvidence evidence) {
                 .sorted(Comparator.comparing(evidence::conditionOf))
                 .toList();
         List<MemberEvidence> joining = ordered.stream().filter(this::joinsAgain).toList();
+        List<MemberEvidence> blocking = joining.isEmpty()
+                ? List.of()
+                : ordered.stream().filter(this::neverJoined).toList();
         for (MemberEvidence member : ordered) {
+            if (blocking.contains(member)) {
+                continue;
+            }
             if (joining.indexOf(member) == 0) {
+                blocking.stream().map(this::removeUnstarted).forEach(steps::add);
                 joining.stream()
                         .skip(1)
                         .filter(other -> other.listed() && other.votes())
@@ -126,6 +139,18 @@ record MemberAdvice(ClusterEvidence evidence) {
                             : List.of(of(member)));
         }
         return Advice.inOrder(steps);
+    }
+
+    /** Whether it was added with a peer URL that no member of the cluster file has, and takes no part. */
+    private boolean neverJoined(MemberEvidence member) {
+        return evidence.conditionOf(member) == MemberCondition.SILENT && isUnstarted(member) && !takesPart(member);
+    }
+
+    private Advice removeUnstarted(MemberEvidence member) {
+        return evidence.advise(
+                Action.REMOVE_MEMBER,
+                List.of(member.name()),
+                "removes the member that was added but never joined, because etcd adds no other member meanwhile");
     }
 
     private boolean joinsAgain(MemberEvidence member) {

@@ -29,11 +29,14 @@ final class MemberCauses {
         }
         List<Cause> causes = new ArrayList<>();
         evidence.client().silence().ifPresent(failure -> causes.add(Cause.fact(Kind.NO_ANSWER, failure.what())));
-        evidence.members().forEach(member -> causes.addAll(of(member)));
+        evidence.members()
+                .forEach(member -> causes.addAll(of(
+                        member, evidence.hosts() && evidence.subject().unknown().isPresent())));
         return causes;
     }
 
-    private static List<Cause> of(MemberEvidence member) {
+    /** @param searched whether the hosts of all listed members were searched for etcd */
+    private static List<Cause> of(MemberEvidence member, boolean searched) {
         String name = member.name();
         List<Cause> causes = new ArrayList<>();
         if (!member.votes()) {
@@ -55,7 +58,7 @@ final class MemberCauses {
         member.state()
                 .map(MemberState::member)
                 .filter(listed -> !listed.started())
-                .ifPresent(listed -> causes.add(neverJoined(name, listed)));
+                .ifPresent(listed -> causes.add(neverJoined(name, listed, searched)));
         member.findings().ifPresent(found -> causes.addAll(of(name, found)));
         causes.addAll(fromLog(member));
         return causes;
@@ -73,12 +76,13 @@ final class MemberCauses {
         return causes;
     }
 
-    private static Cause neverJoined(String name, Member listed) {
+    private static Cause neverJoined(String name, Member listed, boolean searched) {
+        String inspect = searched ? "" : "; 'recover%s' inspects its host".formatted(MemberAdvice.hostsFlag(listed));
         return Cause.fact(
                 Kind.UNSTARTED,
                 name,
-                "it is listed as never started, with the peer URL %s; to join, etcd must advertise that URL (or change it with 'member update'), and have initial-cluster-state=existing; 'recover%s' inspects its host"
-                        .formatted(String.join(",", listed.peerUrls()), MemberAdvice.hostsFlag(listed)));
+                "it is listed as never started, with the peer URL %s; to join, etcd must advertise that URL (or change it with 'member update'), and have initial-cluster-state=existing%s"
+                        .formatted(String.join(",", listed.peerUrls()), inspect));
     }
 
     /** That the log has a line is a fact. What the line means, and whether that is still so, is a guess. */

@@ -2,6 +2,7 @@ package dev.quorate.diagnosis.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.diagnosis.advice.Action;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.diagnosis.advice.Advice;
 import dev.quorate.diagnosis.evidence.ClientEvidence;
@@ -44,5 +45,20 @@ class UnstartedMembersTest {
 
         assertThat(found.condition()).isEqualTo(ClusterCondition.DEGRADED);
         assertThat(found.advice()).extracting(Advice::command).containsExactly("recover --hosts b.test");
+    }
+
+    @Test
+    void anUnstartedMemberIsRemovedBeforeAnotherOneJoins() {
+        Diagnosis diagnosis = new BrokenCluster()
+                .serving()
+                .serving()
+                .serving()
+                .withoutData()
+                .unstarted()
+                .diagnosis();
+
+        assertThat(diagnosis.steps())
+                .extracting(Advice::action)
+                .containsExactly(Action.REMOVE_MEMBER, Action.REPLACE_MEMBER);
     }
 }
