@@ -3,6 +3,7 @@ package dev.quorate.diagnosis.advice;
 import dev.quorate.kernel.output.Tree;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -94,6 +95,15 @@ public record Advice(
         return target.adoption().isPresent()
                 && !action.isManual()
                 && (action.needsClusterFile() || !target.connected());
+    }
+
+    /** The step itself, for a cluster that an earlier step has adopted; empty if it needs no adoption. */
+    public Optional<Advice> afterAdoption() {
+        if (!needsAdoption()) {
+            return Optional.empty();
+        }
+        var adopted = new AdviceTarget(target.scope(), target.context(), Optional.empty(), true);
+        return Optional.of(new Advice(action, members, arguments, adopted, loss, preconditions, further));
     }
 
     /** Whether its command can run as it is shown. An adoption is not tried on hosts that the operator has not named. */

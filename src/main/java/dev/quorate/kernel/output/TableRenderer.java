@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
@@ -18,6 +19,9 @@ final class TableRenderer {
 
     private static final int MEASURED_ROWS = 1000;
     private static final int MAX_LINES = 12;
+
+    /** A shell command, or advice that is not a sentence. */
+    private static final Pattern COMMAND = Pattern.compile(" *\\$ .*|(?:do|or|then): (?!\\(manually\\)).*[^:]");
 
     private final LineSink out;
     private final Surface surface;
@@ -54,10 +58,10 @@ final class TableRenderer {
         layout.end();
     }
 
-    /** A shell command, which follows "$ ", is not wrapped, so that it can be copied. */
+    /** A command is not wrapped, so that it can be copied. */
     private void caption(String line) {
         String harmless = Visible.text(line);
-        (surface.terminal() && !line.stripLeading().startsWith("$ ")
+        (surface.terminal() && !COMMAND.matcher(line).matches()
                         ? Folding.paragraph(harmless, surface.width())
                         : List.of(harmless))
                 .forEach(out::line);

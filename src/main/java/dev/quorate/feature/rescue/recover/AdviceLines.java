@@ -5,6 +5,7 @@ import dev.quorate.diagnosis.advice.AdviceOrder;
 import dev.quorate.diagnosis.advice.AdviceText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -23,6 +24,8 @@ public final class AdviceLines {
     /** @param spaced for a terminal: an empty line precedes each option, and each clause has its own line */
     static List<String> of(List<Advice> advice, boolean spaced) {
         List<String> lines = new ArrayList<>();
+        Optional<Advice> adoption =
+                advice.stream().filter(step -> step.afterAdoption().isPresent()).findFirst();
         for (List<Advice> option : AdviceOrder.options(advice)) {
             String lead = lines.isEmpty() ? "do: " : "or: ";
             boolean procedure = option.stream()
@@ -31,15 +34,18 @@ public final class AdviceLines {
             if (spaced) {
                 lines.add("");
             }
-            lines.addAll(procedure ? numbered(lead, option) : plain(lead, option, spaced));
+            lines.addAll(procedure ? numbered(lead, option) : plain(lead, option, adoption, spaced));
         }
         return lines;
     }
 
-    private static List<String> plain(String lead, List<Advice> option, boolean spaced) {
+    /** @param adoption the only step that is shown as the adoption of the cluster */
+    private static List<String> plain(String lead, List<Advice> option, Optional<Advice> adoption, boolean spaced) {
         List<String> lines = new ArrayList<>();
-        for (Advice step : option) {
-            String start = lines.isEmpty() ? lead : "then: ";
+        for (Advice given : option) {
+            Optional<Advice> later = adoption.equals(Optional.of(given)) ? Optional.empty() : given.afterAdoption();
+            Advice step = later.orElse(given);
+            String start = (lines.isEmpty() ? lead : "then: ") + (later.isPresent() ? "(after the adoption) " : "");
             List<String> effect = spaced ? clauses(step) : List.of(step.effect());
             boolean manual = step.command().isEmpty();
             if (manual) {
