@@ -65,7 +65,7 @@ public enum Action {
             "{0}"),
     REPAIR_NETWORK(
             "",
-            "repair the network or firewall between {0} and {1}; the members then catch up"
+            "repair the network or firewall between {0} and {1}{2}; the members then catch up"
                     + " automatically, and {loss}"),
     OPEN_CLIENT_PORT(
             "",

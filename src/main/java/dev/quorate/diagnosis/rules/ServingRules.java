@@ -138,7 +138,8 @@ final class ServingRules {
                                 Action.REPAIR_NETWORK,
                                 names,
                                 urls,
-                                String.join(", ", evidence.names(MemberCondition.SERVES))),
+                                String.join(", ", evidence.names(MemberCondition.SERVES)),
+                                " (a wrong MTU has the same effect)"),
                         new MemberAdvice(evidence).readLog(minority.getFirst())));
     }
 

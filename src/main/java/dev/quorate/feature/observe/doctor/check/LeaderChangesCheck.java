@@ -29,7 +29,7 @@ final class LeaderChangesCheck implements DoctorCheck {
                                 "the leader changed about %.0f times in %d minutes",
                                 changes,
                                 LEADER_CHANGES_WITHIN.toMinutes()),
-                        "check the other findings for a slow disk or network; if there is none, increase election-timeout");
+                        "check the other findings for a slow disk or network, and the hosts for a lack of CPU time; if there is none, increase election-timeout");
             }
         }
     }
