@@ -224,18 +224,16 @@ record MemberInspector(Host host, EtcdVersion version) {
         return Optional.empty();
     }
 
-    /** The status is not checked: list-unit-files fails if nothing matches. */
+    /** list-unit-files fails without a message if nothing matches, and both fail on a host that does not run systemd. */
     private Optional<String> firstOf(String listing) throws InterruptedException {
-        return host.run(ShellCommand.reads(
-                        "systemctl",
-                        listing,
-                        "--type=service",
-                        "--all",
-                        "--plain",
-                        "--no-legend",
-                        "--no-pager",
-                        "etcd*"))
-                .text()
+        CommandResult listed = host.run(ShellCommand.reads(
+                "systemctl", listing, "--type=service", "--all", "--plain", "--no-legend", "--no-pager", "etcd*"));
+        if (!listed.succeeded()
+                && !listed.errorText().isBlank()
+                && host.files().stat(Path.of("/run/systemd/system")).isPresent()) {
+            listed.orThrow();
+        }
+        return listed.text()
                 .lines()
                 .map(String::strip)
                 .filter(line -> !line.isEmpty() && !line.contains(" not-found "))

@@ -39,13 +39,13 @@ record DoctorBlockers(SharedServices shared) implements BlockerSearch {
     @Override
     public Callable<List<Finding>> in(AssessedCluster cluster) {
         Session session = shared.sessions().current();
-        return () -> cluster.client().isEmpty()
-                ? List.of()
-                : shared.sessions()
-                        .under(session, () -> search(cluster, cluster.client().get()));
+        return () -> shared.sessions().under(session, () -> search(cluster));
     }
 
-    private List<Finding> search(AssessedCluster cluster, EtcdClient client) throws InterruptedException {
+    private List<Finding> search(AssessedCluster cluster) throws InterruptedException {
+        EtcdClient client = cluster.client()
+                .orElseThrow(
+                        () -> OperatorException.of(ExitCode.ERROR, "Quorate has no client connection to the cluster"));
         EtcdSettings.Timeouts timeouts = cluster.settings().timeouts();
         if (!(ClusterProbe.afterElection(client, ProbeTimeouts.within(timeouts), Sleeper.real())
                         instanceof ClusterState state)

@@ -5,7 +5,8 @@ for process in /proc/[0-9]*; do
     [ "$name" = etcd ] || continue
     unit=$(sed -n 's|.*/\([^/]*\.service\)$|\1|p' "$process/cgroup" | head -n 1)
     [ -n "$unit" ] || continue
-    main=$(systemctl show -p MainPID -- "$unit" | sed 's/^MainPID=//')
+    main=$(systemctl show -p MainPID -- "$unit") || exit
+    main=${main#MainPID=}
     if [ "$process" != "/proc/$main" ]; then
         grep -q "^PPid:[[:space:]]*$main\$" "$process/status" || continue
         case $(readlink "/proc/$main/exe") in *sh | */busybox) ;; *) continue ;; esac

@@ -102,7 +102,11 @@ cd "$directory"
 step="read from $member"
 ask get health --command-timeout 20s >/dev/null
 state=$(ask endpoint status --command-timeout 20s -w fields)
-alarms=$(ask alarm list --command-timeout 20s | sed -n 's/.*alarm:\([A-Z]*\).*/"\1"/p' | sort -u | paste -sd, -)
+if raised=$(ask alarm list --command-timeout 20s); then
+    alarms=$(printf '%s\n' "$raised" | sed -n 's/.*alarm:\([A-Z]*\).*/"\1"/p' | sort -u | paste -sd, -)
+else
+    alarms='"alarms unknown"'
+fi
 # etcd 3.4 has no auth status.
 auth=$(ask auth status 2>/dev/null | sed -n 's/^Authentication Status: //p')
 [ -n "$auth" ] || auth=${ETCDCTL_USER:+true}
