@@ -24,6 +24,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
+import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.DynamicTest;
 import org.opentest4j.TestAbortedException;
 
@@ -148,7 +149,7 @@ final class Seeds implements AutoCloseable {
             return outcome
                     + outage.map(time -> ", first write after " + time.toMillis() + " ms")
                             .orElse("");
-        } catch (AssertionError e) {
+        } catch (AssertionError | ConditionTimeoutException e) {
             for (String member : lab.scenario().members()) {
                 lab.transcript()
                         .add("the log of %s ends with:%n%s"
