@@ -122,9 +122,12 @@ healthy_in_chart_12() {
     add_self
 }
 
+# DNS may not know any pod yet, so each attempt asks again.
+answers_without_login() { etcdctl --endpoints "$(endpoints)" member list; }
+
 enable_authentication() {
     start_etcd
-    for_a_minute etcdctl --endpoints "$(endpoints)" member list || return 0
+    for_a_minute answers_without_login || return 0
     for_a_minute ask_cluster auth status || return 0
     [[ $(ask_cluster auth status) == *false* ]] || return 0
     ask_cluster user add "root:$password"
