@@ -86,7 +86,7 @@ healthy_in_chart_10() {
         store_member_id
         return
     fi
-    rm -f "$removal_log"
+    rm -f "$removal_log" || true
     [[ -s $data/member_id ]] || return 0
     on_kubernetes || { start_etcd && sleep 3; }
     ask_cluster member update "$(<"$data/member_id")" --peer-urls "$peer_url"

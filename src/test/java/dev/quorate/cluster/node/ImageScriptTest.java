@@ -81,4 +81,12 @@ class ImageScriptTest {
 
         assertThat(node.host().files().list(volume)).containsExactlyInAnyOrder("data", "member_removal.log.old");
     }
+
+    @Test
+    void enablesAHookThatAKilledConsoleLeftDisabled() throws Exception {
+        Files.createDirectory(volume.resolve("member_removal.log"));
+        script("").beforeStart();
+
+        assertThat(node.host().files().list(volume)).containsExactly("data");
+    }
 }

@@ -39,6 +39,10 @@ case $verb in
 keep | release) "$verb" "$@" ;;
 # After a removal was recorded, the script deletes whatever data the member has.
 # With the file member_id, it exits unless that ID is right and there is a quorum within seconds.
-set-aside) for file in "$removal" "$id"; do [ ! -f "$file" ] || mv -f -- "$file" "$file.old"; done ;;
+# A directory of that name is left by a console that was killed while it had disabled the preStop hook.
+set-aside)
+    [ ! -d "$removal" ] || rmdir -- "$removal"
+    for file in "$removal" "$id"; do [ ! -f "$file" ] || mv -f -- "$file" "$file.old"; done
+    ;;
 store-id) echo "$1" >"$id" && rm -f -- "$id.old" ;;
 esac
