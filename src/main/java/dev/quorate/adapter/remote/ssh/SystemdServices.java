@@ -109,7 +109,7 @@ record SystemdServices(SshHost host) implements Services {
 
     @Override
     public Optional<ProcessExit> lastExit(String service) throws InterruptedException {
-        return exit(show(service, "Result,ExecMainCode,ExecMainStatus,NRestarts,ActiveState"));
+        return exit(show(service, "Result,ExecMainCode,ExecMainStatus,NRestarts,ActiveState,SubState"));
     }
 
     /** {@code ExecMainCode} is the {@code si_code} of {@code waitid(2)}. */
@@ -125,7 +125,9 @@ record SystemdServices(SshHost host) implements Services {
             }
             default -> ProcessExit.Kind.UNKNOWN;
         };
-        return kind == ProcessExit.Kind.UNKNOWN && restarts == 0
+        // A start can fail before there is a main process, for example if the user does not exist.
+        boolean waiting = facts.getOrDefault("SubState", "").startsWith("auto-restart");
+        return kind == ProcessExit.Kind.UNKNOWN && restarts == 0 && !waiting
                 ? Optional.empty()
                 : Optional.of(new ProcessExit(kind, code, restarts, "activating".equals(facts.get("ActiveState"))));
     }

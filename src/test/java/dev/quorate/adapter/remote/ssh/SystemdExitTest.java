@@ -20,6 +20,7 @@ class SystemdExitTest {
                 "Result=signal ExecMainCode=2 ExecMainStatus=9 NRestarts=0 | its last process was killed by signal 9",
                 "Result=oom-kill ExecMainCode=2 ExecMainStatus=9 | its last process was killed because it ran out of memory",
                 "Result=success ExecMainCode=0 ExecMainStatus=0 NRestarts=1 | it has failed, and it was restarted once",
+                "Result=success ExecMainCode=0 ExecMainStatus=0 NRestarts=0 SubState=auto-restart | it has failed",
                 "Result=success ExecMainCode=2 ExecMainStatus=15 NRestarts=0 |"
             })
     void saysHowTheLastProcessFailed(String shown, String text) {
