@@ -1,5 +1,7 @@
 package dev.quorate.session.health;
 
+import java.util.HashMap;
+import dev.quorate.base.concurrent.Pending;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.EtcdClient;
@@ -27,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
 
 /**
  * Checks a cluster: gets the member list from the first endpoint that returns it, then queries all members at once. The
@@ -58,9 +59,13 @@ public final class ClusterProbe {
     /** A new leader sends its first heartbeat at once, and then ten times a second. */
     private static final Duration FIRST_HEARTBEAT = Duration.ofSeconds(1);
 
+    /** The allowance for the distance is ten round trips, and a status that is asked for early gets two. */
+    private static final int EARLY_SHARE = 5;
+
     private final EtcdClient client;
     private final ProbeTimeouts time;
     private final FairStopwatch watch = FairStopwatch.start();
+    private final Map<Endpoint, Reply<EndpointStatus>> answered = new HashMap<>();
 
     /**
      * One of the clusters that the session's endpoints belong to.
@@ -166,7 +171,25 @@ public final class ClusterProbe {
     }
 
     private ProbeResult probe() throws InterruptedException {
-        List<Reply<MemberList>> lists = lists();
+        // Far away, it saves a round trip to ask for the statuses together with the list. This is known only once
+        // connected.
+        Duration soon = client.distanceAllowance().dividedBy(EARLY_SHARE);
+        try (Pending<List<Reply<EndpointStatus>>> early = Pending.of(
+                !soon.isZero(),
+                () -> EndpointQuery.ask(soon.isZero() ? List.of() : places(List.of()), soon, this::status))) {
+            List<Reply<MemberList>> lists = lists();
+            early.get().stream()
+                    .filter(reply -> reply.value().isPresent())
+                    .forEach(reply -> answered.put(reply.endpoint(), reply));
+            return probe(lists);
+        }
+    }
+
+    private EndpointStatus status(Endpoint endpoint) {
+        return client.maintenance().status(endpoint);
+    }
+
+    private ProbeResult probe(List<Reply<MemberList>> lists) throws InterruptedException {
         Optional<MemberList> members =
                 lists.isEmpty() ? Optional.empty() : lists.getLast().value();
         if (members.isEmpty()) {
@@ -277,10 +300,12 @@ public final class ClusterProbe {
     }
 
     private List<Reply<EndpointStatus>> statuses(List<Endpoint> places, Duration standard) throws InterruptedException {
-        Function<Endpoint, EndpointStatus> call =
-                endpoint -> client.maintenance().status(endpoint);
         long asked = System.nanoTime();
-        List<Reply<EndpointStatus>> replies = EndpointQuery.ask(places, atLeast(standard, left(time.silent())), call);
+        List<Endpoint> open =
+                places.stream().filter(place -> !answered.containsKey(place)).toList();
+        EndpointQuery.ask(open, atLeast(standard, left(time.silent())), this::status)
+                .forEach(reply -> answered.put(reply.endpoint(), reply));
+        List<Reply<EndpointStatus>> replies = places.stream().map(answered::get).toList();
         Duration waited = Duration.ofNanos(System.nanoTime() - asked);
         Duration slow = standard.multipliedBy(SLOWER).minus(waited);
         Duration more = atLeast(slow.isNegative() ? Duration.ZERO : slow, left(time.listening()));
@@ -288,7 +313,9 @@ public final class ClusterProbe {
             return replies;
         }
         return EndpointQuery.updated(
-                replies, waited, EndpointQuery.ask(EndpointQuery.slowButListening(client, replies), more, call));
+                replies,
+                waited,
+                EndpointQuery.ask(EndpointQuery.slowButListening(client, replies), more, this::status));
     }
 
     /** The session's endpoints and the members' own, each address once. */

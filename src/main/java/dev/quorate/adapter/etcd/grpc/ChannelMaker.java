@@ -101,7 +101,7 @@ final class ChannelMaker implements AutoCloseable {
     /** How long a host may take to accept a connection. Until one has done so, they may all be far away. */
     Duration acceptTimeout() {
         Duration nearby = settings.timeouts().dial().dividedBy(8);
-        return delay.isKnown() ? nearby.plus(allowance().dividedBy(2)) : nearby.multipliedBy(3);
+        return delay.isKnown() ? nearby.plus(allowance().dividedBy(2)) : nearby.multipliedBy(4);
     }
 
     private int answerBytes() {
