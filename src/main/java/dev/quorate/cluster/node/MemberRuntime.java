@@ -25,6 +25,9 @@ import java.util.Optional;
  */
 public interface MemberRuntime {
 
+    /** How long an SSH connection may take. */
+    Duration SSH_TIMEOUT = Duration.ofSeconds(10);
+
     static MemberRuntime of(ClusterSpec cluster) {
         return of(cluster.service());
     }
@@ -60,7 +63,7 @@ public interface MemberRuntime {
 
     /** How long it may take until the host of a member runs its first command. */
     default Duration connectTimeout() {
-        return Duration.ofSeconds(10);
+        return SSH_TIMEOUT;
     }
 
     /** The directory that stands for {@code /} in the paths of the locks and records that Quorate keeps on {@code host}. */

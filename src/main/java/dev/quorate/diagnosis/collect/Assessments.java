@@ -106,7 +106,7 @@ public record Assessments(
             // The audit log is large, so it is read only if there is something to repair.
             Duration connecting = cluster.known()
                     .map(known -> MemberRuntime.of(known.spec()).connectTimeout())
-                    .orElse(HostAnswers.CONNECTED_BY);
+                    .orElse(MemberRuntime.SSH_TIMEOUT);
             found = tried(
                     found,
                     FailedRepair.in(

@@ -5,6 +5,7 @@ import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.base.concurrent.Daemons;
 import dev.quorate.base.failure.Failure;
+import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.diagnosis.evidence.ClientEvidence;
 import dev.quorate.diagnosis.evidence.EndpointEvidence;
@@ -36,7 +37,7 @@ record EndpointAnswers(
         Instant start = clock.instant();
         Map<String, StatusOverSsh.Answer> statuses = new HashMap<>();
         try (var asked = HostAnswers.ask(layouts, working, StatusOverSsh::of)) {
-            asked.within(HostAnswers.CONNECTED_BY)
+            asked.within(MemberRuntime.SSH_TIMEOUT)
                     .forEach((name, answer) ->
                             answer.value().flatMap(status -> status).ifPresent(status -> statuses.put(name, status)));
         }

@@ -205,7 +205,7 @@ public record EvidenceCollector(
                         late, LOGIN.plus(distance), assessed.client().orElseThrow()::listens)
                 .stream()
                 .anyMatch(reply -> reply.value().orElse(false));
-        return slow ? asked.within(HostAnswers.CONNECTED_BY.plus(distance)) : found;
+        return slow ? asked.within(MemberRuntime.SSH_TIMEOUT.plus(distance)) : found;
     }
 
     private static Endpoint sshPort(NodeLayout layout) {

@@ -28,9 +28,6 @@ import java.util.concurrent.TimeoutException;
 public record HostAnswers<T>(ExecutorService threads, Map<String, Future<T>> answers, Instant begun, Clock clock)
         implements AutoCloseable {
 
-    /** How long an SSH connection may take. */
-    static final Duration CONNECTED_BY = Duration.ofSeconds(10);
-
     private static final long POLL_MILLISECONDS = 20;
 
     /** What a host answered, or else why it did not. */
