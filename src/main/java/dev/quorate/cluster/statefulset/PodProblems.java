@@ -169,7 +169,7 @@ public final class PodProblems {
                     "a volume of its pod cannot be mounted: " + mount.get(),
                     "make that volume available" + details());
         } else if (status.has("reason")) {
-            add(Kind.EXITED, "its pod has ended: " + pod.waitingReason(), "");
+            add(Kind.EXITED, "its pod has stopped: " + pod.waitingReason(), "");
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.quorate.diagnosis.evidence;
 
-import dev.quorate.cluster.node.StartObstacle;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.remote.ServiceStatus.State;
 import dev.quorate.backup.schedule.ScheduleStatus;
@@ -9,6 +8,7 @@ import dev.quorate.cluster.node.EditScope;
 import dev.quorate.cluster.node.LogReason;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.node.StartObstacle;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;

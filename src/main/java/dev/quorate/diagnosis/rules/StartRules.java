@@ -1,6 +1,5 @@
 package dev.quorate.diagnosis.rules;
 
-import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.adapter.etcd.Quorum;
 import dev.quorate.adapter.remote.ServiceStatus.State;
 import dev.quorate.adapter.remote.ShellCommand;
@@ -14,6 +13,7 @@ import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.diagnosis.result.Diagnosis;
+import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.kernel.output.Quoting;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberState;

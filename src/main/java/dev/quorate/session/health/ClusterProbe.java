@@ -1,7 +1,5 @@
 package dev.quorate.session.health;
 
-import java.util.HashMap;
-import dev.quorate.base.concurrent.Pending;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.EtcdClient;
@@ -12,6 +10,7 @@ import dev.quorate.adapter.etcd.MemberList;
 import dev.quorate.adapter.etcd.Observations;
 import dev.quorate.adapter.etcd.RangeRequest;
 import dev.quorate.adapter.etcd.ResponseHeader;
+import dev.quorate.base.concurrent.Pending;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
@@ -24,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,8 +2,8 @@ package dev.quorate.diagnosis.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.diagnosis.advice.Action;
 import dev.quorate.adapter.etcd.Member;
+import dev.quorate.diagnosis.advice.Action;
 import dev.quorate.diagnosis.advice.Advice;
 import dev.quorate.diagnosis.evidence.ClientEvidence;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;

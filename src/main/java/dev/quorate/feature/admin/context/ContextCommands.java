@@ -125,7 +125,7 @@ public record ContextCommands(Sessions sessions, SessionResolver resolver, Conte
     private static OperatorException noPrevious() {
         return OperatorException.of(
                 ExitCode.INVALID_INPUT,
-                "there is no previous cluster, because this console or script has used only one",
+                "no previous cluster: this console or script has used only one",
                 "run 'context list' to see the saved contexts, then 'use NAME'");
     }
 
