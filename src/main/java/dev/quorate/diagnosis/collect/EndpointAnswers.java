@@ -16,6 +16,7 @@ import dev.quorate.session.Reply;
 import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberHashes;
+import dev.quorate.session.health.MemberState;
 import dev.quorate.session.health.ProbeResult;
 import java.time.Clock;
 import java.time.Instant;
@@ -94,5 +95,13 @@ record EndpointAnswers(
 
     Optional<Failure> silence() {
         return together.flatMap(ClientEvidence::silenceOf);
+    }
+
+    /** The entry of the member list that has this name. */
+    Optional<MemberState> member(String name) {
+        return state().stream()
+                .flatMap(state -> state.members().stream())
+                .filter(member -> member.member().name().equals(name))
+                .findFirst();
     }
 }

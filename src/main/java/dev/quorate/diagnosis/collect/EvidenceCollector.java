@@ -15,7 +15,6 @@ import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.hosts.ClusterHosts;
 import dev.quorate.cluster.hosts.ClusterHosts.Hosts;
-import dev.quorate.cluster.node.JoiningMember;
 import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.records.RevisionRecord;
@@ -52,9 +51,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -120,20 +117,18 @@ public record EvidenceCollector(
                 return MemberFindings.of(layout, first.service(), cluster, answering, clock);
             })) {
                 Map<String, Answer<MemberFindings>> findings = closer.within(TIMEOUT);
+                var list = new MemberMatching(endpoints, layouts);
                 List<MemberEvidence> members = layouts.stream()
                         .map(layout -> layout.member().name())
-                        .map(name -> member(
-                                name,
-                                endpoints,
-                                Objects.requireNonNull(found.get(name)),
-                                Optional.ofNullable(findings.get(name))))
+                        .map(name -> list.member(
+                                name, Objects.requireNonNull(found.get(name)), Optional.ofNullable(findings.get(name))))
                         .toList();
                 List<MemberEvidence> all = Stream.concat(
                                 (endpoints.quorum()
                                                 ? members
                                                 : combined(members, cluster.clusterDirectory(), answering))
                                         .stream(),
-                                others(endpoints, layouts))
+                                list.others(members))
                         .toList();
                 return evidence(assessed, endpoints, all, onHosts(assessed, endpoints, layouts, answering));
             }
@@ -214,37 +209,6 @@ public record EvidenceCollector(
                 + layout.spec().ssh().port().orElse(22));
     }
 
-    private static MemberEvidence member(
-            String name,
-            EndpointAnswers endpoints,
-            Answer<HostEvidence> host,
-            Optional<Answer<MemberFindings>> findings) {
-        Optional<MemberState> state = state(endpoints, name);
-        return new MemberEvidence(
-                name,
-                state,
-                state.isPresent() || endpoints.state().isEmpty(),
-                host.value(),
-                findings.map(Answer::problem).filter(text -> !text.isEmpty()).orElse(host.problem()),
-                findings.flatMap(Answer::value));
-    }
-
-    /**
-     * The members of the cluster that its file does not have. One that has never started has no name, so its peer URLs decide. */
-    private static Stream<MemberEvidence> others(EndpointAnswers endpoints, List<NodeLayout> layouts) {
-        Set<String> names =
-                layouts.stream().map(layout -> layout.member().name()).collect(Collectors.toSet());
-        List<JoiningMember> unlisted = layouts.stream()
-                .filter(layout -> state(endpoints, layout.member().name()).isEmpty())
-                .map(layout -> new JoiningMember(layout.node()))
-                .toList();
-        return unhosted(endpoints).stream()
-                .filter(other -> !names.contains(other.name()))
-                .filter(other -> unlisted.stream()
-                        .noneMatch(joining ->
-                                joining.is(other.state().orElseThrow().member())));
-    }
-
     private static List<MemberEvidence> unhosted(EndpointAnswers endpoints) {
         return endpoints.state().stream()
                 .flatMap(state -> state.members().stream())
@@ -263,16 +227,10 @@ public record EvidenceCollector(
     }
 
     private static boolean serves(EndpointAnswers endpoints, NodeLayout layout) {
-        return state(endpoints, layout.member().name())
+        return endpoints
+                .member(layout.member().name())
                 .filter(MemberState::healthy)
                 .isPresent();
-    }
-
-    private static Optional<MemberState> state(EndpointAnswers endpoints, String name) {
-        return endpoints.state().stream()
-                .flatMap(state -> state.members().stream())
-                .filter(member -> member.member().name().equals(name))
-                .findFirst();
     }
 
     private static Optional<Long> clusterId(EndpointAnswers endpoints, List<MemberEvidence> members) {

@@ -151,9 +151,10 @@ final class StatusOverSsh {
 
     private static boolean mayBeListed(NodeLayout layout, long clusterId, Map<String, Answer> answers) {
         List<Member> listed = listed(clusterId, answers).toList();
+        var own = new JoiningMember(layout.node());
         return listed.isEmpty()
                 || answers.containsKey(layout.member().name())
-                || listed.stream().anyMatch(new JoiningMember(layout.node())::is);
+                || listed.stream().anyMatch(member -> own.is(member) || own.isWhere(member));
     }
 
     private static Stream<Member> listed(long clusterId, Map<String, Answer> answers) {

@@ -6,6 +6,7 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.GoDuration;
 import dev.quorate.cluster.node.DatabaseWait;
+import dev.quorate.cluster.node.JoiningMember;
 import dev.quorate.cluster.node.LogReason;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.RestartCause;
@@ -175,7 +176,7 @@ public final class RestartMember extends InformedStep<StepState> implements Retu
     }
 
     private boolean isNode(MemberState member) {
-        return node.isCalled(member.member().name());
+        return new JoiningMember(node).is(member.member());
     }
 
     @Override

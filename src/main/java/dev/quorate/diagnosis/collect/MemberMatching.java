@@ -1,0 +1,59 @@
+package dev.quorate.diagnosis.collect;
+
+import dev.quorate.cluster.node.JoiningMember;
+import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.diagnosis.collect.HostAnswers.Answer;
+import dev.quorate.diagnosis.evidence.HostEvidence;
+import dev.quorate.diagnosis.evidence.MemberEvidence;
+import dev.quorate.diagnosis.evidence.MemberFindings;
+import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.session.health.MemberState;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Matches the members of a cluster file with the entries of the member list. The name is not always enough: a member that has never
+ * started has none, and one that is started with another name changes its entry.
+ */
+record MemberMatching(EndpointAnswers endpoints, List<NodeLayout> layouts) {
+
+    MemberEvidence member(String name, Answer<HostEvidence> host, Optional<Answer<MemberFindings>> findings) {
+        Optional<MemberState> state = endpoints.member(name);
+        Optional<MemberFindings> found = findings.flatMap(Answer::value);
+        boolean renamed = notInFile().anyMatch(entry -> isOf(entry, found.flatMap(MemberFindings::data)));
+        return new MemberEvidence(
+                name,
+                state,
+                state.isPresent() || renamed || endpoints.state().isEmpty(),
+                host.value(),
+                findings.map(Answer::problem).filter(text -> !text.isEmpty()).orElse(host.problem()),
+                found);
+    }
+
+    /** The members of the cluster that are none of {@code members}, which are those of the file. */
+    Stream<MemberEvidence> others(List<MemberEvidence> members) {
+        List<JoiningMember> unlisted = layouts.stream()
+                .filter(layout -> endpoints.member(layout.member().name()).isEmpty())
+                .map(layout -> new JoiningMember(layout.node()))
+                .toList();
+        return notInFile()
+                .filter(entry -> unlisted.stream().noneMatch(joining -> joining.is(entry.member())))
+                .filter(entry ->
+                        members.stream().noneMatch(member -> member.state().isEmpty() && isOf(entry, member.data())))
+                .map(MemberEvidence::withoutHost);
+    }
+
+    private Stream<MemberState> notInFile() {
+        return endpoints.state().stream()
+                .flatMap(state -> state.members().stream())
+                .filter(entry -> layouts.stream()
+                        .noneMatch(layout -> layout.member().name().equals(entry.name())));
+    }
+
+    private boolean isOf(MemberState entry, Optional<DataDirectory> data) {
+        return data.filter(found -> found.memberId() == entry.member().id()
+                        && found.clusterId() == endpoints.state().orElseThrow().clusterId())
+                .isPresent();
+    }
+}
