@@ -57,6 +57,8 @@ public final class FakeCluster extends UnforeseenCalls {
     private final Map<Endpoint, Snapshots> snapshots = new LinkedHashMap<>();
     private final List<String> changes = new ArrayList<>();
     private final Deque<Refusal> refusals = new ArrayDeque<>();
+    private final Map<Endpoint, Long> nameless = new HashMap<>();
+    private Duration allowance = Duration.ZERO;
     private List<Member> before = List.of();
     private int delay;
     private boolean quorum = true;
@@ -202,6 +204,22 @@ public final class FakeCluster extends UnforeseenCalls {
         return this;
     }
 
+    /** The member list of {@code endpoint} shows the member {@code id} as unstarted. */
+    public FakeCluster namelessAt(String endpoint, long id) {
+        nameless.put(new Endpoint(endpoint), id);
+        return this;
+    }
+
+    public FakeCluster distant(Duration extraTime) {
+        allowance = extraTime;
+        return this;
+    }
+
+    @Override
+    public Duration distanceAllowance() {
+        return allowance;
+    }
+
     @Override
     public List<Endpoint> endpoints() {
         return endpoints;
@@ -210,7 +228,10 @@ public final class FakeCluster extends UnforeseenCalls {
     @Override
     public EtcdClient at(Endpoint endpoint) {
         FakeCluster there = new FakeCluster(endpoint.text());
-        there.members.addAll(members);
+        members.forEach(member -> there.members.add(
+                nameless.getOrDefault(endpoint, 0L) == member.id()
+                        ? new Member(member.id(), "", member.peerUrls(), List.of(), false)
+                        : member));
         there.answers.putAll(answers);
         there.frozen.addAll(frozen);
         there.holes.addAll(holes);

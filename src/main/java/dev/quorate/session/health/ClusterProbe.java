@@ -195,13 +195,27 @@ public final class ClusterProbe {
         if (members.isEmpty()) {
             return new ProbeResult.Nothing(inOrder(lists));
         }
-        Side first = side(lists.getLast().endpoint(), members.get());
+        Side first = withNames(side(lists.getLast().endpoint(), members.get()));
         return first.state().foreign().isEmpty() ? first.state() : majority(first);
     }
 
     private Side side(Endpoint endpoint, MemberList list) throws InterruptedException {
         ClusterState state = probe(list);
         return new Side(state, !state.foreign().isEmpty() && client.isRetired(endpoint, list.header()));
+    }
+
+    /** A member that answers has started. A list that lacks its name is out of date, as after an upgrade to 3.6 with an old database. */
+    private Side withNames(Side seen) throws InterruptedException {
+        List<Endpoint> nameless = seen.state().members().stream()
+                .filter(member -> !member.member().started() && member.status().isPresent())
+                .flatMap(member -> member.endpoint().stream())
+                .toList();
+        if (nameless.isEmpty()) {
+            return seen;
+        }
+        Reply<MemberList> own =
+                EndpointQuery.untilFirst(nameless, time.silent(), this::list).getLast();
+        return own.value().isPresent() ? side(own.endpoint(), own.value().get()) : seen;
     }
 
     /** In a split, every side is checked, so that the result does not depend on which endpoint has answered first. */

@@ -43,6 +43,29 @@ class ClusterProbeTest {
     }
 
     @Test
+    void takesTheListOfAMemberThatAnswersAlthoughAnotherListsItAsUnstarted() throws Exception {
+        ClusterState state = probe(three("http://a:2379", "http://b:2379")
+                .answering("http://a:2379", 1, 2, 90)
+                .answering("http://b:2379", 2, 2, 90)
+                .slow("http://b:2379", Duration.ofMillis(100))
+                .namelessAt("http://a:2379", 2));
+
+        assertThat(state.members()).extracting(MemberState::name).containsExactly("a", "b", "c");
+    }
+
+    @Test
+    void asksADistantMemberAgainIfItsFirstStatusIsLate() throws Exception {
+        ClusterState state = probe(three("http://a:2379", "http://b:2379")
+                .answering("http://a:2379", 1, 2, 90)
+                .answering("http://b:2379", 2, 2, 90)
+                .answering("http://c:2379", 3, 2, 90)
+                .slow("http://b:2379", Duration.ofMillis(200))
+                .distant(Duration.ofMillis(500)));
+
+        assertThat(state.votes()).isEqualTo(new Quorum(3, 3));
+    }
+
+    @Test
     void thePromptNamesNoLeaderThatDoesNotAnswer() throws Exception {
         FakeCluster cluster =
                 three("http://a:2379").answering("http://a:2379", 1, 2, 90).answering("http://c:2379", 3, 2, 90);
