@@ -52,7 +52,7 @@ public record ProcessExit(Kind kind, int code, int restarts, boolean retrying) {
             case START_TIMEOUT -> "its last process was killed because it did not start or stop in time";
             case UNKNOWN -> "it has failed";
         };
-        return restarts == 0
+        return restarts == 0 || isBeforeProgram()
                 ? end
                 : "%s, and it was restarted %s".formatted(end, restarts == 1 ? "once" : restarts + " times");
     }

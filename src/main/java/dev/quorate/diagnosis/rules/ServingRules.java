@@ -98,7 +98,11 @@ final class ServingRules {
             return Optional.empty();
         }
         List<Cause> removed = evidence.members(MemberCondition.NOT_LISTED::equals).stream()
-                .flatMap(member -> member.data().map(data -> removedWithData(member.name(), data)).stream())
+                .flatMap(member -> member
+                        .data()
+                        .filter(data -> data.highestRevision() > 1)
+                        .map(data -> removedWithData(member.name(), data))
+                        .stream())
                 .toList();
         boolean damaged = !evidence.names(MemberCondition.DAMAGED).isEmpty();
         return Verdict.of(
