@@ -1,5 +1,8 @@
 package dev.quorate.change.runtime.statefulset;
 
+import java.util.Map;
+import dev.quorate.cluster.statefulset.MemberPod;
+import dev.quorate.adapter.etcd.Quorum;
 import dev.quorate.adapter.document.PlainValue;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
@@ -77,23 +80,36 @@ record PodConditions(PodAccess access, StatefulSetDefinition definition, int mem
         return Optional.empty();
     }
 
-    /** Under {@code OrderedReady}, a pod is created again only when all before it are ready. */
+    /**
+     * Under {@code OrderedReady}, a pod is created again only when all before it are ready. Without a quorum those cannot be repaired
+     * first, so {@link #refusalOfOutage} decides.
+     */
     private Optional<StepState.Blocked> order() throws InterruptedException {
-        if (!isOrdered()) {
+        Map<String, MemberPod> pods = orderedPods();
+        if (pods.values().stream().filter(MemberPod::isReady).count() < Quorum.majorityOf(members)) {
             return Optional.empty();
         }
-        for (String earlier :
-                definition.pods().stream().limit(access.position(definition)).toList()) {
-            if (access.get(earlier)
-                    .filter(pod -> !pod.isReady() && !pod.isHeld())
-                    .isPresent()) {
-                return Optional.of(new StepState.Blocked(
+        return earlier(pods)
+                .filter(pod -> !pod.isReady() && !pod.isHeld())
+                .findFirst()
+                .map(pod -> new StepState.Blocked(
                         "%s is not ready, so the StatefulSet would not create %s again (podManagementPolicy is OrderedReady)"
-                                .formatted(earlier, access.name()),
-                        "repair %s first, or %s".formatted(earlier, parallel())));
-            }
-        }
-        return Optional.empty();
+                                .formatted(pod.name(), access.name()),
+                        "repair %s first, or %s".formatted(pod.name(), parallel())));
+    }
+
+    /** Whether the StatefulSet cannot create the pod, because Quorate has stopped one that comes before it. */
+    boolean waitsForStoppedPod() throws InterruptedException {
+        return earlier(orderedPods()).anyMatch(MemberPod::isStopped);
+    }
+
+    /** The existing pods by name; none if their order does not matter. */
+    private Map<String, MemberPod> orderedPods() throws InterruptedException {
+        return isOrdered() && definition.pods().size() > 1 ? access.get(definition.pods()) : Map.of();
+    }
+
+    private Stream<MemberPod> earlier(Map<String, MemberPod> pods) {
+        return definition.pods().stream().limit(access.position(definition)).flatMap(name -> Stream.ofNullable(pods.get(name)));
     }
 
     /** Why the members could not be started again after all have been stopped. */

@@ -56,12 +56,17 @@ final class PodServices implements Services {
         MemberPod pod = pods.get(access.name());
         boolean joining = pods.containsKey(access.joiningName());
         if (pod == null || pod.isStopped()) {
-            boolean created = pod == null && access.definition().pods().contains(access.name());
+            boolean created = pod == null && isAboutToBeCreated();
             return new ServiceStatus(ServiceStatus.State.STOPPED, Optional.empty(), joining || created);
         }
         return pod.process()
                 .map(ServiceStatus::running)
                 .orElseGet(() -> new ServiceStatus(ServiceStatus.State.DEAD, Optional.empty(), true));
+    }
+
+    private boolean isAboutToBeCreated() throws InterruptedException {
+        StatefulSetDefinition definition = access.definition();
+        return definition.pods().contains(access.name()) && !new PodConditions(access, definition, members).waitsForStoppedPod();
     }
 
     @Override
@@ -95,7 +100,7 @@ final class PodServices implements Services {
             patch(found.get(), "finalizers");
             access.delete(access.name(), "--grace-period=" + gracePeriod);
         }
-        return found.filter(MemberPod::isStopped).isPresent();
+        return found.isEmpty() ? !isAboutToBeCreated() : found.get().isStopped();
     }
 
     /** The UID makes the patch fail on a successor of {@code pod}. */
