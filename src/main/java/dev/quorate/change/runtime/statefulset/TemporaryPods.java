@@ -49,7 +49,6 @@ record TemporaryPods(StatefulSetDefinition definition, JsonNode template, String
             "imagePullSecrets",
             "serviceAccountName",
             "tolerations",
-            "nodeSelector",
             "priorityClassName",
             "runtimeClassName",
             "hostUsers");
@@ -158,11 +157,20 @@ record TemporaryPods(StatefulSetDefinition definition, JsonNode template, String
         copy(template.path("spec"), SHARED, spec);
         // By default, each mount changes the group and the mode of all files in the volume.
         spec.withObject("/securityContext").put("fsGroupChangePolicy", "OnRootMismatch");
-        // Most volumes can be attached to only one node at a time.
-        member.flatMap(MemberPod::node).ifPresent(node -> spec.put("nodeName", node));
-        copy(template.path("spec").path("affinity"), List.of("nodeAffinity"), spec.withObject("/affinity"));
+        chooseNode(spec);
         spec.set("volumes", volumes());
         return manifest;
+    }
+
+    /** Most volumes can be attached to only one node at a time. That node may no longer match the template. */
+    private void chooseNode(ObjectNode spec) {
+        Optional<String> node = member.flatMap(MemberPod::node);
+        if (node.isPresent()) {
+            spec.put("nodeName", node.get());
+            return;
+        }
+        copy(template.path("spec"), List.of("nodeSelector"), spec);
+        copy(template.path("spec").path("affinity"), List.of("nodeAffinity"), spec.withObject("/affinity"));
     }
 
     private ArrayNode volumes() {
@@ -186,7 +194,7 @@ record TemporaryPods(StatefulSetDefinition definition, JsonNode template, String
         copy(etcd(), List.of("image", "imagePullPolicy", "securityContext", "volumeMounts"), container);
         command.forEach(word -> container.withArray("command").add(word.replace("$", "$$")));
         copy(etcd().path("resources"), List.of("limits"), container.withObject("/resources"));
-        container.withObject("/resources/requests").put("cpu", "1m").put("memory", "16Mi");
+        container.withObject("/resources/requests").put("cpu", "1m").put("memory", "1Mi");
         return container;
     }
 

@@ -27,6 +27,14 @@ class TemporaryPodsTest {
     }
 
     @Test
+    void staysOnTheMembersNodeIfTheTemplateNowAsksForAnother() throws IOException {
+        JsonNode spec =
+                helper("'nodeSelector':{'disk':'ssd'},", Templates.PLAIN).get("spec");
+
+        assertThat(spec.fieldNames()).toIterable().contains("nodeName").doesNotContain("nodeSelector");
+    }
+
+    @Test
     void keepsAHelperOutOfTheServices() throws IOException {
         assertThat(helper("", Templates.PLAIN).at("/metadata/labels").has("app"))
                 .isFalse();
