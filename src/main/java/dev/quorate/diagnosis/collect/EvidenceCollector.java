@@ -172,6 +172,7 @@ public record EvidenceCollector(
                         working),
                 new RunProbe(working)
                         .of(
+                                MemberRuntime.of(cluster.spec()),
                                 layouts.stream()
                                         .filter(layout -> !serves(endpoints, layout))
                                         .toList(),

@@ -1,5 +1,6 @@
 package dev.quorate.diagnosis.collect;
 
+import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.ImageScript;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
@@ -19,10 +20,10 @@ record RunProbe(Clock working) {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     /** @param answering the members whose hosts answer */
-    RunEvidence of(List<NodeLayout> down, List<NodeLayout> answering) throws InterruptedException {
+    RunEvidence of(MemberRuntime runtime, List<NodeLayout> down, List<NodeLayout> answering)
+            throws InterruptedException {
         List<NodeLayout> asked = down.stream()
-                .filter(layout ->
-                        answering.contains(layout) || !layout.runtime().hasSshHosts())
+                .filter(layout -> answering.contains(layout) || !runtime.hasSshHosts())
                 .toList();
         Map<String, List<RunProblem>> problems = new HashMap<>();
         Map<String, String> discards = new ConcurrentHashMap<>();
@@ -39,7 +40,7 @@ record RunProbe(Clock working) {
                                     .orElseGet(
                                             () -> List.of(new RunProblem(RunProblem.Kind.UNKNOWN, answer.problem())))));
         }
-        return new RunEvidence(problems, Map.copyOf(discards));
+        return new RunEvidence(problems, Map.copyOf(discards), !runtime.hasSshHosts() && !runtime.isLocal());
     }
 
     private static List<RunProblem> problems(Node node) throws InterruptedException {

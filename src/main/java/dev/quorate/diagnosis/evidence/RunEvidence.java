@@ -10,9 +10,11 @@ import java.util.Map;
  *
  * @param problems by member
  * @param discards by member, the command that gives it an empty volume; empty if members are repaired on hosts
+ * @param pods whether members have pods and volumes in place of hosts
  */
-public record RunEvidence(Map<String, List<RunProblem>> problems, Map<String, String> discards) {
-    public static final RunEvidence NONE = new RunEvidence(Map.of(), Map.of());
+public record RunEvidence(Map<String, List<RunProblem>> problems, Map<String, String> discards, boolean pods) {
+
+    public static final RunEvidence NONE = new RunEvidence(Map.of(), Map.of(), false);
 
     public List<RunProblem> of(MemberEvidence member) {
         return problems.getOrDefault(member.name(), List.of());

@@ -71,7 +71,7 @@ record RunRules(ClusterEvidence evidence) {
 
     /** Replaces the advice that is about hosts. A pod cannot be moved to an address, and no host is started for it. */
     static Optional<Verdict> forPods(ClusterEvidence evidence, Diagnosis soFar) {
-        if (evidence.site().runs().discards().isEmpty()) {
+        if (!evidence.site().runs().pods()) {
             return Optional.empty();
         }
         var rules = new RunRules(evidence);

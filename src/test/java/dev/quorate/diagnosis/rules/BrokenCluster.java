@@ -190,6 +190,11 @@ public final class BrokenCluster {
         return add(Optional.of(status(1)), Optional.of(host), "", Optional.empty());
     }
 
+    /** A healthy member whose host does not answer. */
+    BrokenCluster servingUnreached() {
+        return add(Optional.of(status(1)), Optional.empty(), "cannot connect", Optional.empty());
+    }
+
     BrokenCluster servingOnFullDisk() {
         return add(Optional.of(status(1)), Optional.of(host(State.RUNNING, 0)), "", Optional.empty());
     }

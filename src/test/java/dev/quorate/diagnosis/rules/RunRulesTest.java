@@ -27,7 +27,7 @@ class RunRulesTest {
 
     private static Diagnosis withPods(BrokenCluster cluster, Map<String, List<RunProblem>> problems) {
         cluster.runs = new RunEvidence(
-                problems, problems.keySet().stream().collect(Collectors.toMap(name -> name, "discard "::concat)));
+                problems, problems.keySet().stream().collect(Collectors.toMap(name -> name, "discard "::concat)), true);
         return cluster.diagnosis();
     }
 
@@ -42,6 +42,13 @@ class RunRulesTest {
                 .containsExactly(Action.REMOVE_OBSTACLE, Action.DISCARD_VOLUME);
         assertThat(diagnosis.advice().getLast().shell()).isEqualTo("discard etcd3");
         assertThat(diagnosis.advice().getLast().conditional()).isTrue();
+    }
+
+    @Test
+    void temporaryPodsAreCheckedInPlaceOfSshEvenIfAllMembersServe() {
+        Diagnosis diagnosis = withPods(new BrokenCluster().serving().serving().servingUnreached(), Map.of());
+
+        assertThat(diagnosis.advice()).extracting(Advice::action).containsExactly(Action.CHECK_TEMPORARY_PODS);
     }
 
     @Test
