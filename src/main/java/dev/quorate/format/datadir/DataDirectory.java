@@ -1,5 +1,6 @@
 package dev.quorate.format.datadir;
 
+import dev.quorate.adapter.etcd.Member;
 import dev.quorate.format.store.StoredCluster;
 import java.util.Comparator;
 import java.util.List;
@@ -158,15 +159,18 @@ public record DataDirectory(
 
     /**
      * Whether {@code later} shows that the member {@code name} has been replaced by one with another ID, so that this data has no vote.
-     * A member that loses its data again gets its first ID back if it starts with {@code initial-cluster-state: new}.
+     * A member that loses its data again gets its first ID back if it starts with {@code initial-cluster-state: new}. Some releases of etcd 3.5
+     * store a member that joined as a learner without its name.
      */
     public boolean isReplacedIn(DataDirectory later, String name) {
+        List<Member> members = later.database().stream()
+                .flatMap(found -> found.cluster().members().stream())
+                .toList();
         return later.startable()
                 && later.clusterId() == clusterId()
                 && later.consistentIndex() > lastIndex()
-                && later.database().stream()
-                        .flatMap(found -> found.cluster().members().stream())
-                        .anyMatch(member -> member.name().equals(name) && member.id() != memberId());
+                && members.stream().noneMatch(member -> member.id() == memberId())
+                && members.stream().anyMatch(member -> member.name().equals(name) || !member.started());
     }
 
     public long memberId() {
