@@ -48,7 +48,11 @@ public record SnapshotFeature(SharedServices shared) implements Feature {
                 shared.clock());
         return List.of(
                 new SnapshotCommands(
-                        new SnapshotWriter(saving(), manifests(), shared.stateDirectory()),
+                        new SnapshotWriter(
+                                saving(),
+                                new DiskSnapshot(choice, shared::clusterHosts),
+                                manifests(),
+                                shared.stateDirectory()),
                         directory(),
                         new LocalRestore(this::restoring, shared::past),
                         check),

@@ -2,6 +2,8 @@ package dev.quorate.feature.rescue.snapshot;
 
 import dev.quorate.backup.snapshot.SnapshotCompression;
 import dev.quorate.backup.snapshot.WorkDirectory;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Refusal;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.output.Compat;
 import dev.quorate.kernel.output.LineSink;
@@ -12,9 +14,11 @@ import dev.quorate.session.StateDirectory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Runs {@code snapshot save}: writes the snapshot and its manifest, compressed on request. */
-record SnapshotWriter(SnapshotSaver saver, ManifestWriter manifests, StateDirectory stateDirectory) {
+record SnapshotWriter(
+        SnapshotSaver saver, DiskSnapshot disks, ManifestWriter manifests, StateDirectory stateDirectory) {
 
     /** @param named gets the suffix of a compressed file if it lacks it */
     void save(Invocation invocation, Path named, boolean compress) throws InterruptedException {
@@ -26,18 +30,33 @@ record SnapshotWriter(SnapshotSaver saver, ManifestWriter manifests, StateDirect
         } else if (compress) {
             saveCompressed(invocation, file);
         } else {
-            Saved saved = saver.save(file, invocation::note, invocation::note);
-            invocation.print(new SavedView(file.toString(), saved));
-            manifests.write(file, saved, invocation::note);
+            write(invocation, file, saved -> invocation.print(new SavedView(file.toString(), saved)));
         }
+    }
+
+    /** @param written runs before the manifest, for which the cluster is asked again. A copy from a disk gets no manifest */
+    private Saved write(Invocation invocation, Path file, Consumer<Saved> written) throws InterruptedException {
+        Saved saved;
+        try {
+            saved = saver.save(file, invocation::note, invocation::note);
+        } catch (OperatorException e) {
+            if (e.failure().refusal() != Refusal.NO_LEADER) {
+                throw e;
+            }
+            Saved copied = disks.save(file, invocation::note).orElseThrow(() -> e);
+            written.accept(copied);
+            return copied;
+        }
+        written.accept(saved);
+        manifests.write(file, saved, invocation::note);
+        return saved;
     }
 
     private void saveCompressed(Invocation invocation, Path file) throws InterruptedException {
         PartFile.beside(file).close(); // Fails before the download if the file cannot be written.
         try (WorkDirectory work = WorkDirectory.in(stateDirectory)) {
             Path plain = work.path().resolve("snapshot.db");
-            Saved saved = saver.save(plain, invocation::note, invocation::note);
-            manifests.write(plain, saved, invocation::note);
+            Saved saved = write(invocation, plain, _ -> {});
             SnapshotCompression.compress(plain, file);
             invocation.print(new SavedView(file.toString(), saved));
         }
