@@ -1,7 +1,7 @@
 package dev.quorate.diagnosis.collect;
 
-import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.ImageScript;
+import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.RunProblem;

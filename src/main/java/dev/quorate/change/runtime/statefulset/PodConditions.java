@@ -1,18 +1,18 @@
 package dev.quorate.change.runtime.statefulset;
 
-import java.util.Map;
-import dev.quorate.cluster.statefulset.MemberPod;
-import dev.quorate.adapter.etcd.Quorum;
 import dev.quorate.adapter.document.PlainValue;
+import dev.quorate.adapter.etcd.Quorum;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.container.BitnamiImage;
+import dev.quorate.cluster.statefulset.MemberPod;
 import dev.quorate.cluster.statefulset.StatefulSetDefinition;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.nodeconfig.Setting;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -109,7 +109,9 @@ record PodConditions(PodAccess access, StatefulSetDefinition definition, int mem
     }
 
     private Stream<MemberPod> earlier(Map<String, MemberPod> pods) {
-        return definition.pods().stream().limit(access.position(definition)).flatMap(name -> Stream.ofNullable(pods.get(name)));
+        return definition.pods().stream()
+                .limit(access.position(definition))
+                .flatMap(name -> Stream.ofNullable(pods.get(name)));
     }
 
     /** Why the members could not be started again after all have been stopped. */

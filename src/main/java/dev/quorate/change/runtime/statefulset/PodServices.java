@@ -66,7 +66,8 @@ final class PodServices implements Services {
 
     private boolean isAboutToBeCreated() throws InterruptedException {
         StatefulSetDefinition definition = access.definition();
-        return definition.pods().contains(access.name()) && !new PodConditions(access, definition, members).waitsForStoppedPod();
+        return definition.pods().contains(access.name())
+                && !new PodConditions(access, definition, members).waitsForStoppedPod();
     }
 
     @Override
