@@ -11,10 +11,14 @@ import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.evidence.ServingEvidence;
 import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.diagnosis.result.Diagnosis;
+import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.format.datadir.MemberDatabase;
+import dev.quorate.format.store.StoredCluster;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberState;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -60,5 +64,21 @@ class UnstartedMembersTest {
         assertThat(diagnosis.steps())
                 .extracting(Advice::action)
                 .containsExactly(Action.REMOVE_MEMBER, Action.REPLACE_MEMBER);
+    }
+
+    @Test
+    void aSuccessorWithoutANameInTheDatabaseReplacesAMember() {
+        List<Member> members = List.of(
+                new Member(1, "etcd1", List.of(), List.of(), false), new Member(9, "", List.of(), List.of(), false));
+        var cluster = new StoredCluster(Optional.empty(), 50, 2, members, false, List.of(), Map.of(), List.of(), 0, 0);
+        var later = new DataDirectory(
+                MemberFixtures.log(MemberFixtures.CLUSTER, 2, 50),
+                Optional.of(new MemberDatabase(40, Optional.empty(), 20_000, cluster)),
+                Optional.empty());
+
+        assertThat(MemberFixtures.dataAt(3, 0, 3).orElseThrow().isReplacedIn(later, "etcd3"))
+                .isTrue();
+        assertThat(MemberFixtures.dataAt(9, 0, 3).orElseThrow().isReplacedIn(later, "etcd3"))
+                .isFalse();
     }
 }
