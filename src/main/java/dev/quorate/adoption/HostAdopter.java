@@ -93,13 +93,10 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
             }
         } while (!next.isEmpty());
         found.addAll(unstarted(found, untried));
-        List<NodeSpec> before = missing(found);
+        List<NodeSpec> moved = new ArrayList<>(missing(found));
         found.addAll(atConfiguredAddresses(found, untried));
-        List<NodeSpec> after = missing(found);
-        before.stream()
-                .filter(member -> !after.contains(member))
-                .map(NodeSpec::address)
-                .forEach(failures::remove);
+        moved.removeAll(missing(found));
+        moved.forEach(member -> failures.remove(member.address()));
         return adoption(name, found, login, failures);
     }
 

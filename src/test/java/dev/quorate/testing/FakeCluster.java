@@ -18,10 +18,8 @@ import dev.quorate.adapter.etcd.Readiness;
 import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
-import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
-import dev.quorate.base.time.Sleeper;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.security.cert.X509Certificate;
@@ -49,10 +47,7 @@ public final class FakeCluster extends UnforeseenCalls {
     private final List<Member> members = new ArrayList<>();
     private final Map<String, Integer> hashes = new HashMap<>();
     private final Map<Endpoint, EndpointStatus> answers = new LinkedHashMap<>();
-    private final List<Endpoint> frozen = new ArrayList<>();
-    private final List<Endpoint> holes = new ArrayList<>();
-    private final Map<Endpoint, Duration> delays = new LinkedHashMap<>();
-    private final Map<Endpoint, AtomicInteger> unanswered = new LinkedHashMap<>();
+    private final FakeDelays delays = new FakeDelays();
     private final List<Alarm> alarms = new ArrayList<>();
     private final Map<Endpoint, Snapshots> snapshots = new LinkedHashMap<>();
     private final List<String> changes = new ArrayList<>();
@@ -117,25 +112,25 @@ public final class FakeCluster extends UnforeseenCalls {
 
     /** {@code endpoint} takes calls and never answers. */
     public FakeCluster frozen(String endpoint) {
-        frozen.add(new Endpoint(endpoint));
+        delays.frozen.add(new Endpoint(endpoint));
         return this;
     }
 
     /** {@code endpoint} takes calls at once and answers them after {@code delay}: a machine that has too much to do. */
     public FakeCluster slow(String endpoint, Duration delay) {
-        delays.put(new Endpoint(endpoint), delay);
+        delays.slow.put(new Endpoint(endpoint), delay);
         return this;
     }
 
     /** The first {@code calls} to {@code endpoint} give up before it answers. */
     public FakeCluster unanswered(String endpoint, int calls) {
-        unanswered.put(new Endpoint(endpoint), new AtomicInteger(calls));
+        delays.unanswered.put(new Endpoint(endpoint), new AtomicInteger(calls));
         return this;
     }
 
     /** {@code endpoint} takes no connection and refuses none. */
     public FakeCluster blackHole(String endpoint) {
-        holes.add(new Endpoint(endpoint));
+        delays.holes.add(new Endpoint(endpoint));
         return this;
     }
 
@@ -233,10 +228,7 @@ public final class FakeCluster extends UnforeseenCalls {
                         ? new Member(member.id(), "", member.peerUrls(), List.of(), false)
                         : member));
         there.answers.putAll(answers);
-        there.frozen.addAll(frozen);
-        there.holes.addAll(holes);
-        there.delays.putAll(delays);
-        there.unanswered.putAll(unanswered);
+        there.delays.addAll(delays);
         there.quorum = quorum;
         there.loginRefused = loginRefused;
         there.whole = Optional.of(this);
@@ -250,7 +242,7 @@ public final class FakeCluster extends UnforeseenCalls {
             public MemberList list(boolean linearizable) {
                 EndpointStatus who = answer(endpoints.getFirst());
                 if (linearizable && !quorum && who.version().compareTo("3.5") > 0) {
-                    freeze();
+                    FakeDelays.freeze();
                 }
                 if (!before.isEmpty() && delay-- > 0) {
                     return new MemberList(who.header(), before);
@@ -308,7 +300,7 @@ public final class FakeCluster extends UnforeseenCalls {
                 throw unforeseen();
             }
             if (!quorum) {
-                freeze();
+                FakeDelays.freeze();
             }
             return new RangeResponse(answer(endpoints.getFirst()).header(), List.of(), false, 0);
         });
@@ -369,34 +361,13 @@ public final class FakeCluster extends UnforeseenCalls {
         if (loginRefused != null) {
             throw new OperatorException(loginRefused);
         }
-        if (frozen.contains(endpoint) || holes.contains(endpoint)) {
-            freeze();
-        }
-        if (delays.containsKey(endpoint)) {
-            await(delays.get(endpoint));
-        }
-        if (unanswered.containsKey(endpoint) && unanswered.get(endpoint).getAndDecrement() > 0) {
-            throw new OperatorException(
-                    new Failure("no answer from " + endpoint, null, ExitCode.BAD_CONNECTION, Refusal.UNANSWERED));
-        }
+        delays.await(endpoint);
         EndpointStatus answer = answers.get(endpoint);
         if (answer == null) {
             throw OperatorException.of(
                     ExitCode.BAD_CONNECTION, "nothing listens at " + endpoint, "is etcd running there?");
         }
         return answer;
-    }
-
-    private static void freeze() {
-        await(Duration.ofHours(1));
-    }
-
-    private static void await(Duration delay) {
-        try {
-            Sleeper.real().sleep(delay);
-        } catch (InterruptedException e) {
-            throw new Interruption(e);
-        }
     }
 
     @Override
@@ -406,7 +377,7 @@ public final class FakeCluster extends UnforeseenCalls {
 
     @Override
     public boolean listens(Endpoint endpoint) {
-        return frozen.contains(endpoint) || answers.containsKey(endpoint);
+        return delays.frozen.contains(endpoint) || answers.containsKey(endpoint);
     }
 
     @Override

@@ -12,7 +12,6 @@ import dev.quorate.adapter.etcd.RangeRequest;
 import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.base.concurrent.Pending;
 import dev.quorate.base.failure.ExitCode;
-import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
 import dev.quorate.base.time.FairStopwatch;
@@ -275,7 +274,8 @@ public final class ClusterProbe {
                 ? proxies(replies)
                 : list.members().stream()
                         .sorted(BY_NAME)
-                        .map(member -> state(member, list.header().clusterId(), replies))
+                        .map(member ->
+                                StatusReplies.stateOf(member, list.header().clusterId(), replies))
                         .toList();
         long clusterId = members.stream()
                 .flatMap(member -> member.status().stream())
@@ -340,43 +340,6 @@ public final class ClusterProbe {
             member.clientUrls().stream().map(Endpoint::new).forEach(url -> places.putIfAbsent(url.authority(), url));
         }
         return List.copyOf(places.values());
-    }
-
-    /** @param clusterId whoever answers for another cluster, as after a restore, is not the member that is meant */
-    private static MemberState state(Member member, long clusterId, List<Reply<EndpointStatus>> replies) {
-        List<Reply<EndpointStatus>> own = new ArrayList<>();
-        for (Reply<EndpointStatus> reply : replies) {
-            if (reply.value()
-                    .map(EndpointStatus::header)
-                    .filter(header -> header.memberId() == member.id() && header.clusterId() == clusterId)
-                    .isPresent()) {
-                return new MemberState(
-                        member, Optional.of(reply.endpoint()), reply.value(), Optional.empty(), reply.took());
-            }
-            if (advertises(member, reply.endpoint())) {
-                own.add(reply);
-            }
-        }
-        return own.isEmpty() ? unasked(member) : silent(member, own.getFirst());
-    }
-
-    private static boolean advertises(Member member, Endpoint endpoint) {
-        return member.clientUrls().stream()
-                .anyMatch(url -> new Endpoint(url).authority().equals(endpoint.authority()));
-    }
-
-    private static MemberState unasked(Member member) {
-        Failure failure = Failure.of(
-                ExitCode.BAD_CONNECTION, "the member has not joined the cluster yet, so its client URL is unknown");
-        return new MemberState(member, Optional.empty(), Optional.empty(), Optional.of(failure), Duration.ZERO);
-    }
-
-    private static MemberState silent(Member member, Reply<EndpointStatus> reply) {
-        Failure failure = reply.failure()
-                .orElseGet(() -> Failure.of(
-                        ExitCode.BAD_CONNECTION, reply.endpoint() + " is served by another member or cluster"));
-        return new MemberState(
-                member, Optional.of(reply.endpoint()), Optional.empty(), Optional.of(failure), reply.took());
     }
 
     /** Whether the cluster has a quorum although too few healthy voters are seen from here: a read that needs one proves it. */

@@ -116,13 +116,9 @@ public final class BrokenCluster {
     /** A member that ended, and its data, whose database says that it is a learner besides three voting members. */
     BrokenCluster stoppedLearner() {
         var data = new DataDirectory(log(CLUSTER, 2, 10), Optional.of(database(4, true)), Optional.empty());
-        members.add(new MemberEvidence(
-                "learner",
-                Optional.empty(),
-                true,
-                Optional.of(host(State.DEAD, ROOM)),
-                "",
-                Optional.of(findings(Optional.of(data), "", List.of()))));
+        var found = Optional.of(findings(Optional.of(data), "", List.of()));
+        var host = Optional.of(host(State.DEAD, ROOM));
+        members.add(new MemberEvidence("learner", Optional.empty(), true, host, "", found));
         return this;
     }
 
@@ -178,11 +174,8 @@ public final class BrokenCluster {
     }
 
     BrokenCluster servingAhead(Duration time) {
-        return add(
-                Optional.of(status(1)),
-                Optional.of(new HostEvidence(State.RUNNING, ROOM, time, StrayFiles.NONE, List.of())),
-                "",
-                Optional.empty());
+        var host = new HostEvidence(State.RUNNING, ROOM, time, StrayFiles.NONE, List.of());
+        return add(Optional.of(status(1)), Optional.of(host), "", Optional.empty());
     }
 
     BrokenCluster servingWithForceFlag() {
@@ -190,7 +183,6 @@ public final class BrokenCluster {
         return add(Optional.of(status(1)), Optional.of(host), "", Optional.empty());
     }
 
-    /** A healthy member whose host does not answer. */
     BrokenCluster servingUnreached() {
         return add(Optional.of(status(1)), Optional.empty(), "cannot connect", Optional.empty());
     }
@@ -201,11 +193,7 @@ public final class BrokenCluster {
 
     /** The only member of another cluster. */
     BrokenCluster rescued(String member, long revision) {
-        endpoints.add(new EndpointEvidence(
-                new Endpoint(member + ":2379"),
-                Optional.of(new Identity(CLUSTER + 1, member, Set.of(7L), 7, revision)),
-                List.of()));
-        return this;
+        return answering(member, new Identity(CLUSTER + 1, member, Set.of(7L), 7, revision));
     }
 
     /** A voting member that was added, but has never started. The cluster file does not have it. */
@@ -227,28 +215,22 @@ public final class BrokenCluster {
     }
 
     BrokenCluster answering(long clusterId, String member, long revision) {
-        endpoints.add(new EndpointEvidence(
-                new Endpoint(member + ":2379"),
-                Optional.of(new Identity(clusterId, member, Set.of(1L, 2L, 3L), 1, revision)),
-                List.of()));
+        return answering(member, new Identity(clusterId, member, Set.of(1L, 2L, 3L), 1, revision));
+    }
+
+    private BrokenCluster answering(String member, Identity identity) {
+        endpoints.add(new EndpointEvidence(new Endpoint(member + ":2379"), Optional.of(identity), List.of()));
         return this;
     }
 
     /** A voting member of a cluster of three voting members and a learner. */
     BrokenCluster answeringNextToLearner(String member) {
-        var identity = new Identity(CLUSTER, member, Set.of(1L, 2L, 3L, 4L), Set.of(4L), false, 1, 500);
-        endpoints.add(new EndpointEvidence(new Endpoint(member + ":2379"), Optional.of(identity), List.of()));
-        return this;
+        return answering(member, new Identity(CLUSTER, member, Set.of(1L, 2L, 3L, 4L), Set.of(4L), false, 1, 500));
     }
 
     /** A member that leads a cluster of its own, which has the same ID. */
     BrokenCluster alone(long id) {
-        String name = "etcd" + id;
-        endpoints.add(new EndpointEvidence(
-                new Endpoint(name + ":2379"),
-                Optional.of(new Identity(CLUSTER, name, Set.of(id), id, 500)),
-                List.of()));
-        return this;
+        return answering("etcd" + id, new Identity(CLUSTER, "etcd" + id, Set.of(id), id, 500));
     }
 
     BrokenCluster measured(Map<String, Integer> hashes, Map<String, Double> syncs) {
