@@ -65,6 +65,11 @@ abstract sealed class GatedHost implements Host permits AuditedHost, ReadOnlyHos
     }
 
     @Override
+    public boolean isDistant() {
+        return host.isDistant();
+    }
+
+    @Override
     public Path root() {
         return host.root();
     }

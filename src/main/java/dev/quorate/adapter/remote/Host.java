@@ -1,5 +1,6 @@
 package dev.quorate.adapter.remote;
 
+import dev.quorate.base.concurrent.Pending;
 import dev.quorate.base.time.Sleeper;
 import java.nio.file.Path;
 import java.util.function.Function;
@@ -32,6 +33,16 @@ public interface Host {
      */
     default Path root() {
         return Path.of("/");
+    }
+
+    /** Whether the commands so far have taken longer than they would within one data center. */
+    default boolean isDistant() {
+        return false;
+    }
+
+    /** A query that begins now if the host is distant, so that it shares its round trips with the caller's next ones. */
+    default <T> Pending<T> ask(Pending.Work<T> query) {
+        return Pending.of(isDistant(), query);
     }
 
     HostFiles files();

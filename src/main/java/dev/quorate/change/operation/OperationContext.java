@@ -104,6 +104,15 @@ public record OperationContext(
         return members.stream().map(member -> member.after(Optional.empty())).toList();
     }
 
+    /** {@code stages} as {@link Stage#independent} ones, if the hosts are far enough away to make up for the additional shells. */
+    public List<Stage> inspectedTogether(List<Stage> stages) {
+        return stages.stream().map(stage -> stage.independentIf(isDistant())).toList();
+    }
+
+    public boolean isDistant() {
+        return reached.stream().anyMatch(layout -> layout.host().isDistant());
+    }
+
     public ClusterSpec spec() {
         return cluster.spec();
     }

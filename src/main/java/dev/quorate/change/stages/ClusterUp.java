@@ -62,7 +62,7 @@ public record ClusterUp(PlanOptions options, Ending ending) implements ClusterOp
         }
         HostPreparation preparation = new HostPreparation(cluster, stages);
         return Stage.sequence(
-                List.of(
+                cluster.inspectedTogether(List.of(
                         stages.checkHosts(),
                         CheckPreconditions.of(
                                 cluster.spec().name(),
@@ -72,20 +72,21 @@ public record ClusterUp(PlanOptions options, Ending ending) implements ClusterOp
                         stages.parkFormerData(),
                         stages.importAuthority(),
                         cluster.checkAuthority()
-                                .onlyIf(!MemberRuntime.of(cluster.spec()).isLocal() || !options.outage())),
+                                .onlyIf(!MemberRuntime.of(cluster.spec()).isLocal() || !options.outage()))),
                 preparation.here(),
                 preparation.onHosts(),
                 List.of(
                         stages.restartSilent().onlyIf(!cluster.cluster().isNew()),
                         stages.startMembers(),
-                        stages.moveMembers(),
+                        stages.moveMembers()),
+                cluster.inspectedTogether(List.of(
                         stages.awaitHealthy(),
                         stages.rememberMembers(),
                         stages.preventEmptyStart()
                                 .onlyIf(!cluster.clusterDirectory().isAdopted()),
                         stages.recordCluster()
                                 .onlyIf(!cluster.clusterDirectory().isAdopted()),
-                        ObsoleteRules.afterEdit(cluster)),
+                        ObsoleteRules.afterEdit(cluster))),
                 dropFormerAddresses(cluster),
                 stages.joinMembers(),
                 List.of(stages.restartOutdated(), stages.writeAndRead()));

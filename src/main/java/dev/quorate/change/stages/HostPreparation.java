@@ -14,7 +14,8 @@ public record HostPreparation(OperationContext cluster, ClusterStages stages) {
 
     /** Refuses hosts that use another CA, before one is created on this machine. */
     public Stage checkAuthority() {
-        return CheckPreconditions.of(cluster.spec().name(), List.of(stages.distributeCertificates()))
+        return CheckPreconditions.of(
+                        cluster.spec().name(), cluster.inspectedTogether(List.of(stages.distributeCertificates())))
                 .onlyIf(!cluster.keepsCertificates()
                         && MemberRuntime.of(cluster.spec()).hasSshHosts());
     }
@@ -38,7 +39,7 @@ public record HostPreparation(OperationContext cluster, ClusterStages stages) {
         if (!MemberOwner.of(cluster.spec()).allows(OwnerTask.CONFIGURE)) {
             return List.of(stages.installEtcd(), stages.provideCertificates());
         }
-        return Stage.sequence(
+        return cluster.inspectedTogether(Stage.sequence(
                 List.of(
                         stages.installEtcd(),
                         stages.createUsers(),
@@ -49,7 +50,7 @@ public record HostPreparation(OperationContext cluster, ClusterStages stages) {
                         stages.recordInstallations(),
                         CheckPeerTrust.of(cluster)),
                 configuration,
-                List.of(stages.configureFirewalls(), stages.writeProfiles()));
+                List.of(stages.configureFirewalls(), stages.writeProfiles())));
     }
 
     Stage prepareLogs() {

@@ -1,5 +1,6 @@
 package dev.quorate.change.stages;
 
+import dev.quorate.base.concurrent.Pending;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.step.member.AwaitHealthy;
 import dev.quorate.cluster.identity.ClusterRecord;
@@ -56,9 +57,9 @@ public final class RecordCluster extends InformedStep<RecordCluster.Found> {
 
     @Override
     protected Found find() throws InterruptedException {
-        return new Found(
-                RecordCopies.read(cluster.clusterDirectory().identity(), hosts),
-                new PresentCluster(cluster, members, hosts, leftOut).read());
+        try (var seen = Pending.of(cluster.isDistant(), new PresentCluster(cluster, members, hosts, leftOut)::read)) {
+            return new Found(RecordCopies.read(cluster.clusterDirectory().identity(), hosts), seen.get());
+        }
     }
 
     @Override

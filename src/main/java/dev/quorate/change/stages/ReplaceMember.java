@@ -103,16 +103,17 @@ public record ReplaceMember(String name, NodeSpec old, NodeSpec member, PlanOpti
                 .filter(other -> !other.member().equals(member))
                 .toList());
         HostPreparation preparation = new HostPreparation(joining, stages);
-        List<Stage> install =
-                Stage.sequence(preparation.onHostsForRepair(), List.of(stages.installTools()), update(staying));
+        List<Stage> install = cluster.inspectedTogether(
+                Stage.sequence(preparation.onHostsForRepair(), List.of(stages.installTools()), update(staying)));
         Step rejoin = new CheckRejoin(
                 new JoiningMember(cluster.layout(old, State.NEW).node()),
                 cluster.etcd(cluster.currentBut(member.name())),
                 !isolation.isEmpty());
         return Stage.sequence(
-                List.of(Stage.of(rejoin).onlyIf(leaves)),
-                List.of(FenceMember.reached(cluster), stages.importAuthority(), staying.checkAuthority()),
-                leaves ? check(cluster, joining, install) : List.of(),
+                cluster.inspectedTogether(Stage.sequence(
+                        List.of(Stage.of(rejoin).onlyIf(leaves)),
+                        List.of(FenceMember.reached(cluster), stages.importAuthority(), staying.checkAuthority()),
+                        leaves ? check(cluster, joining, install) : List.of())),
                 preparation.here(),
                 List.of(stages.installEtcd()
                         .onlyIf(leaves && cluster.spec().etcd().source() instanceof EtcdSpec.Source.Present)),
@@ -147,7 +148,7 @@ public record ReplaceMember(String name, NodeSpec old, NodeSpec member, PlanOpti
         return List.of(
                 checkSupplied(cluster, joining),
                 Stage.of(new CheckRoomToJoin(node, cluster.etcd(cluster.currentBut(member.name())))),
-                CheckPreconditions.of(member.name(), later));
+                CheckPreconditions.of(member.name(), cluster.inspectedTogether(later)));
     }
 
     @Override

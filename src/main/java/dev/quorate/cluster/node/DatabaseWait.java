@@ -58,7 +58,7 @@ public final class DatabaseWait {
     private static long largestDatabase(List<Node> nodes) throws InterruptedException {
         long largest = 0;
         for (Node node : nodes) {
-            Path database = node.data().resolve("snap").resolve("db");
+            Path database = node.database();
             largest = Math.max(
                     largest,
                     node.host().files().stat(database).map(FileFacts::size).orElse(0L));

@@ -55,16 +55,23 @@ public record MemberStorage(Node node, Path path, Kind kind, String mark) {
     public static List<MemberStorage> of(Node node, String mark) throws InterruptedException {
         List<MemberStorage> directories = new ArrayList<>();
         for (Path path : logInData(node).isPresent() ? List.of(node.dataDirectory()) : node.stateDirectories()) {
-            Path real = real(node.host(), path);
-            if (path.equals(node.dataDirectory()) && node.runtime().parksBesideData(node)) {
-                directories.add(new MemberStorage(node, real, Kind.LINKED, mark));
-                continue;
-            }
-            boolean mounted = node.runtime().isIsolated() || new HostQueries(node.host()).isMountPoint(real);
-            Kind unmounted = real.equals(path) && needed(node).isEmpty() ? Kind.PLAIN : Kind.LINKED;
-            directories.add(new MemberStorage(node, real, mounted ? Kind.MOUNTED : unmounted, mark));
+            directories.add(at(node, path, mark));
         }
         return directories;
+    }
+
+    private static MemberStorage at(Node node, Path path, String mark) throws InterruptedException {
+        HostQueries queries = new HostQueries(node.host());
+        try (var mountPoint = node.host().ask(() -> node.runtime().isIsolated() || queries.isMountPoint(path))) {
+            Path real = real(node.host(), path);
+            if (path.equals(node.dataDirectory()) && node.runtime().parksBesideData(node)) {
+                return new MemberStorage(node, real, Kind.LINKED, mark);
+            }
+            boolean mounted =
+                    real.equals(path) ? mountPoint.get() : node.runtime().isIsolated() || queries.isMountPoint(real);
+            Kind unmounted = real.equals(path) && needed(node).isEmpty() ? Kind.PLAIN : Kind.LINKED;
+            return new MemberStorage(node, real, mounted ? Kind.MOUNTED : unmounted, mark);
+        }
     }
 
     /** The path of the member's {@code wal-dir} within its data directory; empty unless it is there, by its name or through a link. */

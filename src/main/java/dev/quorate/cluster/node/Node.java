@@ -143,6 +143,10 @@ public record Node(
         return dataDirectory().resolve("member");
     }
 
+    public Path database() {
+        return data().resolve("snap").resolve("db");
+    }
+
     /** The directory of its write-ahead log. */
     public Path logDirectory() {
         return settings().path(Setting.WAL_DIR).orElseGet(() -> data().resolve("wal"));

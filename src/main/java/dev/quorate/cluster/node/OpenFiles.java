@@ -33,8 +33,7 @@ public record OpenFiles(Node node, List<String> report) {
         if (status.process().isEmpty()) {
             return new OpenFiles(node, List.of());
         }
-        ShellCommand compare = COMPARE.reads(
-                status.process().get().pid(), node.data().resolve("snap").resolve("db"), node.logDirectory());
+        ShellCommand compare = COMPARE.reads(status.process().get().pid(), node.database(), node.logDirectory());
         return new OpenFiles(
                 node, node.host().run(compare).orThrow().text().lines().toList());
     }

@@ -100,7 +100,13 @@ public record StorageProblem(Kind kind, String path) {
 
     /** The refusal of a step that is to move or delete the data of {@code node}; empty if it can. */
     public static Optional<StepState.Blocked> ofMoving(Node node) throws InterruptedException {
-        Optional<StepState.Blocked> refusal = of(node).stream()
+        return ofMoving(node, of(node));
+    }
+
+    /** @param problems those of {@code node} */
+    public static Optional<StepState.Blocked> ofMoving(Node node, List<StorageProblem> problems)
+            throws InterruptedException {
+        Optional<StepState.Blocked> refusal = problems.stream()
                 .filter(problem -> problem.kind != Kind.CLOSED)
                 .findFirst()
                 .map(StorageProblem::refusal);
@@ -108,8 +114,8 @@ public record StorageProblem(Kind kind, String path) {
     }
 
     /** Like {@link #ofMoving}, for a member that seems to have no data: it may be on a disk that is missing. */
-    public static Optional<StepState.Blocked> ofMissingDisk(Node node) throws InterruptedException {
-        return of(node).stream().filter(StorageProblem::hidesData).findFirst().map(StorageProblem::refusal);
+    public static Optional<StepState.Blocked> ofMissingDisk(List<StorageProblem> problems) {
+        return problems.stream().filter(StorageProblem::hidesData).findFirst().map(StorageProblem::refusal);
     }
 
     /** Whether the disk with the member's data is missing. */

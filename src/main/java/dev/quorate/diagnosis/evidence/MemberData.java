@@ -6,6 +6,7 @@ import dev.quorate.format.datadir.DataDirectories;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.format.datadir.MemberDatabase;
 import dev.quorate.format.datadir.RaftSnapshots;
+import java.util.List;
 import java.util.Optional;
 
 /** Reads the data of a member as thoroughly as a decision about its recovery needs. */
@@ -13,6 +14,8 @@ public final class MemberData {
 
     /** A larger database takes too long to read over SSH, unless there is a reason to doubt it. */
     private static final long ALWAYS_CHECKED = 128L << 20;
+
+    private static final long ALWAYS_CHECKED_IF_DISTANT = 16L << 20;
 
     private MemberData() {}
 
@@ -24,10 +27,11 @@ public final class MemberData {
                 return found;
             }
         }
-        Optional<DataDirectory> found = examine(node, ALWAYS_CHECKED);
+        long largest = node.host().isDistant() ? ALWAYS_CHECKED_IF_DISTANT : ALWAYS_CHECKED;
+        Optional<DataDirectory> found = examine(node, largest);
         boolean unchecked = found.filter(DataDirectory::startable)
                 .flatMap(DataDirectory::database)
-                .filter(database -> database.size() > ALWAYS_CHECKED)
+                .filter(database -> database.size() > largest)
                 .isPresent();
         return unchecked && LogReason.fatal(node).isPresent() ? examine(node, Long.MAX_VALUE) : found;
     }
@@ -39,6 +43,18 @@ public final class MemberData {
     private static boolean lacksEntries(Node node, DataDirectory data) throws InterruptedException {
         return data.logEndsBefore(data)
                 && node.readData().filter(later -> later.logEndsBefore(data)).isPresent();
+    }
+
+    /**
+     * False for the data of a member that was replaced, and for a pod that has lost its data and begun again alone. Both have the
+     * cluster's ID, and may have the longest log.
+     *
+     * @param all the data of all members
+     */
+    public static boolean isOfTheCluster(Node node, DataDirectory data, List<DataDirectory> all, int voters)
+            throws InterruptedException {
+        return all.stream().noneMatch(later -> data.isReplacedIn(later, node.name()))
+                && (voters == 1 || !beganAlone(node, data));
     }
 
     /**

@@ -238,7 +238,7 @@ public final class DataDirectories {
                     .stat(file)
                     .filter(FileFacts::isFile)
                     .orElseThrow(() -> new NoSuchFileException(file.toString()));
-            return new HostFileChannel(host, file, facts.size());
+            return HostFileChannel.of(host, file, facts.size());
         }
     }
 }

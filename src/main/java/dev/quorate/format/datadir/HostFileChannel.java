@@ -1,33 +1,72 @@
 package dev.quorate.format.datadir;
 
+import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.adapter.remote.ShellScript;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.NonWritableChannelException;
 import java.nio.channels.SeekableByteChannel;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.zip.GZIPInputStream;
 
 /** Reads a file of a host in blocks. Whoever reads on in order gets more of them with each command. */
-final class HostFileChannel implements SeekableByteChannel {
+public final class HostFileChannel implements SeekableByteChannel {
 
     private static final int BLOCK = 1 << 16;
     private static final int MAX_BLOCKS = 64;
+    private static final int RECENT_BLOCKS = 64;
+    private static final ShellScript COMPRESSED = ShellScript.file("read-compressed", "read a file");
 
-    private final Host host;
-    private final Path file;
     private final long size;
+    private final Ranges ranges;
+
+    /** Single blocks by their start, because the pages of a tree are read in no order, and some more than once. */
+    private final LinkedHashMap<Long, byte[]> recent = new LinkedHashMap<>();
+
     private byte[] buffer = new byte[0];
     private long bufferStart;
     private int blocks = 1;
     private long position;
     private boolean open = true;
 
-    HostFileChannel(Host host, Path file, long size) {
-        this.host = host;
-        this.file = file;
+    /** Returns a part of the file. Both numbers are multiples of 64 KiB. */
+    @FunctionalInterface
+    public interface Ranges {
+        byte[] read(long start, int length) throws InterruptedException;
+    }
+
+    public HostFileChannel(long size, Ranges ranges) {
         this.size = size;
+        this.ranges = ranges;
+    }
+
+    public static HostFileChannel of(Host host, Path file, long size) {
+        return new HostFileChannel(
+                size,
+                (start, length) -> read(
+                        host, file, "if=" + file, "bs=" + BLOCK, "skip=" + start / BLOCK, "count=" + length / BLOCK));
+    }
+
+    /** If compression fails, as without gzip, the plain command shows whether the file can be read. */
+    private static byte[] read(Host host, Path file, Object... operands) throws InterruptedException {
+        if (host.isDistant()) {
+            CommandResult compressed = host.run(COMPRESSED.reads(operands));
+            if (compressed.succeeded()) {
+                try (InputStream plain = new GZIPInputStream(new ByteArrayInputStream(compressed.output()), BLOCK)) {
+                    return plain.readNBytes(MAX_BLOCKS * BLOCK);
+                } catch (IOException _) { // read again below
+                }
+            }
+        }
+        return host.run(ShellCommand.reads("dd", operands).called("read " + file))
+                .orThrow()
+                .output();
     }
 
     @Override
@@ -36,7 +75,7 @@ final class HostFileChannel implements SeekableByteChannel {
             return -1;
         }
         if (position < bufferStart || position >= bufferStart + buffer.length) {
-            fill();
+            fill(target.remaining());
         }
         int offset = (int) (position - bufferStart);
         int length = Math.min(target.remaining(), buffer.length - offset);
@@ -48,15 +87,20 @@ final class HostFileChannel implements SeekableByteChannel {
         return length;
     }
 
-    private void fill() throws IOException {
+    private void fill(int wanted) throws IOException {
         boolean goesOn = buffer.length > 0 && position == bufferStart + buffer.length;
-        blocks = goesOn ? Math.min(2 * blocks, MAX_BLOCKS) : 1;
-        long block = position / BLOCK;
-        ShellCommand command = ShellCommand.reads("dd", "if=" + file, "bs=" + BLOCK, "skip=" + block, "count=" + blocks)
-                .called("read " + file);
+        blocks = Math.min(Math.max(goesOn ? 2 * blocks : 1, Math.ceilDiv(wanted, BLOCK)), MAX_BLOCKS);
+        long start = position / BLOCK * BLOCK;
         try {
-            buffer = host.run(command).orThrow().output();
-            bufferStart = block * BLOCK;
+            byte[] known = recent.get(start);
+            buffer = known != null ? known : ranges.read(start, blocks * BLOCK);
+            bufferStart = start;
+            if (blocks == 1) {
+                recent.put(start, buffer);
+            }
+            if (recent.size() > RECENT_BLOCKS) {
+                recent.pollFirstEntry();
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ClosedByInterruptException();

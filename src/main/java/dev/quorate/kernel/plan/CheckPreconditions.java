@@ -2,6 +2,7 @@ package dev.quorate.kernel.plan;
 
 import dev.quorate.base.failure.OperatorException;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Inspects later steps in advance, and refuses if one of them is refused. A plan that is run without a dry run would
@@ -26,9 +27,13 @@ public record CheckPreconditions(String target, List<Stage> later) implements Ch
 
     @Override
     public StepState inspect() throws InterruptedException {
+        EarlyInspections early = new EarlyInspections();
+        early.inspect(later);
         for (Stage stage : later) {
             for (Step step : stage.steps()) {
-                if (stateOf(step) instanceof StepState.Blocked(String reason, String remedy)) {
+                Optional<StepState> known = early.take(step);
+                if ((known.isPresent() ? known.get() : stateOf(step))
+                        instanceof StepState.Blocked(String reason, String remedy)) {
                     return StepState.blocked(
                             step.target().equals(target) ? reason : step.target() + ": " + reason, remedy);
                 }

@@ -92,32 +92,37 @@ public final class PlanRunner {
      * How a plan is run: for real, or as a preview.
      *
      * @param workAfter returns what is done with each step, given the outcomes of earlier stages
-     * @param stops whether a failed step stops the steps that wait for it
+     * @param changes false for a preview, in which a failed step does not stop the steps that wait for it
      * @param operator who answers the questions of the stages
      */
     private record RunMode(
             Function<List<StepOutcome>, ParallelWork.Work<StepRun, StepOutcome>> workAfter,
             FailureRule failureRule,
-            boolean stops,
+            boolean changes,
             PlanQuestions operator) {
         Work after(List<StepOutcome> earlier) {
-            return new Work(workAfter.apply(earlier), stops, operator);
+            return new Work(workAfter.apply(earlier), changes, operator);
         }
     }
 
     /** What is done with each step of a stage. */
-    private record Work(ParallelWork.Work<StepRun, StepOutcome> on, boolean stops, PlanQuestions operator) {}
+    private record Work(ParallelWork.Work<StepRun, StepOutcome> on, boolean changes, PlanQuestions operator) {}
 
     private PlanReport take(Plan plan, PlanListener listener, RunMode mode) {
         Instant start = clock.instant();
         listener.planStarted(plan);
         List<StepOutcome> outcomes = new ArrayList<>();
         Map<String, FailureException> broken = new LinkedHashMap<>();
-        for (Stage stage : plan.stages()) {
+        EarlyInspections early = new EarlyInspections();
+        for (int index = 0; index < plan.stages().size(); index++) {
+            Stage stage = plan.stages().get(index);
             if (stage.branch().filter(broken::containsKey).isPresent()) {
                 continue;
             }
-            List<StepOutcome> taken = takeStage(plan, stage, listener, mode.after(outcomes));
+            List<StepOutcome> taken = takeStage(plan, index, listener, mode.after(outcomes), early);
+            if (mode.changes() && !taken.stream().allMatch(outcome -> outcome.before() instanceof StepState.Done)) {
+                early.discard();
+            }
             Optional<FailureException> failure = mode.failureRule().of(plan, taken);
             if (failure.isPresent()) {
                 broken.put(branchToLeaveOut(stage, failure.get()), failure.get());
@@ -139,12 +144,19 @@ public final class PlanRunner {
         return stage.branch().orElseThrow(() -> failure);
     }
 
-    private List<StepOutcome> takeStage(Plan plan, Stage stage, PlanListener listener, Work work) {
+    private List<StepOutcome> takeStage(
+            Plan plan, int index, PlanListener listener, Work work, EarlyInspections early) {
+        Stage stage = plan.stages().get(index);
         Instant start = clock.instant();
         listener.stageStarted(stage);
         List<StepOutcome> outcomes;
         try {
-            outcomes = outcomesOf(stage, listener, work);
+            // A stage that is not independent may make a change, or wait.
+            early.inspect(plan.stages().stream()
+                    .skip(index)
+                    .takeWhile(later -> later.independent() || !work.changes())
+                    .toList());
+            outcomes = outcomesOf(stage, listener, work, early);
         } catch (InterruptedException e) {
             throw interrupted(plan, stage, e);
         }
@@ -152,15 +164,16 @@ public final class PlanRunner {
         return outcomes;
     }
 
-    private List<StepOutcome> outcomesOf(Stage stage, PlanListener listener, Work work) throws InterruptedException {
+    private List<StepOutcome> outcomesOf(Stage stage, PlanListener listener, Work work, EarlyInspections early)
+            throws InterruptedException {
         List<StepRun> runs = stage.steps().stream()
-                .map(step -> new StepRun(step, listener, clock))
+                .map(step -> new StepRun(step, early.take(step), listener, clock))
                 .toList();
         List<StepRun> inOrder = stage.order() == Stage.Order.PARALLEL ? runs : inTurn(runs);
         stage.question().ifPresent(question -> stopAt(question, inOrder, work.operator()));
         return switch (stage.order()) {
             case PARALLEL -> parallel.all(inOrder, work.on());
-            case ONE_BY_ONE -> oneByOne(inOrder, work, _ -> work.stops());
+            case ONE_BY_ONE -> oneByOne(inOrder, work, _ -> work.changes());
             case EACH_IN_TURN -> oneByOne(inOrder, work, FailureException::stoppedByOperator);
         };
     }

@@ -16,9 +16,15 @@ import java.util.function.UnaryOperator;
  * @param branch name of a group of stages that no other stage depends on. If one of them fails, the rest of the branch
  *     is left out, all other stages run, and the failure is reported at the end
  * @param question that the operator must answer before the stage changes anything
+ * @param independent whether its steps can be inspected before those of earlier stages, and at the same time
  */
 public record Stage(
-        String title, Order order, List<? extends Step> steps, Optional<String> branch, Optional<Question> question) {
+        String title,
+        Order order,
+        List<? extends Step> steps,
+        Optional<String> branch,
+        Optional<Question> question,
+        boolean independent) {
 
     /** A stage without steps, which is left out of every plan. */
     public static final Stage NONE = new Stage("", Order.ONE_BY_ONE, List.of());
@@ -46,11 +52,17 @@ public record Stage(
     }
 
     public Stage(String title, Order order, List<? extends Step> steps) {
-        this(title, order, steps, Optional.empty(), Optional.empty());
+        this(title, order, steps, Optional.empty(), Optional.empty(), false);
+    }
+
+    /** The same stage, which is {@link #independent} if {@code wanted} and if its steps do not take turns. */
+    public Stage independentIf(boolean wanted) {
+        return new Stage(
+                title, order, steps, branch, question, wanted && (order == Order.PARALLEL || steps.size() == 1));
     }
 
     public Stage inBranch(String name) {
-        return new Stage(title, order, steps, Optional.of(name), question);
+        return new Stage(title, order, steps, Optional.of(name), question, independent);
     }
 
     /**
@@ -58,24 +70,24 @@ public record Stage(
      * there.
      */
     public Stage asking(String text) {
-        return new Stage(title, order, steps, branch, Optional.of(new Question(text, false)));
+        return new Stage(title, order, steps, branch, Optional.of(new Question(text, false)), false);
     }
 
     /**
      * Like {@link #asking}, but before the last change of a stage whose steps run one by one: the point of no return.
      */
     public Stage askingBeforeLast(String text) {
-        return new Stage(title, order, steps, branch, Optional.of(new Question(text, true)));
+        return new Stage(title, order, steps, branch, Optional.of(new Question(text, true)), false);
     }
 
     /** The same stage, which a plan leaves out unless {@code condition} holds. */
     public Stage onlyIf(boolean condition) {
-        return condition ? this : new Stage(title, order, List.of(), branch, question);
+        return condition ? this : new Stage(title, order, List.of(), branch, question, independent);
     }
 
     /** The same stage, with each step replaced by what {@code wrap} makes of it. */
     public Stage map(UnaryOperator<Step> wrap) {
-        return new Stage(title, order, steps.stream().map(wrap).toList(), branch, question);
+        return new Stage(title, order, steps.stream().map(wrap).toList(), branch, question, independent);
     }
 
     public static Stage of(Step step) {

@@ -16,8 +16,11 @@ final class StepRun {
     private final Clock clock;
     private Checkpoint checkpoint = Checkpoint.NONE;
     private Instant start;
+    private Optional<StepState> inspected;
 
-    StepRun(Step step, PlanListener listener, Clock clock) {
+    /** @param inspected the result of {@link EarlyInspections} */
+    StepRun(Step step, Optional<StepState> inspected, PlanListener listener, Clock clock) {
+        this.inspected = inspected;
         this.step = step;
         this.listener = listener;
         this.clock = clock;
@@ -82,7 +85,8 @@ final class StepRun {
     private StepOutcome takeTo(Answer answer) throws InterruptedException {
         StepState found = StepState.unknownUntil(step.title());
         try {
-            found = step.inspect();
+            found = inspected.isPresent() ? inspected.get() : step.inspect();
+            inspected = Optional.empty();
             listener.stepInspected(step, found);
             return switch (found) {
                 case StepState.Done done -> StepOutcome.unchanged(step, done, took());

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 /** The long-lived shells of one connection. A command that gets none of them runs in a session of its own. */
 final class ShellPool implements AutoCloseable {
 
-    /** Leaves most of OpenSSH's default of ten sessions to streams and transfers. */
-    private static final int MAX_SHELLS = 4;
+    /** Leaves some of OpenSSH's default of ten sessions to streams and transfers. */
+    private static final int MAX_SHELLS = 6;
 
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(10);
 

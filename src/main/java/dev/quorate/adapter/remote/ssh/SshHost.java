@@ -61,8 +61,8 @@ final class SshHost implements Host {
         return result;
     }
 
-    /** Whether no command so far was as fast as one in the same data center. */
-    boolean isDistant() {
+    @Override
+    public boolean isDistant() {
         return fastestNanos.get() > MAX_NEARBY_TIME.toNanos();
     }
 

@@ -45,18 +45,24 @@ public record CheckHost(Node node, HostNeeds needs, Optional<MemberMove> move) i
         }
         HostFindings verdict = new HostFindings();
         if (node.runtime().isIsolated()) { // its user, ports and names are not those of the host
-            if (judgeStorage(verdict)) {
+            if (judgeStorage(verdict, storageProblems())) {
                 judgeData(verdict);
             }
             return verdict.state("");
         }
-        if (!needs.equals(HostNeeds.NONE)) {
-            verdict.judge(HostInspection.at(node.host(), needs), needs, node.name());
+        try (var status = node.host().ask(node::status);
+                var storage = node.host().ask(this::storageProblems)) {
+            if (!needs.equals(HostNeeds.NONE)) {
+                verdict.judge(HostInspection.at(node.host(), needs), needs, node.name());
+            }
+            if (!verdict.clean() || (!needs.equals(HostNeeds.NONE) && !judgeStorage(verdict, storage.get()))) {
+                return verdict.state("");
+            }
+            return judgeMember(verdict, status.get().alive());
         }
-        if (!verdict.clean() || (!needs.equals(HostNeeds.NONE) && !judgeStorage(verdict))) {
-            return verdict.state("");
-        }
-        boolean running = node.status().alive();
+    }
+
+    private StepState judgeMember(HostFindings verdict, boolean running) throws InterruptedException {
         judgeOwner(verdict, running);
         judgeLeftovers(verdict);
         judgeData(verdict);
@@ -67,15 +73,16 @@ public record CheckHost(Node node, HostNeeds needs, Optional<MemberMove> move) i
                 running ? node.service() + " is running" : node.host().facts().system());
     }
 
-    /**
-     * Returns whether the member's directories can be inspected further. A known member keeps its data where it is, so only a
-     * missing disk concerns it.
-     */
-    private boolean judgeStorage(HostFindings verdict) throws InterruptedException {
+    /** A known member keeps its data where it is, so only a missing disk concerns it. */
+    private List<StorageProblem> storageProblems() throws InterruptedException {
         boolean hasData = node.joined() && node.host().files().stat(node.data()).isPresent();
-        List<StorageProblem> problems = StorageProblem.of(node).stream()
+        return StorageProblem.of(node).stream()
                 .filter(problem -> !node.joined() || (problem.hidesData() && !hasData))
                 .toList();
+    }
+
+    /** Returns whether the member's directories can be inspected further. */
+    private static boolean judgeStorage(HostFindings verdict, List<StorageProblem> problems) {
         problems.forEach(problem -> verdict.fault(problem.what(), problem.remedy()));
         return problems.stream().noneMatch(StorageProblem::hidesData);
     }

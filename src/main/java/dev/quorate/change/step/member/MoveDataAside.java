@@ -1,6 +1,7 @@
 package dev.quorate.change.step.member;
 
 import dev.quorate.adapter.remote.ServiceStatus;
+import dev.quorate.base.concurrent.Pending;
 import dev.quorate.cluster.node.DataOwner;
 import dev.quorate.cluster.node.MemberStorage;
 import dev.quorate.cluster.node.Node;
@@ -33,16 +34,26 @@ public final class MoveDataAside implements Step {
 
     @Override
     public StepState inspect() throws InterruptedException {
+        try (var changes = node.host().ask(this::plannedChanges);
+                var problems = node.host().ask(() -> StorageProblem.of(node))) {
+            return judge(changes, problems);
+        }
+    }
+
+    private StepState judge(Pending<List<Change>> planned, Pending<List<StorageProblem>> problems)
+            throws InterruptedException {
         ServiceStatus status = node.status();
         Optional<StepState.Blocked> elsewhere = OpenFiles.of(node, status).refusal();
         if (elsewhere.isPresent()) {
             return elsewhere.get();
         }
-        List<Change> changes = plannedChanges();
+        List<Change> changes = planned.get();
         if (changes.isEmpty()) {
-            return StorageProblem.ofMissingDisk(node).map(StepState.class::cast).orElse(StepState.done("no data"));
+            return StorageProblem.ofMissingDisk(problems.get())
+                    .map(StepState.class::cast)
+                    .orElse(StepState.done("no data"));
         }
-        Optional<StepState.Blocked> refusal = StorageProblem.ofMoving(node);
+        Optional<StepState.Blocked> refusal = StorageProblem.ofMoving(node, problems.get());
         if (refusal.isPresent()) {
             return refusal.get();
         }

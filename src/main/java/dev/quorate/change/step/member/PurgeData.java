@@ -32,7 +32,9 @@ public record PurgeData(Node node) implements Step {
             storage.purged().forEach(path -> changes.add("delete " + path));
         }
         if (changes.isEmpty()) {
-            return StorageProblem.ofMissingDisk(node).map(StepState.class::cast).orElse(StepState.done("no data"));
+            return StorageProblem.ofMissingDisk(StorageProblem.of(node))
+                    .map(StepState.class::cast)
+                    .orElse(StepState.done("no data"));
         }
         Optional<StepState.Blocked> refusal = StorageProblem.ofMoving(node);
         if (refusal.isPresent()) {

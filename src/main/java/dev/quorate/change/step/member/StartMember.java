@@ -136,7 +136,7 @@ public final class StartMember extends InformedStep<StartMember.Found> implement
         HostFiles files = node.host().files();
         if (!node.joined()
                 || files.list(node.logDirectory()).stream().anyMatch(name -> name.endsWith(".wal"))
-                || files.stat(node.data().resolve("snap").resolve("db")).isEmpty()) {
+                || files.stat(node.database()).isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(new StepState.Blocked(

@@ -67,9 +67,12 @@ public final class WriteNodeConfig extends InformedStep<WriteNodeConfig.Found> {
 
     @Override
     protected Found find() throws InterruptedException {
-        List<Path> present =
-                List.copyOf(node.host().files().stats(others.paths()).keySet());
-        return new Found(wanted.isPresent() ? wanted.get().find() : Optional.empty(), present);
+        try (var file =
+                node.host().ask(() -> wanted.isPresent() ? wanted.get().find() : Optional.<PresentFile>empty())) {
+            List<Path> present =
+                    List.copyOf(node.host().files().stats(others.paths()).keySet());
+            return new Found(file.get(), present);
+        }
     }
 
     @Override

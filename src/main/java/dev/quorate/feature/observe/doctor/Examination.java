@@ -32,16 +32,20 @@ record Examination(
         EtcdClient client = connections.client();
         ClusterState state =
                 FirstDiagnosis.answered(diagnosed).orElseGet(() -> new ClusterState(0, List.of(), Optional.empty()));
-        try (var members =
+        try (var ofHosts = Pending.of(
+                        client.isDistant(), () -> withHosts ? hosts.read(diagnosed.evidence()) : HostReadings.NONE);
+                var members =
                         new MemberExamination(client, sessions.current().etcd().timeouts(), state);
                 var authentication = Pending.of(
                         client.isDistant(),
                         () -> state.quorum() ? authentication(client) : Optional.<Boolean>empty())) {
             DataReadings ofData = data.read(
                     client, state, diagnosed.evidence().client().serving().hashes());
-            HostReadings ofHosts = withHosts ? hosts.read(diagnosed.evidence()) : HostReadings.NONE;
+            if (!client.isDistant()) {
+                ofHosts.get(); // uses the time until the end of the period
+            }
             return new ExaminedCluster(
-                    state, members.end(period, sleeper), authentication.get(), clock.instant(), ofData, ofHosts);
+                    state, members.end(period, sleeper), authentication.get(), clock.instant(), ofData, ofHosts.get());
         }
     }
 

@@ -100,9 +100,11 @@ record HostExamination(
                 .filter(member -> member.name().equals(layout.member().name()))
                 .flatMap(member -> member.host().stream())
                 .findFirst();
-        MemberRuntime.SettingRisks risks = layout.runtime().risks(layout);
-        return new HostReading(
-                host, risks.forcedBy(), certificates(layout), ScheduleStatus.of(layout), risks.withoutVolume());
+        try (var certificates = layout.host().ask(() -> certificates(layout));
+                var schedule = layout.host().ask(() -> ScheduleStatus.of(layout))) {
+            MemberRuntime.SettingRisks risks = layout.runtime().risks(layout);
+            return new HostReading(host, risks.forcedBy(), certificates.get(), schedule.get(), risks.withoutVolume());
+        }
     }
 
     private static Map<Path, X509Certificate> certificates(NodeLayout layout) throws InterruptedException {
@@ -142,7 +144,7 @@ record HostExamination(
             if (onlySecrets) {
                 return List.of(stages.prepareDirectories(), stages.distributeCertificates());
             }
-            return List.of(
+            return cluster.inspectedTogether(List.of(
                     CheckRepairable.of(cluster, false),
                     stages.installEtcd(),
                     stages.prepareDirectories(),
@@ -152,7 +154,7 @@ record HostExamination(
                     stages.configureFirewalls(),
                     stages.writeProfiles(),
                     stages.preventEmptyStart(),
-                    new ManifestGuards(cluster).compare());
+                    new ManifestGuards(cluster).compare()));
         }
 
         @Override

@@ -2,6 +2,7 @@ package dev.quorate.feature.rescue.recover.plan;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.backup.snapshot.RestoreTool;
+import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.cluster.identity.ClusterRecord;
@@ -26,8 +27,9 @@ record RevisionBump(long amount, long highest, EtcdVersion version) {
         long highest = RevisionRecord.of(context.clusterDirectory())
                 .map(RevisionRecord::revision)
                 .orElse(0L);
-        for (Node node : OperationContext.nodes(context.reached())) {
-            highest = Math.max(highest, revisionOf(node));
+        for (long revision : new ParallelWork(context.reached().size())
+                .all(OperationContext.nodes(context.reached()), RevisionBump::revisionOf)) {
+            highest = Math.max(highest, revision);
         }
         highest = Math.max(
                 highest,
