@@ -148,9 +148,10 @@ record MemberAdvice(ClusterEvidence evidence) {
 
     private Advice removeUnstarted(MemberEvidence member) {
         return evidence.advise(
-                Action.REMOVE_MEMBER,
-                List.of(member.name()),
-                "removes the member that was added but never joined, because etcd adds no other member meanwhile");
+                        Action.REMOVE_MEMBER,
+                        List.of(member.name()),
+                        "removes the member that was added but never joined, because etcd adds no other member meanwhile")
+                .onlyIf(Precondition.Kind.MEMBER_GONE, List.of(member.name()));
     }
 
     private boolean joinsAgain(MemberEvidence member) {

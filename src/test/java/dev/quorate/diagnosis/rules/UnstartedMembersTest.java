@@ -61,9 +61,10 @@ class UnstartedMembersTest {
                 .unstarted()
                 .diagnosis();
 
-        assertThat(diagnosis.steps())
+        assertThat(diagnosis.advice())
                 .extracting(Advice::action)
-                .containsExactly(Action.REMOVE_MEMBER, Action.REPLACE_MEMBER);
+                .containsExactly(Action.START_ETCD, Action.REMOVE_MEMBER, Action.REPLACE_MEMBER);
+        assertThat(diagnosis.advice().get(1).conditional()).isTrue();
     }
 
     @Test

@@ -19,13 +19,30 @@ import java.util.stream.Stream;
 /** What must hold before the pod of a member is deleted, so that it comes back with its data. Each deletion checks it again. */
 record PodConditions(PodAccess access, StatefulSetDefinition definition, int members) {
 
-    /** @throws OperatorException if deleting the pod could lose the member or its data */
-    void requireDeletable() throws InterruptedException {
+    /**
+     * @param restarts whether the pod must come back at once, without a repair of the other pods
+     * @throws OperatorException if deleting the pod could lose the member or its data
+     */
+    void requireDeletable(boolean restarts) throws InterruptedException {
         requireWanted();
         Optional<StepState.Blocked> refusal = refusalOfDeletion();
+        if (refusal.isEmpty() && restarts) {
+            refusal = blockedByEarlier(orderedPods());
+        }
+        if (refusal.isEmpty() && refusalOfOutage().isPresent() && causesOutage()) {
+            refusal = refusalOfOutage();
+        }
         if (refusal.isPresent()) {
             throw refusal.get().failure();
         }
+    }
+
+    private boolean causesOutage() throws InterruptedException {
+        long running = access.get(definition.pods()).values().stream()
+                .filter(pod ->
+                        !pod.name().equals(access.name()) && pod.process().isPresent())
+                .count();
+        return running < Quorum.majorityOf(members);
     }
 
     /** @throws OperatorException if somebody has scaled the StatefulSet since the plan was checked */
@@ -86,9 +103,11 @@ record PodConditions(PodAccess access, StatefulSetDefinition definition, int mem
      */
     private Optional<StepState.Blocked> order() throws InterruptedException {
         Map<String, MemberPod> pods = orderedPods();
-        if (pods.values().stream().filter(MemberPod::isReady).count() < Quorum.majorityOf(members)) {
-            return Optional.empty();
-        }
+        boolean quorum = pods.values().stream().filter(MemberPod::isReady).count() >= Quorum.majorityOf(members);
+        return quorum ? blockedByEarlier(pods) : Optional.empty();
+    }
+
+    private Optional<StepState.Blocked> blockedByEarlier(Map<String, MemberPod> pods) {
         return earlier(pods)
                 .filter(pod -> !pod.isReady() && !pod.isHeld())
                 .findFirst()

@@ -86,7 +86,7 @@ final class PodServices implements Services {
             return;
         }
         JoinInTemporaryPod.deletePod(access);
-        RemovalHook hook = prepareDeletion();
+        RemovalHook hook = prepareDeletion(false);
         if (!access.await(TIMEOUT, () -> holdAndDelete(gracePeriod))) {
             throw access.failure(access.name(), "did not stop within %d s".formatted(TIMEOUT.toSeconds()));
         }
@@ -123,9 +123,9 @@ final class PodServices implements Services {
         }
     }
 
-    private RemovalHook prepareDeletion() throws InterruptedException {
+    private RemovalHook prepareDeletion(boolean restarts) throws InterruptedException {
         StatefulSetDefinition definition = access.definition();
-        new PodConditions(access, definition, members).requireDeletable();
+        new PodConditions(access, definition, members).requireDeletable(restarts);
         RemovalHook hook = new RemovalHook(definition, host);
         hook.disable();
         return hook;
@@ -190,7 +190,7 @@ final class PodServices implements Services {
             start(service);
             return;
         }
-        RemovalHook hook = prepareDeletion();
+        RemovalHook hook = prepareDeletion(true);
         release(found.get());
         access.delete(access.name());
         awaitSuccessor(found.get().uid());

@@ -11,9 +11,11 @@ import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.hosts.ClusterHosts;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.diagnosis.evidence.MemberData;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.model.spec.MemberUrls;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -33,16 +35,29 @@ record DiskSnapshot(ClusterChoice choice, Supplier<ClusterHosts> hosts) {
         KnownCluster cluster = choice.current();
         try (ClusterHosts.Hosts open = hosts.get().open(cluster.spec())) {
             List<NodeLayout> members = cluster.layouts(member -> new ReadOnlyHost(open.of(member)));
-            List<Candidate> found = new ParallelWork(members.size())
-                    .all(members, member -> candidate(member, note)).stream()
-                            .flatMap(Optional::stream)
-                            .sorted(Comparator.comparingLong(each -> each.data().consistentIndex()))
-                            .toList();
+            List<Candidate> found = oldestFirst(members, note);
             if (found.stream().map(each -> each.data().clusterId()).distinct().count() != 1) {
                 return Optional.empty();
             }
             return Optional.of(copy(found.getLast().member(), file, note));
         }
+    }
+
+    private static List<Candidate> oldestFirst(List<NodeLayout> members, Consumer<String> note)
+            throws InterruptedException {
+        List<Candidate> all = new ParallelWork(members.size())
+                .all(members, member -> candidate(member, note)).stream()
+                        .flatMap(Optional::stream)
+                        .toList();
+        List<DataDirectory> data = all.stream().map(Candidate::data).toList();
+        List<Candidate> kept = new ArrayList<>();
+        for (Candidate each : all) {
+            if (MemberData.isOfTheCluster(each.member().node(), each.data(), data, members.size())) {
+                kept.add(each);
+            }
+        }
+        kept.sort(Comparator.comparingLong(each -> each.data().consistentIndex()));
+        return kept;
     }
 
     private static Optional<Candidate> candidate(NodeLayout member, Consumer<String> note) throws InterruptedException {
@@ -61,8 +76,7 @@ record DiskSnapshot(ClusterChoice choice, Supplier<ClusterHosts> hosts) {
                 ("warning: a login needs a quorum, so the database file of %s is copied; it may lack the last writes, which"
                                 + " 'recover' can also read from the write-ahead log")
                         .formatted(node.name()));
-        VerifiedSnapshot copy =
-                DownloadedSnapshot.save(node.host(), node.data().resolve("snap").resolve("db"), file, _ -> {});
+        VerifiedSnapshot copy = DownloadedSnapshot.save(node.host(), node.database(), file, _ -> {});
         var endpoint = new Endpoint(new MemberUrls(member.spec()).advertiseClients(member.member()));
         return new Saved(endpoint, file.toFile().length(), copy.sha256(), "");
     }

@@ -38,14 +38,12 @@ record Survivors(List<Survivor> found, List<Survivor> damaged, int voters) {
         return ranked(ofTheCluster(inspect(nodes), voters), voters);
     }
 
-    /** Without the data of replaced members, and without pods that have lost their data and begun again alone: they have the old IDs, and may have the longest log. */
+    /** See {@link MemberData#isOfTheCluster}. */
     static List<Survivor> ofTheCluster(List<Survivor> members, int voters) throws InterruptedException {
         List<Survivor> kept = new ArrayList<>();
+        List<DataDirectory> all = members.stream().map(Survivor::data).toList();
         for (Survivor member : members) {
-            boolean replaced = members.stream()
-                    .anyMatch(later -> member.data()
-                            .isReplacedIn(later.data(), member.node().name()));
-            if (!replaced && (voters == 1 || !MemberData.beganAlone(member.node(), member.data()))) {
+            if (MemberData.isOfTheCluster(member.node(), member.data(), all, voters)) {
                 kept.add(member);
             }
         }
