@@ -14,6 +14,7 @@ public final class AgentClock extends Clock {
 
     private final Clock system;
     private Instant latest = Instant.EPOCH;
+    private long readAt = System.nanoTime();
 
     public AgentClock(Clock system) {
         this.system = system;
@@ -22,12 +23,20 @@ public final class AgentClock extends Clock {
     /** @param last the latest time that the series has recorded */
     synchronized void continueFrom(Instant last) {
         latest = last;
+        readAt = System.nanoTime();
     }
 
+    /** After a larger step back it keeps running, so that the last changes of the series do not get a time that is too early. */
     @Override
     public synchronized Instant instant() {
         Instant now = system.instant();
-        latest = now.isAfter(latest) ? now : latest;
+        long ticks = System.nanoTime();
+        if (now.isAfter(latest)) {
+            latest = now;
+        } else if (now.plus(TOLERANCE).isBefore(latest)) {
+            latest = latest.plusNanos(ticks - readAt);
+        }
+        readAt = ticks;
         return latest;
     }
 

@@ -19,12 +19,13 @@ final class RcloneLog {
     private static final Pattern UNDECRYPTABLE =
             Pattern.compile("\\S{22,}: Skipping undecryptable (?:file|dir) name: (?i:bad PKCS#7)");
 
-    private static final Pattern FAILED_FILE = Pattern.compile("(?s)(.+?): Failed to copy: (.*)");
+    private static final Pattern FAILED_FILE = Pattern.compile(
+            "(?s)(?!Failed to )(.+?)(?:\\.\\w{8}\\.partial)?: (?:Failed to copy: |(?=corrupted on transfer))(.*)");
 
     /** What the remotes crypt and compress say about a file that was cut off or changed. */
     private static final Pattern DAMAGE = Pattern.compile(
             "(?:unexpected EOF|failed to authenticate decrypted block.*|file is too short to be encrypted|file has truncated block header"
-                    + "|not an encrypted file.*|gzip: invalid \\w+|flate: corrupt input.*)$");
+                    + "|not an encrypted file.*|gzip: invalid \\w+|flate: corrupt input.*|sizes differ .*)$");
 
     /** A cause may quote the whole answer of a server. */
     private static final int MAX_CAUSE_LENGTH = 500;

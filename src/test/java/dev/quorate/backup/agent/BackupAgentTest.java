@@ -42,7 +42,7 @@ class BackupAgentTest {
         assertThat(clock.setBack()).isEmpty();
         system.advance(Duration.ofMinutes(-10));
 
-        assertThat(clock.instant()).isEqualTo(start);
+        assertThat(clock.instant()).isAfterOrEqualTo(start);
         assertThat(clock.setBack()).isPresent();
     }
 

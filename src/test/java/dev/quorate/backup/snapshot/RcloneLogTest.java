@@ -60,6 +60,16 @@ class RcloneLogTest {
     }
 
     @Test
+    void findsAFileThatCompressStoredAsItIsAndThatIsTooShort() {
+        String log = """
+                2026/12/29 17:25:01 ERROR : a.db.gz: corrupted on transfer: sizes differ 27248 vs 13624
+                2026/12/29 17:25:01 Failed to copy: corrupted on transfer: sizes differ 27248 vs 13624
+                """;
+
+        assertThat(RcloneLog.damagedFiles(log)).containsOnlyKeys("a.db.gz");
+    }
+
+    @Test
     void cutsALongCause() {
         assertThat(RcloneLog.cause("Failed to copy: Bad Gateway: <html>" + "<p>a proxy's page</p>\n".repeat(5000)))
                 .startsWith("Bad Gateway: <html>")

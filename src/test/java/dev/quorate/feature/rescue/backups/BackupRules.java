@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
@@ -94,11 +95,21 @@ final class BackupRules {
     void judgeGaps() {
         destination.names().stream()
                 .flatMap(name -> SnapshotName.parse(name).stream())
-                .forEach(name -> seenSeries.add(name.series()));
+                .map(SnapshotName::series)
+                .filter(this::counts)
+                .forEach(seenSeries::add);
         require(
                 5,
                 seenSeries.size() <= allowedGaps + 1,
                 "%d events can cause a gap, but the series are %s".formatted(allowedGaps, seenSeries));
+    }
+
+    /** If a fault of the destination prevents the first change file, nothing shows that the cluster continues the snapshot. */
+    private boolean counts(Instant series) {
+        return Collections.disjoint(scenario.events(), List.of(BackupScenario.Event.FULL, BackupScenario.Event.ABSENT))
+                || Series.among(destination.names()).stream()
+                        .anyMatch(each ->
+                                each.id().equals(series) && !each.files().isEmpty());
     }
 
     /** Rule 5, while the agent is stopped. {@code latest} is the latest point. */
