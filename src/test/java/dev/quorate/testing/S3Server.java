@@ -4,7 +4,6 @@ import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.Shell;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,13 +33,18 @@ public final class S3Server implements AutoCloseable {
 
     /** Also writes rclone's configuration for the user with this {@code home}. */
     public S3Server(Path home) throws IOException {
+        this(home, "127.0.0.1");
+    }
+
+    /** @param address of this machine, such as the one that the test hosts reach */
+    public S3Server(Path home, String address) throws IOException {
         List<String> command = new ArrayList<>(List.of("env", "HOME=" + home));
         command.addAll(ENVIRONMENT);
-        command.addAll(List.of(program().toString(), "server", "--quiet", "--address=127.0.0.1:" + port));
+        command.addAll(List.of(program().toString(), "server", "--quiet", "--address=" + address + ":" + port));
         command.add(
                 Files.createDirectories(home.resolve("s3/backups")).getParent().toString());
         configuration = Files.createDirectories(home.resolve(".config/rclone")).resolve("rclone.conf");
-        Files.writeString(configuration, remotes(port));
+        Files.writeString(configuration, remotes(port).replace("127.0.0.1", address));
         process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(home.resolve("s3.log").toFile())
@@ -48,7 +52,7 @@ public final class S3Server implements AutoCloseable {
         try {
             Waits.await("MinIO", process)
                     .ignoreException(ConnectException.class)
-                    .untilAsserted(() -> new Socket(InetAddress.getLoopbackAddress(), port).close());
+                    .untilAsserted(() -> new Socket(address, port).close());
             rclone("mkdir", "s3:backups");
         } catch (RuntimeException e) {
             close();

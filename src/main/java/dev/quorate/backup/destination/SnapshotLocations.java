@@ -10,6 +10,7 @@ import dev.quorate.backup.snapshot.HostStorage;
 import dev.quorate.backup.snapshot.LocalStorage;
 import dev.quorate.backup.snapshot.OpenedSnapshot;
 import dev.quorate.backup.snapshot.RcloneStorage;
+import dev.quorate.backup.snapshot.RemoteSnapshot;
 import dev.quorate.backup.snapshot.SnapshotDirectory;
 import dev.quorate.backup.snapshot.SnapshotStorage;
 import dev.quorate.backup.snapshot.StoredSnapshot;
@@ -217,12 +218,49 @@ public record SnapshotLocations(
 
     /** Opens the snapshot that {@code word} names. One on a host or in a bucket is fetched first. */
     public OpenedSnapshot open(String word) throws InterruptedException {
+        Optional<Found> found = elsewhere(word);
+        return found.isPresent() ? fetch(found.get()) : directoryPath.open(word);
+    }
+
+    public OpenedSnapshot fetch(Found found) throws InterruptedException {
+        return OpenedSnapshot.fetched(found.storage(), found.snapshot(), directoryPath.stateDirectory());
+    }
+
+    /** The snapshot on a host or in a bucket that {@code word} names; empty if it names a file on this machine. */
+    public Optional<Found> elsewhere(String word) throws InterruptedException {
         if (Files.exists(Path.of(directoryPath.resolved(word)))
                 || !(isElsewhere(word) || ScheduledSnapshots.isName(word))) {
-            return directoryPath.open(word);
+            return Optional.empty();
         }
-        Found found = snapshot(word, _ -> {});
-        return OpenedSnapshot.fetched(found.storage(), found.snapshot(), directoryPath.stateDirectory());
+        return Optional.of(snapshot(word, _ -> {}));
+    }
+
+    /**
+     * {@code found} as the host of {@code member} reads it; empty if it is on another host, or in storage that has no temporary links.
+     *
+     * @throws OperatorException if the host cannot read it
+     */
+    public Optional<RemoteSnapshot> seenFrom(ClusterSpec cluster, String member, Found found)
+            throws InterruptedException {
+        StoredSnapshot stored = found.snapshot();
+        return switch (found.storage()) {
+            case HostStorage(Host host, Path directory)
+            when host.name().equals(member) && isInUse(cluster) ->
+                Optional.of(RemoteSnapshot.onHost(host, directory.resolve(stored.name()), stored.size()));
+            case RcloneStorage bucket ->
+                bucket.temporaryLink(stored.name())
+                        .map(url -> RemoteSnapshot.atUrl(
+                                member(cluster, member).host(), Path.of(found.location()), url, stored.size()));
+            default -> Optional.empty();
+        };
+    }
+
+    /** The names of hosts are those of the cluster in use. */
+    private boolean isInUse(ClusterSpec cluster) {
+        return clusters.fileInUse()
+                .map(ClusterFile::load)
+                .filter(used -> used.members().equals(cluster.members()))
+                .isPresent();
     }
 
     /** A missing file such as {@code 10:42.db} is not taken for one on a host. */

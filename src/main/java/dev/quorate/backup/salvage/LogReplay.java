@@ -9,9 +9,9 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.format.datadir.LogEnd;
+import dev.quorate.format.datadir.MemberDatabase;
 import dev.quorate.format.datadir.MemberLog;
 import dev.quorate.format.datadir.UsablePart;
-import dev.quorate.format.snapshot.SnapshotFile;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -34,6 +34,7 @@ public record LogReplay(SalvageSource member, Path directory, SalvageTools tools
     private static final ShellScript APPEND =
             new ShellScript("complete the log", "truncate -s \"$2\" -- \"$1\" && cat >>\"$1\"");
 
+    private static final ShellScript KEEP = ShellScript.file("keep-database", "keep the surviving data");
     private static final ShellScript APPLY = ShellScript.file("apply-log", "apply the log to the copied data");
 
     /**
@@ -43,26 +44,58 @@ public record LogReplay(SalvageSource member, Path directory, SalvageTools tools
      * @throws OperatorException if etcd does not start with the copy, or does not apply all entries
      */
     public VerifiedSnapshot saveTo(Path file, CombinedData others) throws InterruptedException {
+        return download(run(file, others), file);
+    }
+
+    /**
+     * Like {@link #saveTo}, but the result is the database file {@code target} on the host, which may be a hard link and must only be read.
+     *
+     * @param local a file on this machine, next to which temporary files may be written
+     */
+    public MemberDatabase saveOnHost(Path target, Path local, CombinedData others) throws InterruptedException {
+        DataDirectory data = member.data();
+        boolean complete = data.part().isEmpty() && data.consistentIndex() >= data.lastIndex();
+        Result result = complete ? new Result(member.database(), data.lastIndex()) : run(local, others);
+        MemberDatabase database = member.reader()
+                .database(result.database())
+                .orElseThrow(() -> OperatorException.of(
+                        ExitCode.ERROR,
+                        "%s on %s is damaged".formatted(result.database(), member.name()),
+                        "run 'recover' to see how to repair the cluster"));
+        requireAll(database.cluster().consistentIndex(), result.last());
+        member.host()
+                .run(KEEP.changes(result.database(), target, directory).within(TIMEOUT))
+                .orThrow();
+        return database;
+    }
+
+    /** A database on the host, and the index of the last entry that it must have. */
+    record Result(Path database, long last) {}
+
+    private Result run(Path local, CombinedData others) throws InterruptedException {
         Optional<UsablePart> part = member.data().part();
-        return part.isPresent() ? new PartialSalvage(this, part.get(), others).saveTo(file) : saveUndamagedTo(file);
+        return part.isPresent() ? new PartialSalvage(this, part.get(), others).run(local) : runUndamaged();
     }
 
     /** Like {@link #saveTo}, for files that etcd can start with. */
     public VerifiedSnapshot saveUndamagedTo(Path file) throws InterruptedException {
+        return download(runUndamaged(), file);
+    }
+
+    private Result runUndamaged() throws InterruptedException {
         member.host()
                 .run(COPY.changes(member.directory(), member.logDirectory(), directory)
                         .within(TIMEOUT))
                 .orThrow();
         commit(member.host(), member.data(), copy().resolve("wal"));
-        applyLog();
-        return download(file, member.data().lastIndex());
+        return applyLog(member.data().lastIndex());
     }
 
-    /** What the log of {@code data} has added to another database, now that the result is in {@code file}. */
-    public static Optional<String> regained(DataDirectory data, Path file) {
+    /** What the log of {@code data} has added to another database, now that the result has the revision {@code after}. */
+    public static Optional<String> regained(DataDirectory data, long after) {
         return data.part().flatMap(UsablePart::other).map(other -> {
             long before = other.database().revision();
-            long after = new SnapshotFile(file).currentRevision();
+
             return after == before
                     ? "the log changed no keys after " + other.text()
                     : "the log regained revisions %d to %d, which %s lacks".formatted(before + 1, after, other.text());
@@ -84,14 +117,16 @@ public record LogReplay(SalvageSource member, Path directory, SalvageTools tools
                 .orThrow();
     }
 
-    void applyLog() throws InterruptedException {
+    /** @param last the index of the last entry in the log of the copy */
+    Result applyLog(long last) throws InterruptedException {
         applyLog(member.host(), tools.etcd(directory), directory);
+        return new Result(SalvageSource.databaseIn(copy()), last);
     }
 
-    /** Saves the database of the copy, which must have the entry {@code last}, and deletes the copy. */
-    VerifiedSnapshot download(Path file, long last) throws InterruptedException {
+    /** Saves the database, and deletes the copy. */
+    private VerifiedSnapshot download(Result result, Path file) throws InterruptedException {
         VerifiedSnapshot snapshot = DownloadedSnapshot.save(
-                member.host(), SalvageSource.databaseIn(copy()), file, saved -> requireAll(saved, last));
+                member.host(), result.database(), file, saved -> requireAll(saved.lastIndex(), result.last()));
         member.host().files().delete(directory);
         return snapshot;
     }
@@ -101,11 +136,11 @@ public record LogReplay(SalvageSource member, Path directory, SalvageTools tools
     }
 
     /** Before 3.5, the database records only the index of the last write, and a log can end with other entries. */
-    private void requireAll(VerifiedSnapshot snapshot, long wanted) {
-        if (snapshot.lastIndex() < wanted && tools.version().atLeast(new EtcdVersion(3, 5, 0))) {
+    private void requireAll(long applied, long wanted) {
+        if (applied < wanted && tools.version().atLeast(new EtcdVersion(3, 5, 0))) {
             throw OperatorException.of(
                     ExitCode.ERROR,
-                    "etcd applied the log only up to index %d of %d".formatted(snapshot.lastIndex(), wanted),
+                    "etcd applied the log only up to index %d of %d".formatted(applied, wanted),
                     "run the command again; the data of %s was not changed".formatted(member.name()));
         }
     }

@@ -23,7 +23,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Turns what is usable of a damaged data directory into a snapshot. The directory is only read. A new member on the same host
+ * Turns what is usable of a damaged data directory into a database. The directory is only read. A new member on the same host
  * begins with its database, another one or none, and etcd applies the undamaged entries that follow.
  */
 record PartialSalvage(LogReplay replay, UsablePart part, CombinedData others) {
@@ -33,16 +33,14 @@ record PartialSalvage(LogReplay replay, UsablePart part, CombinedData others) {
     private static final ShellScript APPEND =
             new ShellScript("complete the log", "truncate -s \"$2\" -- \"$1\" && cat -- \"$3\" >>\"$1\"");
 
-    /** @throws OperatorException if etcd does not apply all entries */
-    VerifiedSnapshot saveTo(Path file) throws InterruptedException {
+    /** @param file on this machine; temporary files are written next to it */
+    LogReplay.Result run(Path file) throws InterruptedException {
         if (!part.usesLog()) {
-            return DownloadedSnapshot.save(host(), replay.member().database(), file, _ -> {});
+            return new LogReplay.Result(replay.member().database(), 0);
         }
         host().run(LogReplay.COPY.changes("", "", replay.directory())).orThrow();
         begin(file.resolveSibling(file.getFileName() + ".base"));
-        long last = append(file.resolveSibling(file.getFileName() + ".entries"));
-        replay.applyLog();
-        return replay.download(file, last);
+        return replay.applyLog(append(file.resolveSibling(file.getFileName() + ".entries")));
     }
 
     private Host host() {
@@ -53,7 +51,7 @@ record PartialSalvage(LogReplay replay, UsablePart part, CombinedData others) {
     private void begin(Path local) throws InterruptedException {
         Path directory = replay.directory();
         if (!part.usesDatabase()) {
-            replay.applyLog();
+            replay.applyLog(0);
             return;
         }
         Path database = part.other().isPresent()

@@ -194,9 +194,8 @@ public record RcloneStorage(Host here, String remote, StateDirectory stateDirect
      */
     @Override
     public void requireDecryptable() throws InterruptedException {
-        String root = remote.substring(0, remote.indexOf(':', 1) + 1);
-        CommandResult remotes = attempt(command("listremotes", "--long"));
-        if (remotes.text().lines().noneMatch(line -> line.matches(Pattern.quote(root) + "\\s+crypt\\b.*"))) {
+        String root = root();
+        if (!hasType("crypt")) {
             return;
         }
         CommandResult listing = attempt(withProgram(List.of("rclone", "-vv"), "lsf", SILENCE, root));
@@ -209,6 +208,28 @@ public record RcloneStorage(Host here, String remote, StateDirectory stateDirect
                     "check password and password2 of the remote with 'rclone config'; to start a new backup"
                             + " with a new password, point the remote to an empty directory");
         }
+    }
+
+    private String root() {
+        return remote.substring(0, remote.indexOf(':', 1) + 1);
+    }
+
+    private boolean hasType(String type) throws InterruptedException {
+        return attempt(command("listremotes", "--long"))
+                .text()
+                .lines()
+                .anyMatch(line -> line.matches(Pattern.quote(root()) + "\\s+" + type + "\\b.*"));
+    }
+
+    /** A signed URL that expires. Only for S3: in other storage, the same command of rclone would make the file public. */
+    public Optional<String> temporaryLink(String name) throws InterruptedException {
+        if (!hasType("s3")) {
+            return Optional.empty();
+        }
+        return Optional.of(rclone("link", SILENCE, "--expire=6h", path(name))
+                        .text()
+                        .strip())
+                .filter(url -> url.matches("https?://[!#-\\[\\]-~]+"));
     }
 
     private static ShellCommand withNames(Collection<String> names, ShellCommand command) {

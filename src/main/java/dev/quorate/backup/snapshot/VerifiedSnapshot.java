@@ -21,7 +21,8 @@ import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
 
 /**
- * An undamaged snapshot, with what an operator must know before it replaces the data of a cluster.
+ * An undamaged snapshot, with what an operator must know before it replaces the data of a cluster. Of a
+ * {@link RemoteSnapshot}, only a host checks that it is undamaged.
  *
  * @param sha256 of the database, in hexadecimal
  * @param saved when it was saved
@@ -121,6 +122,10 @@ public record VerifiedSnapshot(
         Path stored = Files.exists(snapshot.shown()) ? snapshot.shown() : file;
         Instant saved =
                 SnapshotFaults.reading(stored, () -> StoredSnapshot.of(stored).saved());
+        return of(file, sha256, saved, contents);
+    }
+
+    static VerifiedSnapshot of(Path file, String sha256, Instant saved, SnapshotSummary contents) {
         return new VerifiedSnapshot(
                 file,
                 sha256,

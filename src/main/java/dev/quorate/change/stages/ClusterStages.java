@@ -330,6 +330,11 @@ public final class ClusterStages {
      * continued and not begun again. These stages come before rolling restarts, which may need the new votes. If a member cannot join, restarts that have a quorum without it still run.
      */
     public List<Stage> joinMembers() {
+        return joinMembers(_ -> Stage.NONE);
+    }
+
+    /** @param after makes a stage that follows each join, from the members that the cluster has by then */
+    public List<Stage> joinMembers(Function<List<NodeLayout>, Stage> after) {
         List<Stage> stages = new ArrayList<>();
         List<NodeLayout> joined = new ArrayList<>(OperationContext.current(cluster.all()));
         List<NodeLayout> serving = new ArrayList<>(cluster.current());
@@ -342,6 +347,7 @@ public final class ClusterStages {
             joining.add(Stage.of(new RecordCluster(cluster, List.copyOf(joined), List.of())));
             joining.add(Stage.of(new PreventEmptyStart(member)));
             joining.add(Stage.of(cluster.remember(names(joined))));
+            joining.add(after.apply(List.copyOf(joined)));
             joining.forEach(stage -> stages.add(stage.inBranch("newcomers")));
         }
         return stages;

@@ -10,6 +10,7 @@ import dev.quorate.change.step.member.StartMember;
 import dev.quorate.change.step.member.WriteNodeConfig;
 import dev.quorate.cluster.node.EditScope;
 import dev.quorate.cluster.node.JoiningMember;
+import dev.quorate.cluster.node.MemberIdentity;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.plan.Deferred;
@@ -38,9 +39,13 @@ public record JoinStages(NodeLayout layout, RunningCluster cluster, OperationCon
 
     public List<Stage> stages() {
         JoiningMember newcomer = new JoiningMember(layout.node());
-        AddMember add = new AddMember(newcomer, cluster);
+        List<MemberIdentity> earlier = context.joining().stream()
+                .takeWhile(other -> !other.member().equals(layout.member()))
+                .<MemberIdentity>map(other -> new JoiningMember(other.node()))
+                .toList();
+        AddMember add = new AddMember(newcomer, cluster, parked, earlier);
         return Stage.sequence(
-                List.of(Stage.of(parked ? add.afterParking() : add)),
+                List.of(Stage.of(add)),
                 configure(),
                 List.of(
                         Stage.of(StartMember.withNewData(layout.node())),
@@ -52,7 +57,7 @@ public record JoinStages(NodeLayout layout, RunningCluster cluster, OperationCon
      * The edits that will let the joining members of an adopted cluster join, to be inspected in advance. They can fail, unlike
      * writing a whole file.
      */
-    static List<Stage> edits(OperationContext context) {
+    public static List<Stage> edits(OperationContext context) {
         return context.joining().stream()
                 .filter(layout -> layout.adopted() && layout.runtime().installsOnHosts())
                 .flatMap(layout -> Stream.of(
@@ -95,14 +100,16 @@ public record JoinStages(NodeLayout layout, RunningCluster cluster, OperationCon
      * member has data, etcd ignores the {@code initial-cluster} in its configuration.
      */
     private Optional<NodeLayout> known() throws InterruptedException {
-        try (EtcdClient client = cluster.connect()) {
+        try (EtcdClient client = cluster.connect();
+                var data = layout.host()
+                        .ask(() -> layout.host().files().stat(layout.node().data()))) {
             JoiningMember newcomer = new JoiningMember(layout.node());
             MemberList list = client.membership().list(false);
             if (newcomer.among(list.members()).isEmpty()) {
                 return Optional.empty();
             }
-            boolean started = layout.host().files().stat(layout.node().data()).isPresent();
-            return Optional.of(layout.joining(newcomer.initialCluster(list.members()), started));
+            return Optional.of(layout.joining(
+                    newcomer.initialCluster(list.members()), data.get().isPresent()));
         }
     }
 }

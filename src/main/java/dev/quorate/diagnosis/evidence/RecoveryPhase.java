@@ -8,6 +8,8 @@ public enum RecoveryPhase {
     REPLACING,
     /** All members have their new data. */
     STARTING,
+    /** One member has the data and was verified, and not all others have joined it yet. */
+    JOINING,
     /** The new cluster was verified, and only temporary files are left. */
     VERIFIED,
     /** A member continues on its original data. The command checks each time that the cluster is lost. */

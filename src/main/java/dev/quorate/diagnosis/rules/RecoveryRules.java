@@ -61,6 +61,7 @@ record RecoveryRules(ClusterEvidence evidence, Diagnosis soFar, UnfinishedRecove
             case PREPARING -> preparing();
             case REPLACING -> replacing();
             case STARTING -> starting();
+            case JOINING -> joining();
             case VERIFIED ->
                 last("the new cluster was complete", resume("deletes the temporary files of the recovery"))
                         .placed(Placement.AFTER);
@@ -112,6 +113,16 @@ record RecoveryRules(ClusterEvidence evidence, Diagnosis soFar, UnfinishedRecove
             return first(state, resume(effect));
         }
         return last(state, resume("after that repair: " + effect)).placed(Placement.AFTER);
+    }
+
+    private Verdict joining() {
+        String state = "the new cluster has started, but not all members have joined it";
+        return serves() && recovery.silent().isEmpty()
+                ? first(state, resume("lets the other members join; no data is replaced a second time"))
+                : last(
+                                state + "; to abort the recovery, run " + abort().command(),
+                                resume("after that repair: completes the recovery"))
+                        .placed(Placement.AFTER);
     }
 
     private Verdict inPlace() {

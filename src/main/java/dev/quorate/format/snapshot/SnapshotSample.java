@@ -14,14 +14,16 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /**
  * Enough of a snapshot to recognize its data in a running cluster: the number of keys, the last changes, and keys from all over it.
  *
+ * @param count empty if only the last changes were read
  * @param keys each with its state; empty if it was deleted
  */
-public record SnapshotSample(long count, Map<Bytes, Optional<KeyValue>> keys) {
+public record SnapshotSample(OptionalLong count, Map<Bytes, Optional<KeyValue>> keys) {
 
     private static final int SPREAD = 24;
     private static final int NEWEST = 8;
@@ -32,13 +34,14 @@ public record SnapshotSample(long count, Map<Bytes, Optional<KeyValue>> keys) {
                 Contents contents = new Contents();
                 Sampler sampler = new Sampler(database);
                 database.walk(BoltDatabase.Visitor.all(contents, sampler));
-                return new SnapshotSample(contents.status(database.size()).liveKeys(), sampler.read());
+                return new SnapshotSample(
+                        OptionalLong.of(contents.status(database.size()).liveKeys()), sampler.read());
             }
         });
     }
 
     /** Entries come in the order of their revisions, so each map has the latest entry of the keys that it keeps. */
-    private static final class Sampler implements BoltDatabase.Visitor {
+    static final class Sampler implements BoltDatabase.Visitor {
         private final BoltDatabase database;
         private final TreeMap<Bytes, Optional<StoredKey>> spread =
                 new TreeMap<>(Comparator.<Bytes>comparingInt(name -> Integer.reverse(name.hashCode()))

@@ -3,10 +3,12 @@ package dev.quorate.format.snapshot;
 import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.adapter.etcd.KeyRange;
 import dev.quorate.format.bolt.BoltDatabase;
+import dev.quorate.format.bolt.DamagedException;
 import dev.quorate.format.store.StoredCluster;
 import dev.quorate.format.store.StoredClusterReader;
 import dev.quorate.format.store.StoredKeys;
 import dev.quorate.format.store.StoredMessage;
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,21 +30,31 @@ public record SnapshotSummary(SnapshotStatus status, StoredCluster cluster, List
     public static SnapshotSummary of(SnapshotFile file) {
         return SnapshotFaults.reading(file.shown(), () -> {
             try (BoltDatabase database = file.open()) {
-                Map<Bytes, Integer> keys = new HashMap<>();
-                Contents contents = new Contents((key, change) -> count(keys, StoredMessage.bytes(key), change));
-                StoredClusterReader cluster = new StoredClusterReader();
-                // Keeps no key, but fails on an entry that etcd could not decode.
-                var decoder = new StoredKeys(database, KeyRange.between(Bytes.of("a"), Bytes.of("a")));
-                database.walk(BoltDatabase.Visitor.all(contents, decoder, cluster));
-                contents.requireEtcd();
-                List<Bytes> prefixes = keys.entrySet().stream()
-                        .filter(prefix -> prefix.getValue() > 0)
-                        .map(Map.Entry::getKey)
-                        .sorted()
-                        .toList();
-                return new SnapshotSummary(contents.status(database.size()), cluster.cluster(), prefixes);
+                return of(database, database::walk);
             }
         });
+    }
+
+    /** Passes all or some entries of a database to a visitor. */
+    @FunctionalInterface
+    interface Traversal {
+        void visit(BoltDatabase.Visitor visitor) throws IOException, DamagedException;
+    }
+
+    static SnapshotSummary of(BoltDatabase database, Traversal entries) throws IOException, DamagedException {
+        Map<Bytes, Integer> keys = new HashMap<>();
+        Contents contents = new Contents((key, change) -> count(keys, StoredMessage.bytes(key), change));
+        StoredClusterReader cluster = new StoredClusterReader();
+        // Keeps no key, but fails on an entry that etcd could not decode.
+        var decoder = new StoredKeys(database, KeyRange.between(Bytes.of("a"), Bytes.of("a")));
+        entries.visit(BoltDatabase.Visitor.all(contents, decoder, cluster));
+        contents.requireEtcd();
+        List<Bytes> prefixes = keys.entrySet().stream()
+                .filter(prefix -> prefix.getValue() > 0)
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
+        return new SnapshotSummary(contents.status(database.size()), cluster.cluster(), prefixes);
     }
 
     /** A prefix stays in {@code keys} at a count of 0, so that a key is deleted where it was counted. */

@@ -21,18 +21,15 @@ import java.util.Optional;
  * added twice.
  *
  * @param parked whether an earlier step moves the data of a former member aside
+ * @param earlier the members that earlier steps add and promote
  */
-public record AddMember(MemberIdentity newcomer, RunningCluster cluster, boolean parked) implements Step {
+public record AddMember(MemberIdentity newcomer, RunningCluster cluster, boolean parked, List<MemberIdentity> earlier)
+        implements Step {
 
     public static final String TITLE = "add member";
 
     public AddMember(MemberIdentity newcomer, RunningCluster cluster) {
-        this(newcomer, cluster, false);
-    }
-
-    /** The same step, to follow one that moves the data of a former member aside. */
-    public AddMember afterParking() {
-        return new AddMember(newcomer, cluster, true);
+        this(newcomer, cluster, false, List.of());
     }
 
     @Override
@@ -66,7 +63,11 @@ public record AddMember(MemberIdentity newcomer, RunningCluster cluster, boolean
         }
         Optional<Member> learner = members.stream().filter(Member::learner).findFirst();
         if (newcomer.learns() && learner.isPresent()) {
-            return anotherLearns(learner.get());
+            boolean planned = earlier.stream()
+                    .anyMatch(other -> other.among(List.of(learner.get())).isPresent());
+            return planned
+                    ? StepState.unknownUntil(PromoteMember.TITLE, List.of(command()))
+                    : anotherLearns(learner.get());
         }
         return judgeVotes(state);
     }

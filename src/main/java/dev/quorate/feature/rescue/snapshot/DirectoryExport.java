@@ -206,7 +206,8 @@ record DirectoryExport(SharedServices shared) {
                         new SnapshotLocations.Found(new LocalStorage(made.file().resolveSibling("")), snapshot),
                         new SnapshotLocations.Target(
                                 target.storage(), target.name().or(() -> Optional.of("salvaged-" + revision + ".db"))));
-        LogReplay.regained(best.data(), made.file()).ifPresent(invocation::note);
+        LogReplay.regained(best.data(), new SnapshotFile(made.file()).currentRevision())
+                .ifPresent(invocation::note);
         invocation.note(ranked.loss());
         ranked.laterSnapshots(revision).forEach(invocation::note);
         invocation.print(new StoredSnapshotsView(List.of(copy)));

@@ -216,9 +216,7 @@ class JoiningTest {
                 .isEqualTo(StepState.blocked(
                         "/var/lib/etcd contains data of a member that has left prod",
                         "move the data aside: cluster down --member etcd4"));
-        assertThat(new AddMember(newcomer(3, 5), LivingMembers.living(cluster))
-                        .afterParking()
-                        .inspect())
+        assertThat(new AddMember(newcomer(3, 5), LivingMembers.living(cluster), true, List.of()).inspect())
                 .isEqualTo(StepState.unknownUntil("move former data aside"));
     }
 

@@ -74,6 +74,10 @@ final class Incident implements AutoCloseable {
 
     /** The ordinary life of the cluster, then the faults. */
     void happen() throws IOException, InterruptedException {
+        if (site instanceof SandboxSite
+                && lab.scenario().faults().getFirst().detail() % Integer.getInteger("large", 5) == 0) {
+            clients.enlargeDatabase();
+        }
         clients.awaitWrites();
         copyForRollBacks();
         if (lab.scenario().backup()) {

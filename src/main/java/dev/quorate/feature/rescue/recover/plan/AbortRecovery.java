@@ -9,6 +9,7 @@ import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.stages.RecordCluster;
 import dev.quorate.change.step.host.KeepRecord;
+import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
@@ -44,8 +45,8 @@ final class AbortRecovery implements ClusterOperation {
     private enum Outcome {
         UNTOUCHED("no data has been replaced, and the members that the recovery stopped remain stopped"),
         PUT_BACK("all members have their old data again, and the members that the recovery stopped remain stopped"),
-        NEW_DATA("a majority keeps the new data, because it may have accepted writes; the old data remains"
-                + " where it was moved"),
+        NEW_DATA(
+                "the new cluster keeps the new data, because it may have accepted writes; the old data remains where it was moved"),
         LEFT("each member keeps its current data; old data remains where it was moved");
 
         private final String text;
@@ -95,9 +96,11 @@ final class AbortRecovery implements ClusterOperation {
         List<NodeLayout> withNewData = new ArrayList<>();
         boolean touched = false;
         for (NodeLayout member : context.reached()) {
-            RecoveryProgress.OnHost host = RecoveryProgress.OnHost.of(record.asRecorded(member.node()), record);
+            RecoveryProgress.OnHost host = RecoveryProgress.OnHost.of(
+                    record.asRecorded(member.node()), record, JoinedMembers.of(context.clusterDirectory()));
             touched |= host.touched();
-            if (record.verified() || host.progress() == StagedData.Progress.REPLACED) {
+            if (!record.joins(member.member().name())
+                    && (record.verified() || host.progress() == StagedData.Progress.REPLACED)) {
                 withNewData.add(member);
             }
         }
@@ -111,7 +114,7 @@ final class AbortRecovery implements ClusterOperation {
         if (record.request().inPlace().isPresent()) {
             return Outcome.LEFT;
         }
-        if (replaced.size() >= Quorum.majorityOf(members)) {
+        if (replaced.size() >= Quorum.majorityOf(founders(context).size())) {
             return Outcome.NEW_DATA;
         }
         if (context.reached().size() < members) {
@@ -121,6 +124,13 @@ final class AbortRecovery implements ClusterOperation {
             return Outcome.UNTOUCHED;
         }
         return serves(context) ? Outcome.LEFT : Outcome.PUT_BACK;
+    }
+
+    private List<String> founders(OperationContext context) {
+        return hosts(context.spec()).stream()
+                .map(NodeSpec::name)
+                .filter(name -> !record.joins(name))
+                .toList();
     }
 
     /** Then it may have been repaired in another way since. */
@@ -143,11 +153,14 @@ final class AbortRecovery implements ClusterOperation {
     @Override
     public List<Stage> plan(OperationContext context) {
         List<StagedData> staged = context.reached().stream()
-                .map(member -> new StagedData(record.asRecorded(member.node()), record.mark()))
+                .map(member -> record.staged(record.asRecorded(member.node())))
                 .toList();
         return Stage.sequence(
                 List.of(Stage.parallel(staged, PutBackData::new).onlyIf(outcome == Outcome.PUT_BACK)),
-                outcome == Outcome.NEW_DATA ? recordNewCluster(context) : List.of(),
+                outcome == Outcome.NEW_DATA
+                                && !(record.verified() && record.first().isPresent())
+                        ? recordNewCluster(context)
+                        : List.of(),
                 List.of(
                         Stage.parallel(staged, data -> new CorrectStartGuard(data.node())),
                         Stage.parallel(staged, data -> new RemoveRecoveryFiles(data, true)),
@@ -167,8 +180,7 @@ final class AbortRecovery implements ClusterOperation {
                 request.without(),
                 context.tools().clock());
         return List.of(
-                Stage.of(context.remember(
-                        hosts(context.spec()).stream().map(NodeSpec::name).toList())),
+                Stage.of(context.remember(founders(context))),
                 Stage.of(new RecordCluster(context, replaced, recovery.leftOut(context))),
                 Stage.of(record.afterVerification().keep("record new cluster", context)));
     }

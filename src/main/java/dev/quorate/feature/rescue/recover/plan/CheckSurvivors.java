@@ -11,10 +11,12 @@ import java.util.Optional;
  * Refuses to go on, before any member is stopped, if the cluster is not lost or has served again since an interrupted
  * recovery.
  *
- * @param file the snapshot of the surviving data, which an interrupted recovery may have made
+ * @param data which an interrupted recovery may have made
  * @param journal the file that makes this recovery continue the interrupted one
+ * @param justRead what {@code choice} has found a moment ago
  */
-record CheckSurvivors(SurvivorChoice choice, Path file, Path journal) implements CheckStep {
+record CheckSurvivors(SurvivorChoice choice, SurvivingData data, Path journal, Optional<Survivors> justRead)
+        implements CheckStep {
 
     @Override
     public StepLabel label() {
@@ -23,17 +25,18 @@ record CheckSurvivors(SurvivorChoice choice, Path file, Path journal) implements
 
     @Override
     public StepState inspect() throws InterruptedException {
-        Survivors survivors = choice.read();
-        Optional<StepState> refusal = Files.exists(file) ? outdated(survivors) : choice.refusal(survivors);
+        Survivors survivors = justRead.isPresent() ? justRead.get() : choice.read();
+        Optional<StepState> refusal = data.exists() ? outdated(survivors) : choice.refusal(survivors);
         return refusal.orElseGet(StepState::done);
     }
 
     /** Members may have their new data already, which is of another cluster. */
     private Optional<StepState> outdated(Survivors survivors) {
-        return SalvagedLog.with(file)
+        return SalvagedLog.with(data.file())
                 .filter(saved -> survivors.found().stream().anyMatch(member -> saved.isOutdatedBy(member.data())))
                 .map(_ -> StepState.blocked(
-                        "the cluster has been running again since its data was saved in " + file,
+                        "the cluster has been running again since its data was saved"
+                                + (Files.exists(data.file()) ? " in " + data.file() : ""),
                         "to start over with its current data, delete " + journal));
     }
 }

@@ -1,11 +1,14 @@
 package dev.quorate.feature.rescue.recover.plan;
 
+import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.remote.FileFacts;
 import dev.quorate.backup.salvage.BaseSnapshots;
+import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.operation.RootCertificate;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.cluster.home.KnownCluster;
@@ -34,7 +37,11 @@ final class ForceNewCluster implements RecoveryOperation {
     private final Optional<String> from;
     private long largest;
     private Optional<Survivors> survivors = Optional.empty();
-    private Optional<SalvageData> salvage = Optional.empty();
+
+    /** What the last survey has read, if anything. Reading the logs again would take long on a slow link. */
+    private Optional<Survivors> surveyed = Optional.empty();
+
+    private Optional<SurvivingData> data = Optional.empty();
 
     /**
      * @param cluster its name
@@ -63,17 +70,48 @@ final class ForceNewCluster implements RecoveryOperation {
 
     @Override
     public void survey(OperationContext context) throws InterruptedException {
-        recovery.survey(context, subject(from), Optional.empty(), from);
-        largest = 0;
-        for (Node node : OperationContext.nodes(context.reached())) {
-            largest = Math.max(
-                    largest,
-                    node.host()
-                            .files()
-                            .stat(node.data().resolve("snap").resolve("db"))
-                            .map(FileFacts::size)
-                            .orElse(0L));
+        surveyed = Optional.empty();
+        List<Node> nodes = OperationContext.nodes(context.reached());
+        largest = new ParallelWork(nodes.size())
+                        .all(
+                                nodes,
+                                node -> node.host()
+                                        .files()
+                                        .stat(node.database())
+                                        .map(FileFacts::size)
+                                        .orElse(0L))
+                        .stream()
+                        .reduce(0L, Math::max);
+        recovery.survey(context, subject(from), Optional.empty(), from, () -> first(context, nodes));
+    }
+
+    /** The survivor, if it starts alone. With authentication, only root can add the other members. */
+    private Optional<String> first(OperationContext context, List<Node> nodes) throws InterruptedException {
+        if (!Recovery.mayStartWithOne(context.spec(), largest)) {
+            return Optional.empty();
         }
+        boolean root =
+                context.settings(context.all()).credentials().orElse(null) instanceof EtcdSettings.Credentials login
+                        && login.user().equals(RootCertificate.USER);
+        surveyed = Optional.of(choice(context, nodes).read());
+        return surveyed.get().found().stream()
+                .findFirst()
+                .filter(best -> root
+                        || nodes.size() == 1
+                        || best.data()
+                                .database()
+                                .filter(found -> !found.cluster().authentication())
+                                .isPresent())
+                .map(best -> best.node().name());
+    }
+
+    private SurvivorChoice choice(OperationContext context, List<Node> nodes) {
+        return new SurvivorChoice(
+                cluster,
+                nodes,
+                voters(context.clusterDirectory(), context.spec()),
+                from,
+                BaseSnapshots.of(context.clusterDirectory(), context.reached()));
     }
 
     @Override
@@ -89,16 +127,16 @@ final class ForceNewCluster implements RecoveryOperation {
                 .directory()
                 .resolve("snapshots")
                 .resolve("survivor-" + record.mark() + ".db");
-        int voters = voters(context.clusterDirectory(), context.spec());
-        SurvivorChoice choice = new SurvivorChoice(
-                cluster, stages.nodes(), voters, from, BaseSnapshots.of(context.clusterDirectory(), context.reached()));
-        SalvageData step = new SalvageData(choice, file, stages.tools(), this::found);
-        salvage = Optional.of(step);
+        SurvivorChoice choice = choice(context, stages.nodes());
+        SurvivingData surviving = new SurvivingData(file, stages.first());
+        data = Optional.of(surviving);
+        SalvageData step = new SalvageData(choice, surviving, stages.tools(), this::found);
         Path journal = RecoveryRecord.file(context.clusterDirectory());
-        Stage check = Stage.of(new CheckSurvivors(choice, file, journal));
+        Stage check = Stage.of(new CheckSurvivors(choice, surviving, journal, surveyed));
         return Stage.sequence(
-                List.of(recovery.checkLeftOut(context), check.onlyIf(!record.verified()), checkRoom(context)),
-                stages.all(Stage.sequence(stages.stopForReading(), List.of(Stage.of(step))), file, recovery.bump()));
+                context.inspectedTogether(
+                        List.of(recovery.checkLeftOut(context), check.onlyIf(!record.verified()), checkRoom(context))),
+                stages.all(Stage.sequence(stages.stopForReading(), List.of(Stage.of(step))), surviving));
     }
 
     /** The size of the data is known only after the hosts were checked. An interrupted recovery has used the room already. */
@@ -154,6 +192,6 @@ final class ForceNewCluster implements RecoveryOperation {
 
     @Override
     public void done(Invocation invocation, KnownCluster known, PlanReport report) {
-        recovery.end(invocation, known, salvage.orElseThrow().salvaged());
+        recovery.end(invocation, known, data.orElseThrow().saved());
     }
 }

@@ -8,6 +8,7 @@ import dev.quorate.format.kubernetes.KubeValue;
 import dev.quorate.format.snapshot.SnapshotFile;
 import dev.quorate.format.snapshot.SnapshotKeys;
 import dev.quorate.kernel.output.Quoting;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,6 +28,9 @@ final class OtherApiServers {
     }
 
     private static List<String> read(VerifiedSnapshot snapshot) {
+        if (!Files.exists(snapshot.file())) {
+            return List.of(); // it is not on this machine
+        }
         try (SnapshotKeys keys = SnapshotKeys.open(
                 new SnapshotFile(snapshot.file()), KeyRange.prefix(Bytes.of(KubeValue.MASTER_LEASES)))) {
             return keys.names().stream()

@@ -16,7 +16,14 @@ record ProvideRestoreTools(StagedData data, HostRestoreTools tools) implements S
 
     @Override
     public StepState inspect() throws InterruptedException {
-        return data.progress() != StagedData.Progress.NOTHING || tools.areOnHost(data.node(), data.directory())
+        return (!data.joins() && data.progress() != StagedData.Progress.NOTHING)
+                        || (data.joins()
+                                && data.node()
+                                        .host()
+                                        .files()
+                                        .stat(data.node().data())
+                                        .isEmpty())
+                        || tools.areOnHost(data.node(), data.directory())
                 ? StepState.done()
                 : StepState.needed("they are not installed on the host", List.of("copy them to " + data.directory()));
     }

@@ -3,6 +3,7 @@ package dev.quorate.feature.rescue.recover.plan;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.Quorum;
 import dev.quorate.backup.snapshot.VerifiedSnapshot;
+import dev.quorate.base.concurrent.Pending;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.FailureException;
@@ -12,6 +13,7 @@ import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.step.host.CheckHost;
 import dev.quorate.cluster.home.AppliedFile;
+import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.identity.ExcludedMember;
 import dev.quorate.cluster.node.HostNeeds.Room;
@@ -48,12 +50,20 @@ final class Recovery {
     /** For the restored write-ahead log: etcd allocates its files in advance. */
     private static final int MEGABYTES_OF_LOG = 256;
 
+    /** Smaller data is copied to all hosts sooner than their members could join one by one. */
+    private static final long MAX_SMALL_SIZE = 16 << 20;
+
     private final PlanOptions options;
     private final long bump;
     private final String token;
     private final Set<String> without;
     private final Clock clock;
     private Optional<Instant> begun = Optional.empty();
+    private Optional<Instant> served = Optional.empty();
+
+    /** The record before it is written. The plan that runs keeps the first member of the plan that was shown. */
+    private Optional<RecoveryRecord> shown = Optional.empty();
+
     private Optional<RecoveryRecord> record = Optional.empty();
     private Optional<RevisionBump> revision = Optional.empty();
     private List<String> warnings = List.of();
@@ -102,8 +112,22 @@ final class Recovery {
         return members;
     }
 
-    /** Finds an interrupted recovery of the same {@code subject}, and the highest revision. */
-    void survey(OperationContext context, String subject, Optional<Path> snapshot, Optional<String> from)
+    /** Whether data of {@code size} bytes may be given to one member only. The others need a changed configuration to join it. */
+    static boolean mayStartWithOne(ClusterSpec spec, long size) {
+        return size > MAX_SMALL_SIZE && MemberOwner.of(spec).allows(OwnerTask.CONFIGURE);
+    }
+
+    /**
+     * Finds an interrupted recovery of the same {@code subject}, and the highest revision.
+     *
+     * @param first chooses {@link RecoveryRecord#first} for a recovery that begins now
+     */
+    void survey(
+            OperationContext context,
+            String subject,
+            Optional<Path> snapshot,
+            Optional<String> from,
+            Pending.Work<Optional<String>> first)
             throws InterruptedException {
         RecoveryRecord fresh = fresh(
                         context.spec(),
@@ -115,9 +139,15 @@ final class Recovery {
         RecoveryRecord found = RecoveryRecord.of(context.clusterDirectory(), fresh);
         continued = found.equals(fresh)
                 ? Optional.empty()
-                : Optional.of(RecoveryProgress.of(found, OperationContext.nodes(context.reached())))
+                : Optional.of(RecoveryProgress.onHosts(
+                                found,
+                                JoinedMembers.of(context.clusterDirectory()),
+                                OperationContext.nodes(context.reached())))
                         .filter(phase -> phase != RecoveryPhase.OBSOLETE);
-        RecoveryRecord used = continues() ? found : fresh;
+        if (!continues()) {
+            shown = Optional.of(fresh.withFirst(shown.isPresent() ? shown.get().first() : first.run()));
+        }
+        RecoveryRecord used = continues() ? found : shown.orElseThrow();
         record = Optional.of(used);
         surveyLeftOut(context);
         revision = Optional.of(
@@ -196,12 +226,22 @@ final class Recovery {
     }
 
     private boolean servedBefore() {
-        return continued.equals(Optional.of(RecoveryPhase.VERIFIED));
+        return continued
+                .filter(phase -> phase == RecoveryPhase.VERIFIED || phase == RecoveryPhase.JOINING)
+                .isPresent();
     }
 
     private RecoveryRecord fresh(ClusterSpec spec, String subject, String mark, RecoveryRequest request, long highest) {
         return new RecoveryRecord(
-                clock.instant(), subject + " " + commonTo(spec), mark, token, false, request, highest, Map.of());
+                clock.instant(),
+                subject + " " + commonTo(spec),
+                mark,
+                token,
+                false,
+                request,
+                highest,
+                Map.of(),
+                Optional.empty());
     }
 
     /**
@@ -329,12 +369,25 @@ final class Recovery {
                 .formatted(servesAgain(cluster), data.revision());
     }
 
+    /** Notes that the {@link RecoveryRecord#first} member serves, and returns what the operator is told at once. */
+    Optional<String> firstServes() {
+        if (record().first().isEmpty()) {
+            return Optional.empty();
+        }
+        served = Optional.of(clock.instant());
+        String others = record().directories().size() > 1
+                ? "; the cluster cannot tolerate a failure until the other members have joined"
+                : "";
+        return record().first().map(member -> member + " accepts writes now" + others);
+    }
+
     /** {@code prod serves again after 12 s}, counted from the confirmation. */
     String servesAgain(KnownCluster cluster) {
         return "%s is available again after %d s"
                 .formatted(
                         cluster.spec().name(),
-                        Duration.between(begun.orElseThrow(), clock.instant()).toSeconds());
+                        Duration.between(begun.orElseThrow(), served.orElseGet(clock::instant))
+                                .toSeconds());
     }
 
     /** Nothing was restored now, which the operator may have expected. */

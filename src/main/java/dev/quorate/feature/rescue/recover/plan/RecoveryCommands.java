@@ -148,8 +148,12 @@ final class RecoveryCommands implements CommandGroup {
     private void restore(Invocation invocation) throws Exception {
         KnownCluster cluster = onNewHosts(invocation);
         Recovery recovery = recovery(invocation, cluster);
-        try (RestoreSource source = RestoreSource.of(shared, invocation, invocation.get(SNAPSHOT), cluster)) {
-            run(invocation, cluster, new RestoreCluster(cluster, source.snapshot(), recovery, source.origin()));
+        try (RestoreSource source = RestoreSource.of(
+                shared, invocation, invocation.get(SNAPSHOT), cluster, recovery.members(cluster.spec()))) {
+            run(
+                    invocation,
+                    cluster,
+                    new RestoreCluster(cluster, source.snapshot(), recovery, source.origin(), source.remote()));
         }
     }
 

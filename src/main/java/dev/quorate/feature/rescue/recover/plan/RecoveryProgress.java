@@ -5,6 +5,7 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.cluster.home.ClusterLock;
+import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
@@ -37,17 +38,18 @@ public final class RecoveryProgress {
         RecoveryRecord record = found.get();
         Set<String> silent = new LinkedHashSet<>(cluster.members(List.of()));
         silent.removeAll(record.request().without());
+        JoinedMembers joined = JoinedMembers.of(cluster.clusterDirectory());
         List<OnHost> hosts = new ArrayList<>();
         for (Node node : OperationContext.nodes(answering)) {
             if (silent.contains(node.name())) {
-                ask(node, record).ifPresent(host -> {
+                ask(node, record, joined).ifPresent(host -> {
                     hosts.add(host);
                     silent.remove(node.name());
                 });
             }
         }
         RecoveryPhase phase =
-                record.request().inPlace().isPresent() ? RecoveryPhase.IN_PLACE : of(record.verified(), hosts);
+                record.request().inPlace().isPresent() ? RecoveryPhase.IN_PLACE : of(record, joined, hosts);
         return Optional.of(new UnfinishedRecovery(
                 record.request().line(),
                 Duration.between(record.begun(), clock.instant()),
@@ -58,9 +60,10 @@ public final class RecoveryProgress {
                                 command.startsWith(RestoreCluster.NAME) || command.startsWith(ForceNewCluster.NAME))));
     }
 
-    private static Optional<OnHost> ask(Node node, RecoveryRecord record) throws InterruptedException {
+    private static Optional<OnHost> ask(Node node, RecoveryRecord record, JoinedMembers joined)
+            throws InterruptedException {
         try {
-            return Optional.of(OnHost.of(node, record));
+            return Optional.of(OnHost.of(node, record, joined));
         } catch (OperatorException _) {
             return Optional.empty();
         }
@@ -70,6 +73,10 @@ public final class RecoveryProgress {
     private static boolean matches(RecoveryRecord record, KnownCluster cluster, Clock clock) {
         RecoveryRequest request = record.request();
         var recovery = new Recovery(PlanOptions.NONE, request.bump(), record.token(), request.without(), clock);
+        if (request.isRemote()) { // only the command itself reads the snapshot
+            return record.isValidAt(clock.instant())
+                    && record.subject().endsWith(" " + recovery.commonTo(cluster.spec()));
+        }
         try {
             String subject = request.snapshot()
                     .map(file -> new RestoreCluster(cluster, VerifiedSnapshot.ofSnapshotOrDatabase(file), recovery)
@@ -88,12 +95,14 @@ public final class RecoveryProgress {
      * @param lost whether its member has no data that etcd can start with
      */
     record OnHost(StagedData.Progress progress, boolean touched, boolean lost) {
-        static OnHost of(Node node, RecoveryRecord record) throws InterruptedException {
-            StagedData staged = new StagedData(node, record.mark());
+        static OnHost of(Node node, RecoveryRecord record, JoinedMembers joined) throws InterruptedException {
+            StagedData staged = record.staged(node);
             StagedData.Progress progress = staged.progress();
             boolean replaced = progress == StagedData.Progress.REPLACED;
-            boolean lost = node.host().files().stat(node.data()).isEmpty()
-                    || ((replaced || record.verified()) && isDamaged(node));
+            boolean needsData = !staged.joins() || (record.verified() && joined.has(node.name()));
+            boolean lost = needsData
+                    && (node.host().files().stat(node.data()).isEmpty()
+                            || ((replaced || record.verified()) && isDamaged(node)));
             return new OnHost(progress, staged.isTouched(), lost);
         }
 
@@ -104,12 +113,20 @@ public final class RecoveryProgress {
     }
 
     /** Asks the hosts of {@code nodes}. */
-    static RecoveryPhase of(RecoveryRecord record, List<Node> nodes) throws InterruptedException {
+    static RecoveryPhase onHosts(RecoveryRecord record, JoinedMembers joined, List<Node> nodes)
+            throws InterruptedException {
         List<OnHost> hosts = new ArrayList<>();
         for (Node node : nodes) {
-            hosts.add(OnHost.of(node, record));
+            hosts.add(OnHost.of(node, record, joined));
         }
-        return of(record.verified(), hosts);
+        return of(record, joined, hosts);
+    }
+
+    private static RecoveryPhase of(RecoveryRecord record, JoinedMembers joined, List<OnHost> hosts) {
+        RecoveryPhase phase = of(record.verified(), hosts);
+        boolean awaited =
+                record.directories().keySet().stream().anyMatch(member -> record.joins(member) && !joined.has(member));
+        return phase == RecoveryPhase.VERIFIED && awaited ? RecoveryPhase.JOINING : phase;
     }
 
     /**

@@ -36,6 +36,7 @@ import java.util.stream.Stream;
  * @param verified whether the new cluster is complete, so that only temporary files are left to delete
  * @param highest the highest revision that the old cluster was known to have; all members must get the same new one
  * @param directories the data directory and that of the log, by member; empty in the records of earlier releases
+ * @param first the only member that gets the data, so that the others copy it from that one; empty if all get it
  */
 record RecoveryRecord(
         Instant begun,
@@ -45,7 +46,9 @@ record RecoveryRecord(
         boolean verified,
         RecoveryRequest request,
         long highest,
-        Map<String, List<Path>> directories) {
+        Map<String, List<Path>> directories,
+        Optional<String> first) {
+    private static final String FIRST = "first ";
 
     /** After this time, a recovery begins again: the hosts may have changed too much. */
     private static final Duration VALID = Duration.ofHours(24);
@@ -102,12 +105,30 @@ record RecoveryRecord(
                         Boolean.parseBoolean(lines.get(4)),
                         RecoveryRequest.parse(lines.subList(5, 10)),
                         lines.size() > 10 ? Long.parseLong(lines.get(10)) : 0,
-                        parseDirectories(lines.stream().skip(11))))
+                        parseDirectories(lines.stream().skip(11)),
+                        lines.stream()
+                                .skip(11)
+                                .filter(line -> line.matches(FIRST + "\\S+"))
+                                .map(line -> line.substring(FIRST.length()))
+                                .findFirst()))
                 : Optional.empty();
     }
 
     RecoveryRecord afterVerification() {
-        return new RecoveryRecord(begun, subject, mark, token, true, request, highest, directories);
+        return new RecoveryRecord(begun, subject, mark, token, true, request, highest, directories, first);
+    }
+
+    RecoveryRecord withFirst(Optional<String> member) {
+        return new RecoveryRecord(begun, subject, mark, token, verified, request, highest, directories, member);
+    }
+
+    /** Whether {@code member} gets no data from the recovery, and joins the {@link #first} member instead. */
+    boolean joins(String member) {
+        return first.filter(name -> !name.equals(member)).isPresent();
+    }
+
+    StagedData staged(Node node) {
+        return new StagedData(node, mark, joins(node.name()));
     }
 
     private static Map<String, List<Path>> parseDirectories(Stream<String> lines) {
@@ -127,7 +148,7 @@ record RecoveryRecord(
     RecoveryRecord of(List<Node> nodes) {
         Map<String, List<Path>> all = new TreeMap<>();
         nodes.forEach(node -> all.put(node.name(), List.of(node.dataDirectory(), node.logDirectory())));
-        return new RecoveryRecord(begun, subject, mark, token, verified, request, highest, all);
+        return new RecoveryRecord(begun, subject, mark, token, verified, request, highest, all, first);
     }
 
     /** {@code node} with the directories that the recovery worked on, whatever the cluster file says now. */
@@ -152,6 +173,7 @@ record RecoveryRecord(
                         .map(member -> member.getValue().stream()
                                 .map(path -> URLEncoder.encode(path.toString(), StandardCharsets.UTF_8))
                                 .collect(Collectors.joining(" ", member.getKey() + " ", "\n")))
-                        .collect(Collectors.joining());
+                        .collect(Collectors.joining())
+                + first.map(member -> FIRST + member + "\n").orElse("");
     }
 }

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 /**
  * The words of the line that began a recovery. New hosts are not among them: they are in the cluster file by then.
  *
- * @param snapshot the absolute path of the file to restore; empty for {@code force-new-cluster}
+ * @param snapshot the absolute path of the file to restore, or the location of a {@link RemoteSnapshot}; empty for {@code force-new-cluster}
  * @param from the member whose data is copied, if the operator has chosen it
  * @param inPlace the member whose original data is used
  * @param bump amount to add to the newest revision
@@ -36,6 +36,10 @@ record RecoveryRequest(
 
     private static Optional<String> unlessEmpty(String line) {
         return Optional.of(line).filter(text -> !text.isEmpty());
+    }
+
+    boolean isRemote() {
+        return snapshot.filter(path -> !path.isAbsolute()).isPresent();
     }
 
     /** Five lines, whatever characters the path has. */

@@ -1,11 +1,13 @@
 package dev.quorate.feature.rescue.recover.plan;
 
 import dev.quorate.change.step.member.StopMember;
+import dev.quorate.cluster.node.OtherUsers;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /** Moves the old data of a stopped member aside, and its restored data into the place of the old. */
 final class ReplaceData implements Step {
@@ -21,7 +23,8 @@ final class ReplaceData implements Step {
 
     @Override
     public StepLabel label() {
-        return new StepLabel(TITLE, data.node().name());
+        return new StepLabel(
+                data.joins() ? "move data directory aside" : TITLE, data.node().name());
     }
 
     @Override
@@ -29,11 +32,19 @@ final class ReplaceData implements Step {
         return switch (data.progress()) {
             case REPLACED -> StepState.done("has its new data");
             case NOTHING -> new StepState.UnknownUntil(RestoreData.TITLE, "", data.changes());
-            case RESTORED ->
-                data.node().status().inactive()
-                        ? StepState.needed("the new data is ready", data.changes())
-                        : new StepState.UnknownUntil(StopMember.TITLE, "", data.changes());
+            case RESTORED -> whenReady();
         };
+    }
+
+    private StepState whenReady() throws InterruptedException {
+        Optional<StepState.Blocked> shared = data.joins() ? OtherUsers.ofData(data.node()) : Optional.empty();
+        if (shared.isPresent()) {
+            return shared.get();
+        }
+        String why = data.joins() ? "the member will copy the new data from another member" : "the new data is ready";
+        return data.node().status().inactive()
+                ? StepState.needed(why, data.changes())
+                : new StepState.UnknownUntil(StopMember.TITLE, "", data.changes());
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.quorate.feature.rescue.recover.plan;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.backup.snapshot.RestoreInput;
 import dev.quorate.backup.snapshot.VerifiedSnapshot;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
@@ -13,6 +14,7 @@ import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.model.spec.NodeSpec;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,12 +24,18 @@ import java.util.Set;
  * Makes a new cluster with the data of a snapshot.
  *
  * @param origin see {@link RestoreSource}
+ * @param remote see {@link RestoreSource}
  */
-record RestoreCluster(KnownCluster cluster, VerifiedSnapshot snapshot, Recovery recovery, Optional<String> origin)
+record RestoreCluster(
+        KnownCluster cluster,
+        VerifiedSnapshot snapshot,
+        Recovery recovery,
+        Optional<String> origin,
+        Optional<RestoreSource.Remote> remote)
         implements RecoveryOperation {
 
     RestoreCluster(KnownCluster cluster, VerifiedSnapshot snapshot, Recovery recovery) {
-        this(cluster, snapshot, recovery, Optional.empty());
+        this(cluster, snapshot, recovery, Optional.empty(), Optional.empty());
     }
 
     static final String NAME = "recover restore";
@@ -39,6 +47,9 @@ record RestoreCluster(KnownCluster cluster, VerifiedSnapshot snapshot, Recovery 
 
     /** The path is encoded, because it may have line breaks. */
     String subject() {
+        if (remote.isPresent()) {
+            return name() + " " + snapshot.sha256();
+        }
         return "%s %s %d"
                 .formatted(name(), snapshot.file().toAbsolutePath().normalize().toUri(), snapshot.revision());
     }
@@ -57,7 +68,27 @@ record RestoreCluster(KnownCluster cluster, VerifiedSnapshot snapshot, Recovery 
     @Override
     public void survey(OperationContext context) throws InterruptedException {
         requireReadableBy(context.spec().etcd().version());
-        recovery.survey(context, subject(), Optional.of(snapshot.file().toAbsolutePath()), Optional.empty());
+        Path location = remote.isPresent() ? snapshot.file() : snapshot.file().toAbsolutePath();
+        recovery.survey(context, subject(), Optional.of(location), Optional.empty(), () -> first(context));
+    }
+
+    /** Nearby, copies for all members are faster than their joins. Nobody could add members if the snapshot has an unknown password. */
+    private Optional<String> first(OperationContext context) {
+        if (remote.isPresent()) {
+            return remote.map(RestoreSource.Remote::member);
+        }
+        if (!Recovery.mayStartWithOne(context.spec(), snapshot.size()) || snapshot.authentication()) {
+            return Optional.empty();
+        }
+        return context.reached().stream()
+                .filter(layout -> layout.host().isDistant())
+                .map(layout -> layout.member().name())
+                .findFirst();
+    }
+
+    private RecoveryData data() {
+        RestoreInput input = remote.isPresent() ? remote.get().snapshot() : new RestoreInput.Local(snapshot.file());
+        return new RecoveryData.Given(String.valueOf(snapshot.file().getFileName()), input);
     }
 
     @Override
@@ -72,8 +103,7 @@ record RestoreCluster(KnownCluster cluster, VerifiedSnapshot snapshot, Recovery 
         Stage checkRoom =
                 Stage.parallel(context.reached(), member -> recovery.check(member, Set.of(), snapshot.size()));
         return Stage.sequence(
-                List.of(checkRoom.onlyIf(beginsAgain), recovery.checkLeftOut(context)),
-                stages.all(List.of(), snapshot.file(), recovery.bump()));
+                List.of(checkRoom.onlyIf(beginsAgain), recovery.checkLeftOut(context)), stages.all(List.of(), data()));
     }
 
     /** @throws OperatorException if the snapshot is from a newer minor version: etcd {@code version} would not start with it */
@@ -104,9 +134,15 @@ record RestoreCluster(KnownCluster cluster, VerifiedSnapshot snapshot, Recovery 
                         name,
                         origin.orElse("the data in %s (revision %d, saved %s)"
                                 .formatted(snapshot.file().getFileName(), snapshot.revision(), snapshot.saved()))));
-        if (new SnapshotFile(snapshot.file()).isDatabaseCopy()) {
+        if (remote.isEmpty() && new SnapshotFile(snapshot.file()).isDatabaseCopy()) {
             losses.add("the file is a copy of a database, not a snapshot: its pages are undamaged, but its values"
                     + " have no checksum, and writes that were only in the write-ahead log are missing");
+        }
+        remote.ifPresent(
+                source -> losses.add("%s reads and verifies the snapshot, and the other members copy the data from it"
+                        .formatted(source.member())));
+        if (remote.isPresent() && !recovery.apiServers().names().isEmpty()) {
+            losses.add("stop any Kubernetes API server yourself that is not a pod on one of these hosts");
         }
         losses.addAll(recovery.warnings());
         losses.addAll(recovery.apiServersMeanwhile(Optional.of(snapshot)));

@@ -5,14 +5,21 @@ import dev.quorate.backup.destination.ContinuousBackups;
 import dev.quorate.backup.destination.PointFlags;
 import dev.quorate.backup.destination.RestorePoint;
 import dev.quorate.backup.destination.SeriesEnd;
+import dev.quorate.backup.destination.SnapshotLocations;
+import dev.quorate.backup.destination.SnapshotLocations.Found;
 import dev.quorate.backup.snapshot.OpenedSnapshot;
+import dev.quorate.backup.snapshot.RemoteSnapshot;
 import dev.quorate.backup.snapshot.VerifiedSnapshot;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.PrivateFiles;
 import dev.quorate.base.time.PointInTime;
 import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.format.snapshot.SnapshotFaults;
+import dev.quorate.format.snapshot.TrailingDigest;
 import dev.quorate.kernel.command.Invocation;
+import dev.quorate.model.spec.NodeSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,18 +33,25 @@ import java.util.Optional;
  * stays in the cluster's directory as long as an interrupted recovery needs it.
  *
  * @param origin where it is from, to follow "replaced by"; empty for a plain file
+ * @param remote present if the snapshot does not come to this machine
  */
-record RestoreSource(KnownCluster cluster, VerifiedSnapshot snapshot, Optional<String> origin)
+record RestoreSource(KnownCluster cluster, VerifiedSnapshot snapshot, Optional<String> origin, Optional<Remote> remote)
         implements AutoCloseable {
+    /** @param member the one whose host reads the snapshot */
+    record Remote(String member, RemoteSnapshot snapshot) {}
 
-    static RestoreSource of(SharedServices shared, Invocation invocation, String word, KnownCluster cluster)
+    RestoreSource(KnownCluster cluster, VerifiedSnapshot snapshot, Optional<String> origin) {
+        this(cluster, snapshot, origin, Optional.empty());
+    }
+
+    /** @param members those of the new cluster */
+    static RestoreSource of(
+            SharedServices shared, Invocation invocation, String word, KnownCluster cluster, List<NodeSpec> members)
             throws InterruptedException {
         ContinuousBackups backups = shared.backups();
         if (!backups.isDestination(word)) {
             PointFlags.requireNone(invocation, word);
-            try (OpenedSnapshot opened = backups.locations().open(word)) {
-                return ofFile(cluster, opened);
-            }
+            return ofSnapshot(backups.locations(), invocation, word, cluster, members);
         }
         try (BackupDestination destination = backups.open(word)) {
             RestorePoint point = PointFlags.point(invocation, destination, shared.clock());
@@ -66,6 +80,71 @@ record RestoreSource(KnownCluster cluster, VerifiedSnapshot snapshot, Optional<S
         }
     }
 
+    private static RestoreSource ofSnapshot(
+            SnapshotLocations locations,
+            Invocation invocation,
+            String word,
+            KnownCluster cluster,
+            List<NodeSpec> members)
+            throws InterruptedException {
+        Optional<Found> found = locations.elsewhere(word);
+        Optional<RestoreSource> remote =
+                found.isPresent() ? remote(locations, found.get(), cluster, members, invocation) : Optional.empty();
+        if (remote.isPresent()) {
+            return remote.get();
+        }
+        try (OpenedSnapshot opened = found.isPresent() ? locations.fetch(found.get()) : locations.open(word)) {
+            return ofFile(cluster, opened);
+        }
+    }
+
+    /** Empty if the snapshot must be fetched. An interrupted recovery that has fetched one continues with its copy. */
+    private static Optional<RestoreSource> remote(
+            SnapshotLocations locations,
+            Found found,
+            KnownCluster cluster,
+            List<NodeSpec> members,
+            Invocation invocation)
+            throws InterruptedException {
+        long size = found.snapshot().size();
+        boolean fetched = RecoveryRecord.read(cluster.clusterDirectory())
+                .flatMap(record -> record.request().snapshot())
+                .filter(file -> file.startsWith(directory(cluster)))
+                .isPresent();
+        if (fetched
+                || !Recovery.mayStartWithOne(cluster.spec(), size)
+                || !TrailingDigest.within(size)
+                || !MemberRuntime.of(cluster.spec()).hasSshHosts()) {
+            return Optional.empty();
+        }
+        for (NodeSpec member : members) {
+            try {
+                Optional<RemoteSnapshot> seen = locations.seenFrom(cluster.spec(), member.name(), found);
+                if (seen.isPresent()) {
+                    VerifiedSnapshot snapshot =
+                            seen.get().described(found.snapshot().saved());
+                    var source = new RestoreSource(
+                            cluster,
+                            snapshot,
+                            Optional.of(origin(snapshot.file(), snapshot)),
+                            Optional.of(new Remote(member.name(), seen.get())));
+                    return snapshot.authentication() && members.size() > 1 ? Optional.empty() : Optional.of(source);
+                }
+            } catch (OperatorException e) {
+                invocation.note(
+                        "warning: %s cannot read the snapshot by itself, so it is copied through this machine: %s"
+                                .formatted(member.name(), e.failure().what()));
+                break;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static String origin(Path shown, VerifiedSnapshot snapshot) {
+        return "the data in %s (revision %d, saved %s)"
+                .formatted(shown, snapshot.revision(), PointInTime.text(snapshot.saved()));
+    }
+
     /** The hosts get a plain copy of a snapshot that was fetched or unpacked. */
     private static RestoreSource ofFile(KnownCluster cluster, OpenedSnapshot opened) {
         VerifiedSnapshot snapshot = VerifiedSnapshot.ofSnapshotOrDatabase(opened.file());
@@ -76,9 +155,7 @@ record RestoreSource(KnownCluster cluster, VerifiedSnapshot snapshot, Optional<S
         String name = Files.exists(shown) ? "unpacked" : shown.toString().replaceAll(".*[/:]|\\.db.*", "");
         Path file = directory(cluster).resolve(name + "-" + snapshot.sha256().substring(0, 16) + ".db");
         keep(snapshot.file(), file);
-        String origin = "the data in %s (revision %d, saved %s)"
-                .formatted(shown, snapshot.revision(), PointInTime.text(snapshot.saved()));
-        return new RestoreSource(cluster, snapshot.movedTo(file), Optional.of(origin));
+        return new RestoreSource(cluster, snapshot.movedTo(file), Optional.of(origin(shown, snapshot)));
     }
 
     /** Not part of the plan, whose hash must not change while the follower goes on. */

@@ -6,9 +6,12 @@ import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.stages.ClusterStages;
 import dev.quorate.change.stages.FenceMember;
 import dev.quorate.change.stages.HostPreparation;
+import dev.quorate.change.stages.JoinStages;
 import dev.quorate.change.stages.RecordCluster;
 import dev.quorate.change.stages.RemovalStages;
+import dev.quorate.change.step.host.PrepareLogDirectory;
 import dev.quorate.change.step.member.StartMember;
+import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.cluster.identity.ExcludedMember;
 import dev.quorate.cluster.node.MemberMove;
 import dev.quorate.cluster.node.MemberRuntime;
@@ -21,7 +24,6 @@ import dev.quorate.kernel.plan.Step;
 import dev.quorate.model.spec.MemberSettings.State;
 import dev.quorate.model.spec.MemberUrls;
 import dev.quorate.model.spec.NodeSpec;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -34,6 +36,10 @@ import java.util.stream.IntStream;
 final class RestoreStages {
 
     private final OperationContext cluster;
+    /** The same members, of which those that have yet to copy their data from the first one are joining members. */
+    private final OperationContext started;
+
+    private final Recovery recovery;
     private final RecoveryRecord record;
     private final ClusterStages stages;
     private final List<Node> nodes;
@@ -45,6 +51,7 @@ final class RestoreStages {
 
     /** @param given the cluster as it is on record */
     RestoreStages(OperationContext given, Recovery recovery) {
+        this.recovery = recovery;
         this.record = recovery.record();
         this.leftOut = recovery.leftOut(given);
         this.cluster = new OperationContext(
@@ -55,11 +62,11 @@ final class RestoreStages {
                 given.tools(),
                 given.saved(),
                 record.mark());
+        this.started = withJoining(cluster, record);
         this.stages = new ClusterStages(cluster, recovery.options());
         this.apiServers = recovery.apiServers();
         this.nodes = OperationContext.nodes(cluster.reached());
-        this.staged =
-                nodes.stream().map(node -> new StagedData(node, record.mark())).toList();
+        this.staged = nodes.stream().map(record::staged).toList();
         this.tools = new HostRestoreTools(given.tools().binaries());
         this.stops = IntStream.range(0, staged.size())
                 .mapToObj(index -> new StopOldMember(
@@ -87,6 +94,26 @@ final class RestoreStages {
                 .toList();
     }
 
+    private static OperationContext withJoining(OperationContext cluster, RecoveryRecord record) {
+        JoinedMembers joined = JoinedMembers.of(cluster.clusterDirectory());
+        List<NodeLayout> members = cluster.reached().stream()
+                .map(layout -> {
+                    String name = layout.member().name();
+                    return record.joins(name) && !(record.verified() && joined.has(name))
+                            ? layout.withoutData()
+                            : layout;
+                })
+                .toList();
+        return new OperationContext(
+                cluster.cluster(),
+                members,
+                members,
+                cluster.hosts(),
+                cluster.tools(),
+                cluster.saved(),
+                cluster.timestamp());
+    }
+
     /** A member whose data directory the cluster file changes runs with the old one until it is stopped. */
     private static Node installed(NodeLayout member) {
         return member.move()
@@ -104,6 +131,23 @@ final class RestoreStages {
         return List.of(Stage.parallel(staged, data -> new ProvideRestoreTools(data, tools)), stopMembers());
     }
 
+    /** The member that starts alone, if one does. */
+    Optional<StagedData> first() {
+        return record.first().map(_ -> founding().getFirst());
+    }
+
+    private List<StagedData> founding() {
+        return staged.stream().filter(data -> !data.joins()).toList();
+    }
+
+    private Stage emptyJoining() {
+        return Stage.parallel(staged.stream().filter(StagedData::joins).toList(), ReplaceData::new);
+    }
+
+    private Stage prepareLogs() {
+        return PrepareLogDirectory.of(OperationContext.nodes(started.joining()));
+    }
+
     List<Node> nodes() {
         return nodes;
     }
@@ -112,25 +156,26 @@ final class RestoreStages {
      * All stages of a recovery.
      *
      * @param salvage stages that make {@code snapshot}, if it does not exist yet
-     * @param bump amount to add to the newest revision
      */
-    List<Stage> all(List<Stage> salvage, Path snapshot, long bump) {
-        return record.verified() ? finish() : Stage.sequence(prepare(), salvage, replaceData(snapshot, bump), finish());
+    List<Stage> all(List<Stage> salvage, RecoveryData snapshot) {
+        return record.verified()
+                ? finish(snapshot)
+                : Stage.sequence(prepare(), salvage, replaceData(snapshot), finish(snapshot));
     }
 
     /** Makes every host fit to run its member, without touching data. */
     private List<Stage> prepare() {
         HostPreparation preparation = new HostPreparation(cluster, stages);
+        List<Stage> later =
+                Stage.sequence(List.of(stopMembers(), emptyJoining(), prepareLogs()), JoinStages.edits(started));
         return Stage.sequence(
-                List.of(
-                        CheckPreconditions.of(cluster.spec().name(), List.of(stopMembers())),
-                        preparation.checkAuthority(),
-                        Stage.of(record.keep("record recovery", cluster)),
-                        findClients(),
-                        stages.importAuthority()),
+                cluster.inspectedTogether(List.of(
+                        CheckPreconditions.of(cluster.spec().name(), cluster.inspectedTogether(later)),
+                        preparation.checkAuthority())),
+                List.of(Stage.of(record.keep("record recovery", cluster)), findClients(), stages.importAuthority()),
                 preparation.here(),
                 preparation.onHostsForRepair(),
-                List.of(stages.preventEmptyStart()));
+                cluster.inspectedTogether(List.of(prepareLogs(), stages.preventEmptyStart())));
     }
 
     private Stage findClients() {
@@ -145,32 +190,47 @@ final class RestoreStages {
         return Stage.parallel(stops, Function.identity());
     }
 
-    /** Replaces the data of all members by that of {@code snapshot}, and starts them. */
-    private List<Stage> replaceData(Path snapshot, long bump) {
+    /** Replaces the data of all members, and starts those that have got {@code snapshot}. */
+    private List<Stage> replaceData(RecoveryData snapshot) {
+        long bump = recovery.bump();
         RestoredData restored = new RestoredData(
                 snapshot,
                 new RevisionBump(bump, record.highest(), cluster.spec().etcd().version()));
+        List<NodeLayout> founders = started.current();
         return List.of(
-                Stage.parallel(staged, data -> new RestoreData(data, record, snapshot, bump, tools)),
+                Stage.parallel(founding(), data -> new RestoreData(data, record, snapshot, bump, tools)),
                 apiServers.stop(() -> replaced(staged)),
                 stopMembers(),
                 RemovalStages.revertDataDirectories(cluster.reached()),
-                Stage.parallel(staged, ReplaceData::new),
-                Stage.parallel(staged, data -> afterwards(StartMember.withNewData(data.node()), List.of(data))),
-                Stage.of(afterwards(cluster.awaitHealthy(), staged)),
-                stages.rememberMembers(),
-                Stage.of(afterwards(new RecordCluster(cluster, cluster.reached(), leftOut), staged)),
-                Stage.of(new VerifyNewCluster(cluster.etcd(), nodes, restored)));
+                emptyJoining(),
+                Stage.parallel(founding(), ReplaceData::new),
+                Stage.parallel(founding(), data -> afterwards(StartMember.withNewData(data.node()), List.of(data))),
+                Stage.of(afterwards(started.awaitHealthy(), staged)),
+                new ClusterStages(started, recovery.options()).rememberMembers(),
+                Stage.of(afterwards(new RecordCluster(started, founders, leftOut), staged)),
+                Stage.of(new VerifyNewCluster(
+                        started.etcd(), OperationContext.nodes(founders), restored, recovery::firstServes)));
     }
 
-    private List<Stage> finish() {
-        return List.of(
-                Stage.of(record.afterVerification().keep("record new cluster", cluster)),
-                onceReplaced(apiServers.start()),
-                stages.installTools(),
-                onceReplaced(FenceMember.all(cluster, leftOut)),
-                Stage.parallel(staged, data -> new RemoveRecoveryFiles(data, record.verified())),
-                onceReplaced(apiServers.awaitReady()));
+    private List<Stage> finish(RecoveryData snapshot) {
+        return Stage.sequence(
+                List.of(Stage.of(record.afterVerification().keep("record new cluster", cluster))),
+                join().stream().map(this::onceReplaced).toList(),
+                List.of(
+                        onceReplaced(apiServers.start()),
+                        stages.installTools(),
+                        onceReplaced(FenceMember.all(cluster, leftOut))),
+                snapshot.afterwards(),
+                List.of(
+                        Stage.parallel(staged, data -> new RemoveRecoveryFiles(data, record.verified())),
+                        onceReplaced(apiServers.awaitReady())));
+    }
+
+    /** Only an odd number of members tolerates more failures than the number before. */
+    private List<Stage> join() {
+        return new ClusterStages(started, recovery.options().withPark(false))
+                .joinMembers(members ->
+                        Stage.of(new ReportTolerance(started.etcd(members))).onlyIf(members.size() % 2 == 1));
     }
 
     /** After the verification, the files that tell whether the data was replaced may be gone. */

@@ -10,15 +10,14 @@ import dev.quorate.adapter.etcd.OperationResponse;
 import dev.quorate.adapter.etcd.RangeRequest;
 import dev.quorate.adapter.etcd.RangeResponse;
 import dev.quorate.adapter.etcd.TxnRequest;
+import dev.quorate.backup.snapshot.RestoreInput;
 import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.OpenFiles;
-import dev.quorate.format.snapshot.SnapshotFile;
 import dev.quorate.format.snapshot.SnapshotSample;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -28,7 +27,7 @@ import java.util.Optional;
  * Compares what members serve with the snapshot that they were restored from. It reads at the first revision of the new cluster, because
  * clients may write and leases may expire as soon as it runs.
  */
-record RestoredData(Path snapshot, RevisionBump bump) {
+record RestoredData(RecoveryData snapshot, RevisionBump bump) {
 
     /** Of a key with a larger value, only the revisions are compared. */
     private static final int MAX_VALUE_SIZE = 16 << 10;
@@ -57,9 +56,9 @@ record RestoredData(Path snapshot, RevisionBump bump) {
      *
      * @throws OperatorException if a member serves other keys, or refuses the login
      */
-    Optional<String> compareKeys(EtcdClient client) {
-        SnapshotFile file = new SnapshotFile(snapshot);
-        SnapshotSample sample = SnapshotSample.of(file);
+    Optional<String> compareKeys(EtcdClient client) throws InterruptedException {
+        RestoreInput file = snapshot.input().orElseThrow();
+        SnapshotSample sample = file.sample();
         long revision = bump.raised(file.newestRevision());
         try {
             client.endpoints().forEach(endpoint -> compare(client.at(endpoint), sample, revision));
@@ -85,7 +84,9 @@ record RestoredData(Path snapshot, RevisionBump bump) {
         sample.keys()
                 .forEach((name, state) ->
                         reads.add(RangeRequest.of(KeyRange.single(name)).withKeysOnly(isLarge(state))));
-        reads.add(RangeRequest.of(KeyRange.all()).withCountOnly(true));
+        if (sample.count().isPresent()) {
+            reads.add(RangeRequest.of(KeyRange.all()).withCountOnly(true));
+        }
         Iterator<RangeResponse> served = read(member, reads, revision).iterator();
         sample.keys().forEach((name, state) -> {
             if (!served.next().keyValues().stream()
@@ -94,11 +95,12 @@ record RestoredData(Path snapshot, RevisionBump bump) {
                 throw mismatch("the key %s on %s differs from the snapshot".formatted(name, endpoint.text()));
             }
         });
-        long count = served.next().count();
-        if (count != sample.count()) {
-            throw mismatch(
-                    "%s serves %d keys, but the snapshot has %d".formatted(endpoint.text(), count, sample.count()));
-        }
+        sample.count().ifPresent(wanted -> {
+            long count = served.next().count();
+            if (count != wanted) {
+                throw mismatch("%s serves %d keys, but the snapshot has %d".formatted(endpoint.text(), count, wanted));
+            }
+        });
     }
 
     private static List<RangeResponse> read(EtcdClient member, List<RangeRequest> reads, long revision) {

@@ -2,39 +2,33 @@ package dev.quorate.feature.rescue.recover.plan;
 
 import dev.quorate.backup.salvage.LogReplay;
 import dev.quorate.backup.snapshot.HostRestoreTools;
-import dev.quorate.backup.snapshot.VerifiedSnapshot;
 import dev.quorate.format.datadir.UsablePart;
 import dev.quorate.kernel.plan.InformedStep;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
-/** Makes a snapshot of the data of the member that has most, without changing its data directory. */
+/** Makes the {@link SurvivingData} of the member that has most, without changing its data directory. */
 final class SalvageData extends InformedStep<Survivors> {
 
     static final String TITLE = "read surviving data";
 
     private final SurvivorChoice choice;
-    private final Path file;
+    private final SurvivingData data;
     private final HostRestoreTools tools;
     private final Consumer<Survivors> seen;
-    private Optional<VerifiedSnapshot> salvaged = Optional.empty();
+
     private Optional<String> regained = Optional.empty();
 
-    /**
-     * @param file the snapshot to write on the operator's machine
-     * @param seen receives what is left of the cluster
-     */
-    SalvageData(SurvivorChoice choice, Path file, HostRestoreTools tools, Consumer<Survivors> seen) {
+    /** @param seen receives what is left of the cluster */
+    SalvageData(SurvivorChoice choice, SurvivingData data, HostRestoreTools tools, Consumer<Survivors> seen) {
         this.tools = tools;
         this.choice = choice;
-        this.file = file;
+        this.data = data;
         this.seen = seen;
     }
 
@@ -46,13 +40,13 @@ final class SalvageData extends InformedStep<Survivors> {
     /** Once the snapshot exists, members may have their new data, which must not be compared. */
     @Override
     protected Survivors find() throws InterruptedException {
-        return Files.exists(file) ? new Survivors(List.of(), List.of(), choice.voters()) : choice.read();
+        return data.exists() ? new Survivors(List.of(), List.of(), choice.voters()) : choice.read();
     }
 
     @Override
-    protected StepState judge(Survivors survivors) {
-        if (Files.exists(file)) {
-            return StepState.done("saved as " + file);
+    protected StepState judge(Survivors survivors) throws InterruptedException {
+        if (data.exists()) {
+            return StepState.done("saved");
         }
         seen.accept(survivors);
         Optional<StepState> refusal = choice.refusal(survivors);
@@ -69,26 +63,27 @@ final class SalvageData extends InformedStep<Survivors> {
             changes.add("apply the %s to the copy, with etcd disconnected from the network"
                     .formatted(part.isPresent() ? "undamaged log entries" : "entire log"));
         }
-        changes.add("save the result as the snapshot " + file);
+        changes.add(
+                data.staysOn(best.node())
+                        ? "keep the result on that host"
+                        : "save the result as the snapshot " + data.file());
         return StepState.needed(best.described() + "; later writes are lost", changes);
     }
 
     @Override
     protected void change(Survivors survivors) throws InterruptedException {
         Survivor best = survivors.found().getFirst();
-        SalvagedLog.of(best.data()).keepWith(file);
-        salvaged = Optional.of(new DataSalvage(best, tools).replay().saveTo(file, choice.baseOf(best)));
-        regained = LogReplay.regained(best.data(), file);
-    }
-
-    /** The snapshot, which an interrupted recovery may have made. */
-    VerifiedSnapshot salvaged() {
-        return salvaged.orElseGet(() -> VerifiedSnapshot.of(file));
+        SalvagedLog.of(best.data()).keepWith(data.file());
+        long revision = data.save(best.node(), new DataSalvage(best, tools).replay(), choice.baseOf(best));
+        regained = LogReplay.regained(best.data(), revision);
     }
 
     @Override
     public List<String> notes() {
-        return Stream.concat(regained.stream(), Stream.of("the surviving data was saved in " + file))
-                .toList();
+        List<String> notes = new ArrayList<>(regained.stream().toList());
+        if (Files.exists(data.file())) {
+            notes.add(data.savedNote());
+        }
+        return notes;
     }
 }

@@ -35,15 +35,24 @@ final class StagedData {
 
     private final Node node;
     private final String mark;
+    private final boolean joins;
     private @Nullable List<MemberStorage> directories;
 
     /** Remembered because it is final, so that the host is not asked again before every later step. */
     private volatile boolean replaced;
 
-    /** @param mark a timestamp, part of the names of new directories */
-    StagedData(Node node, String mark) {
+    /**
+     * @param mark a timestamp, part of the names of new directories
+     * @param joins whether its new data is none at all, because it will copy the data of another member
+     */
+    StagedData(Node node, String mark, boolean joins) {
         this.node = node;
         this.mark = mark;
+        this.joins = joins;
+    }
+
+    boolean joins() {
+        return joins;
     }
 
     Node node() {
@@ -60,6 +69,10 @@ final class StagedData {
     Progress progress() throws InterruptedException {
         if (replaced) {
             return Progress.REPLACED;
+        }
+        if (joins) {
+            replaced = files().stat(receipt(PARKED)).isPresent();
+            return replaced ? Progress.REPLACED : Progress.RESTORED;
         }
         if (files().stat(receipt(RESTORED)).isEmpty()) {
             return Progress.NOTHING;
@@ -108,6 +121,11 @@ final class StagedData {
         return directory().resolve("snapshot.db");
     }
 
+    /** Where the {@link SurvivingData} is kept. */
+    Path salvaged() throws InterruptedException {
+        return directory().resolve("survivor.db");
+    }
+
     /** Records that the new data is complete, and gives it to the member's user. */
     void complete() throws InterruptedException {
         Optional<FileAccess.Owner> owner = DataOwner.of(node).owner();
@@ -127,13 +145,24 @@ final class StagedData {
                 String move = "move the contents of %s to %s".formatted(directory.path(), directory.parked());
                 changes.add(new Change.KeepingChange(move, "old data", directory.parked()));
             }
-            changes.add(Change.of("move the restored data to " + directory.path()));
+            if (!joins) {
+                changes.add(Change.of("move the restored data to " + directory.path()));
+            }
         }
         return changes;
     }
 
     /** Moves the old data aside and the new data to its place. The member must be stopped. */
     void replace() throws InterruptedException {
+        if (joins) {
+            for (MemberStorage directory : directories()) {
+                directory.stage();
+                directory.clearForSwap();
+                directory.swapIn(restored(directory));
+            }
+            write(PARKED);
+            return;
+        }
         if (files().stat(receipt(PARKED)).isEmpty()) {
             for (MemberStorage directory : directories()) {
                 directory.clearForSwap();

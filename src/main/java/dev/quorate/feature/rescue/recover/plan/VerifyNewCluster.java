@@ -13,8 +13,10 @@ import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,11 +32,15 @@ final class VerifyNewCluster implements Step {
     private final RunningCluster cluster;
     private final List<Node> nodes;
     private final RestoredData restored;
+    private final Supplier<Optional<String>> serving;
     private final List<String> warnings = new ArrayList<>();
     private boolean verified;
     private String note = "";
 
-    VerifyNewCluster(RunningCluster cluster, List<Node> nodes, RestoredData restored) {
+    /** @param serving called after the verification; returns what else the operator is told then */
+    VerifyNewCluster(
+            RunningCluster cluster, List<Node> nodes, RestoredData restored, Supplier<Optional<String>> serving) {
+        this.serving = serving;
         this.restored = restored;
         this.cluster = cluster;
         this.nodes = List.copyOf(nodes);
@@ -75,6 +81,7 @@ final class VerifyNewCluster implements Step {
             note = "cluster %x; no key was compared and no test key was written, because authentication is enabled"
                     .formatted(clusterIdOnDisk());
         }
+        serving.get().ifPresent(warnings::add);
         verified = true;
     }
 

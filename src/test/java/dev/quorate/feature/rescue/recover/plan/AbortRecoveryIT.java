@@ -46,7 +46,7 @@ class AbortRecoveryIT {
     @Test
     void putsTheOldDataBackIfTheNewClusterCannotHaveServed() throws Exception {
         RecoveryRecord record = interruptedAfter(StopMember.TITLE);
-        new StagedData(cluster.layout("etcd1").node(), record.mark()).replace();
+        record.staged(cluster.layout("etcd1").node()).replace();
         assertThat(program().runScript("status; get kept").error())
                 .anyMatch(line -> line.contains("a recovery of this cluster has not finished"));
         Program.Result up = program().runScript("cluster up lab --dry-run");
@@ -90,7 +90,7 @@ class AbortRecoveryIT {
         interruptedAfter(ReplaceData.TITLE);
 
         assertThat(program().runScript("recover abort --yes").error())
-                .anyMatch(line -> line.contains("a majority keeps the new data"));
+                .anyMatch(line -> line.contains("the new cluster keeps the new data"));
 
         assertThat(program().runScript("cluster up lab --yes; recover").output())
                 .contains("lab: healthy");

@@ -133,8 +133,7 @@ final class FailedCommands {
         if (record.isPresent()) {
             int replaced = 0;
             for (Node node : nodes()) {
-                replaced +=
-                        new StagedData(node, record.get().mark()).progress() == StagedData.Progress.REPLACED ? 1 : 0;
+                replaced += record.get().staged(node).progress() == StagedData.Progress.REPLACED ? 1 : 0;
             }
             if (record.get().verified() || replaced >= 2) {
                 return false;

@@ -68,6 +68,16 @@ class RecoveryRecordTest {
     }
 
     @Test
+    void keepsTheMemberThatStartsAlone() throws IOException {
+        keep(fresh(NOW, "restore a.db", "first").withFirst(Optional.of("etcd2")).text());
+
+        RecoveryRecord read = of(fresh(NOW, "restore a.db", "second"));
+
+        assertThat(read.joins("etcd1")).isTrue();
+        assertThat(read.joins("etcd2")).isFalse();
+    }
+
+    @Test
     void anIncompleteRecordIsIgnored() throws IOException {
         keep("1766026800\nrestore a.db\n");
         RecoveryRecord fresh = fresh(NOW, "restore a.db", "second");
@@ -100,7 +110,8 @@ class RecoveryRecordTest {
                         5,
                         Set.of("etcd3", "etcd2")),
                 16,
-                Map.of());
+                Map.of(),
+                Optional.empty());
     }
 
     private void keep(String text) throws IOException {

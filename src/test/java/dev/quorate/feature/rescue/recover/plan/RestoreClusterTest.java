@@ -83,7 +83,8 @@ class RestoreClusterTest {
                                 false,
                                 new RecoveryRequest(Optional.of(FILE), Optional.empty(), Optional.empty(), 0, Set.of()),
                                 0,
-                                Map.of())
+                                Map.of(),
+                                Optional.empty())
                         .text());
 
         assertThat(restore.size()).isZero();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.PutRequest;
+import dev.quorate.backup.snapshot.RestoreInput;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.testing.LocalCluster;
@@ -52,7 +53,7 @@ class RestoredDataIT {
             client.keys().put(PutRequest.of(Bytes.of("small"), Bytes.of(value)));
             LocalCluster.save(client, file);
         }
-        return new RestoredData(file, bump(0));
+        return new RestoredData(new RecoveryData.Given("test.db", new RestoreInput.Local(file)), bump(0));
     }
 
     private static RevisionBump bump(long amount) {

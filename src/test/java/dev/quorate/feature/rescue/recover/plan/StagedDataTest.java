@@ -70,7 +70,7 @@ class StagedDataTest {
     void aHalfRestoredDirectoryCountsAsNothing() throws InterruptedException {
         withData(STAGED.resolve("data"), "half");
 
-        assertThat(new StagedData(node(), "now").progress()).isEqualTo(Progress.NOTHING);
+        assertThat(new StagedData(node(), "now", false).progress()).isEqualTo(Progress.NOTHING);
     }
 
     @Test
@@ -82,7 +82,7 @@ class StagedDataTest {
         withData(staged.resolve("data"), "new");
         host.withFile(staged.resolve("restored"), "", FileAccess.PRIVATE);
 
-        new StagedData(node(), "now").replace();
+        new StagedData(node(), "now", false).replace();
 
         assertThat(host.text(DATA.resolve("member/db"))).isEqualTo("new");
         assertThat(host.text(DATA.resolve(".parked-now/member/db"))).isEqualTo("old");
@@ -96,7 +96,7 @@ class StagedDataTest {
         Node node = TestNode.on(host, settings);
 
         assertThat(node.logDirectory()).isEqualTo(DATA.resolve("log"));
-        assertThat(new StagedData(node, "now").log()).hasValue(STAGED.resolve("data/log"));
+        assertThat(new StagedData(node, "now", false).log()).hasValue(STAGED.resolve("data/log"));
     }
 
     @Test
@@ -105,8 +105,9 @@ class StagedDataTest {
         staged();
         host.withService("etcd.service", State.RUNNING);
 
-        assertThat(new ReplaceData(new StagedData(node(), "now")).inspect()).isInstanceOf(StepState.UnknownUntil.class);
-        assertThat(new StopOldMember(new StagedData(node(), "now"), node()).inspect())
+        assertThat(new ReplaceData(new StagedData(node(), "now", false)).inspect())
+                .isInstanceOf(StepState.UnknownUntil.class);
+        assertThat(new StopOldMember(new StagedData(node(), "now", false), node()).inspect())
                 .isInstanceOf(StepState.Needed.class);
     }
 
@@ -115,14 +116,14 @@ class StagedDataTest {
         staged().replace();
         host.withService("etcd.service", State.RUNNING);
 
-        assertThat(new StopOldMember(new StagedData(node(), "now"), node()).inspect())
+        assertThat(new StopOldMember(new StagedData(node(), "now", false), node()).inspect())
                 .isInstanceOf(StepState.Done.class);
     }
 
     @Test
     void completesAnInterruptedDeletionOfTemporaryFiles() throws InterruptedException {
         host.withDirectory(STAGED, FileAccess.PRIVATE_DIRECTORY);
-        RemoveRecoveryFiles step = new RemoveRecoveryFiles(new StagedData(node(), "now"), true);
+        RemoveRecoveryFiles step = new RemoveRecoveryFiles(new StagedData(node(), "now", false), true);
 
         assertThat(step.inspect()).isInstanceOf(StepState.Needed.class);
         step.apply();
@@ -133,7 +134,7 @@ class StagedDataTest {
     private StagedData staged() throws InterruptedException {
         withData(STAGED.resolve("data"), "new");
         host.withFile(STAGED.resolve("restored"), "", FileAccess.PRIVATE);
-        return new StagedData(node(), "now");
+        return new StagedData(node(), "now", false);
     }
 
     private void withData(Path directory, String content) {

@@ -1,0 +1,207 @@
+package dev.quorate.feature.rescue.recover.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.quorate.Program;
+import dev.quorate.adapter.etcd.Bytes;
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.PutRequest;
+import dev.quorate.adapter.etcd.RangeRequest;
+import dev.quorate.backup.snapshot.RestoreTool;
+import dev.quorate.backup.snapshot.VerifiedSnapshot;
+import dev.quorate.base.failure.Interruption;
+import dev.quorate.change.operation.PlanOptions;
+import dev.quorate.kernel.plan.PlanListener;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
+import dev.quorate.kernel.plan.StepOutcome;
+import dev.quorate.session.health.MemberState;
+import dev.quorate.testing.LocalCluster;
+import dev.quorate.testing.Waits;
+import dev.quorate.testing.etcd.EtcdBinaries;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A survivor with a large database starts alone, and the other members join it. */
+class LargeRecoveryIT {
+    private static final long BUMP = 1_000_000_000;
+    private static final String VERIFY = "verify cluster";
+
+    @TempDir
+    private Path home;
+
+    private LocalCluster cluster;
+    private long oldId;
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+    }
+
+    @Test
+    void acceptsWritesBeforeTheDataHasLeftItsHost() throws Exception {
+        loseTheQuorum(EtcdBinaries.V3_6);
+
+        List<String> notes = interruptAfter(step -> step.title().equals(VERIFY));
+
+        assertThat(notes).anyMatch(note -> note.startsWith("etcd2 accepts writes now"));
+        assertThat(snapshots()).isEmpty();
+        assertThat(cluster.state().members()).hasSize(1);
+        put("between");
+        assertThat(String.join(
+                        "\n",
+                        program()
+                                .runScript("recover force-new-cluster lab --yes")
+                                .error()))
+                .contains("the cluster can tolerate 1 failure");
+        assertRecovered("kept", "between");
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @ValueSource(strings = {EtcdBinaries.V3_4, EtcdBinaries.V3_5, EtcdBinaries.V3_7})
+    void continuesAfterEveryStep(String version) throws Exception {
+        loseTheQuorum(version);
+        Set<StepLabel> seen = new HashSet<>();
+
+        while (!seen.contains(new StepLabel("save surviving data", "etcd2"))) {
+            interruptAfter(step -> seen.add(step.label()));
+        }
+        assertThat(program().runScript("recover force-new-cluster lab --yes").status())
+                .isZero();
+
+        assertThat(seen).contains(new StepLabel("promote member", "etcd3"));
+        assertRecovered("kept");
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @CsvSource({
+        "move data directory aside, all members have their old data again, recover force-new-cluster",
+        "replace data, keeps the new data, cluster up",
+        "promote member, keeps the new data, cluster up"
+    })
+    void canBeAborted(String title, String outcome, String repair) throws Exception {
+        loseTheQuorum(EtcdBinaries.V3_5);
+        interruptAfter(step -> step.title().equals(title));
+
+        assertThat(program().runScript("recover abort lab --yes").error()).anyMatch(line -> line.contains(outcome));
+
+        assertThat(program().runScript(repair + " lab --yes; recover lab").output())
+                .contains("lab: healthy");
+        assertThat(cluster.state().votes().healthy()).isEqualTo(3);
+        assertThat(cluster.missing(List.of("kept"))).isEmpty();
+    }
+
+    @Tag("long")
+    @Test
+    void advisesToContinueWhileMembersAreMissing() throws Exception {
+        loseTheQuorum(EtcdBinaries.V3_5);
+        interruptAfter(step -> step.title().equals("add member"));
+
+        assertThat(program().runScript("recover lab").output())
+                .contains("not all members have joined", "do: recover force-new-cluster lab");
+    }
+
+    /** etcd2 survives. */
+    private void loseTheQuorum(String version) throws Exception {
+        cluster = LocalCluster.of(home, 3).running(version);
+        cluster.up();
+        try (EtcdClient client = cluster.connect()) {
+            for (int megabyte = 0; megabyte < 17; megabyte++) {
+                client.keys().put(PutRequest.of(Bytes.of("large/" + megabyte), Bytes.of("x".repeat(1 << 20))));
+            }
+        }
+        put("kept");
+        Waits.await("etcd2 has saved all")
+                .until(() -> Files.size(cluster.layout("etcd2").node().database()) > 17 << 20);
+        try (EtcdClient client = cluster.connect()) {
+            oldId = client.at(client.endpoints().get(1))
+                    .keys()
+                    .range(RangeRequest.HEALTH)
+                    .header()
+                    .clusterId();
+        }
+        cluster.close();
+        for (String member : List.of("etcd1", "etcd3")) {
+            cluster.host(member).files().delete(cluster.layout(member).node().logDirectory());
+            cluster.host(member).files().delete(cluster.layout(member).node().database());
+        }
+    }
+
+    private void put(String key) {
+        try (EtcdClient client = cluster.connect()) {
+            client.keys().put(PutRequest.of(Bytes.of(key), Bytes.of("1")));
+        }
+    }
+
+    /** Returns the notes of the steps up to the first change that {@code last} accepts. */
+    private List<String> interruptAfter(Predicate<Step> last) {
+        List<String> notes = new ArrayList<>();
+        PlanListener interruption = new PlanListener() {
+            @Override
+            public void stageFinished(Stage stage, List<StepOutcome> outcomes, Duration took) {
+                for (StepOutcome outcome : outcomes) {
+                    notes.addAll(outcome.step().notes());
+                    if (outcome.changed() && last.test(outcome.step())) {
+                        throw new Interruption();
+                    }
+                }
+            }
+        };
+        var recovery = new Recovery(PlanOptions.NONE.asRecovery(), BUMP, "fresh", Set.of(), Clock.systemUTC());
+        var force = new ForceNewCluster("lab", recovery, Optional.empty());
+        assertThatThrownBy(() -> cluster.operations().change(cluster.known(), force, interruption))
+                .isInstanceOf(Interruption.class);
+        return notes;
+    }
+
+    private void assertRecovered(String... keys) throws Exception {
+        assertThat(cluster.missing(List.of(keys))).isEmpty();
+        assertThat(cluster.state().votes().healthy()).isEqualTo(3);
+        assertThat(cluster.state().clusterId()).isNotEqualTo(oldId);
+        long revision = cluster.state()
+                .leader()
+                .flatMap(MemberState::status)
+                .orElseThrow()
+                .header()
+                .revision();
+        assertThat(revision > BUMP)
+                .isEqualTo(RestoreTool.bumps(cluster.known().spec().etcd().version()));
+        assertThat(snapshots())
+                .singleElement()
+                .satisfies(file -> assertThat(VerifiedSnapshot.of(file).size()).isGreaterThan(17 << 20));
+        assertThat(RecoveryRecord.read(cluster.known().clusterDirectory())).isEmpty();
+        assertThat(cluster.up().changes()).isZero();
+    }
+
+    private List<Path> snapshots() throws IOException {
+        try (Stream<Path> files = Files.walk(cluster.known().clusterDirectory().directory())) {
+            return files.filter(file -> file.getFileName().toString().matches("survivor-.*\\.db"))
+                    .toList();
+        }
+    }
+
+    private Program program() {
+        return new Program(home).findingEtcd();
+    }
+}
