@@ -8,6 +8,7 @@ distant_begin() {
     network=$(hosts_address etcd1) && network=${network%.*}
     distant_name=qfar${network##*.}
     coproc LINK { exec "${from_source[@]}" "$root/scripts/lib/DistantLink.java" "$distant_name" "$distant_name-end"; }
+    exec {distant_orders}>&"${LINK[1]}" {distant_answers}<&"${LINK[0]}" # subshells do not get those of coproc
     distant_link 0 10000 0
     ip netns add "$distant_name"
     # A bridge takes the lowest address of its ports, and the hosts remember the old one.
@@ -31,8 +32,8 @@ distant_end() {
 
 # distant_link ROUND_TRIP_MS MBIT LOSS_PERCENT
 distant_link() {
-    echo "$*" >&"${LINK[1]}"
-    read -r _ <&"${LINK[0]}" || die "the link does not start; it needs /dev/net/tun"
+    echo "$*" >&"$distant_orders"
+    read -r _ <&"$distant_answers" || die "the link does not start; it needs /dev/net/tun"
 }
 
 distant_log_out() {
@@ -94,7 +95,8 @@ distant_replace() {
     hosts_ssh etcd2 "systemctl stop etcd && mkdir /var/lib/etcd.parked-$id && mv /var/lib/etcd/member /var/lib/etcd.parked-$id"
     recovery_etcdctl etcd1 member remove "$id"
     id=$(distant_again recovery_etcdctl etcd1 member add etcd2 --learner --peer-urls "https://$(hosts_address etcd2):2380" | awk 'NR == 1 { print $2 }')
-    hosts_ssh etcd2 "sed -i '/^initial-cluster-state:/s/new/existing/' /etc/etcd/etcd.conf.yml && systemctl start etcd"
+    hosts_ssh etcd2 "sed -i '/^initial-cluster-state:/s/new/existing/' /etc/etcd/etcd.conf.yml &&
+        rm -f /etc/systemd/system/etcd.service.d/quorate-data.conf && systemctl daemon-reload && systemctl start etcd"
     distant_again recovery_etcdctl etcd1 member promote "$id"
     distant_healthy etcd2
 }
@@ -104,19 +106,68 @@ distant_again() {
     return 1
 }
 
-distant_data_rows() {
-    local size=$1 loop ours by_hand
+# The bytes that have crossed the link in both directions.
+distant_bytes() { echo $(($(<"/sys/class/net/$distant_name/statistics/rx_bytes") + $(<"/sys/class/net/$distant_name/statistics/tx_bytes"))); }
+
+distant_megabytes_since() { awk -v bytes=$(($(distant_bytes) - $1)) 'BEGIN { printf "%.1f MB", bytes / 1e6 }'; }
+
+# Fills the cluster with so many MiB, without the link.
+distant_fill() {
+    recovery_snapshot "$1"
+    recovery_cluster 3 "$1"
+    "$quorate" recover restore "$work/recovery.db" --yes >/dev/null 2>>"$work/errors"
+}
+
+# distant_restore_row WHAT TIME_BY_HAND SNAPSHOT
+distant_restore_row() {
+    local before took
+    before=$(distant_bytes)
+    took=$(recovery_timed far "$quorate" recover restore "$3" --yes)
+    row "\`recover restore\` of $1 ($(distant_megabytes_since "$before") cross the link)" "$2" "$took" 1
+}
+
+distant_restore_rows() {
     distant_link 200 50 0
-    loop=$(recovery_timed far recovery_loop)
-    row "\`recover restore\` of $size MiB on this machine" "$loop" "$(recovery_timed far "$quorate" recover restore "$work/recovery.db" --yes)" 1
-    ours=$(recovery_survivor far "$quorate" recover force-new-cluster --yes)
+    distant_fill 5
+    distant_restore_row "5 MiB on this machine" "$(recovery_timed far recovery_loop)" "$work/recovery.db"
+    distant_fill 100
+    distant_restore_row "100 MiB on this machine" "$(recovery_timed far recovery_loop)" "$work/recovery.db"
+    "$quorate" snapshot copy "$work/recovery.db" etcd1:/var/backups/ >/dev/null 2>>"$work/errors"
+    distant_restore_row "100 MiB on a host" "" etcd1:/var/backups/recovery.db
+}
+
+# Notes the bytes up to the first write. The copy for this machine follows at full speed, to save time.
+distant_served() {
+    distant_megabytes_since "$distant_before" >"$work/crossed"
+    distant_link 0 10000 0
+}
+
+# distant_survivor ROUND_TRIP_MS WORD...: prints the microseconds to the first write.
+distant_survivor() {
+    local times
+    distant_link "$1" 50 0
+    distant_before=$(distant_bytes)
+    times=$(recovery_served=distant_served recovery_survivor far "${@:2}")
+    echo "${times% *}"
+}
+
+# The recoveries by hand come last, because they leave a single member. It would accept a write before the second one begins.
+distant_survivor_rows() {
+    local what near slow crossed
+    what="one survivor with $(thousands "$1") MiB, to the first write"
+    distant_fill "$1"
+    near=$(distant_survivor 0 "$quorate" recover force-new-cluster --yes)
     recovery_check
-    by_hand=$(recovery_survivor far recovery_forced_by_hand)
-    row "one survivor with $size MiB, to the first write" "${by_hand% *}" "${ours% *}" 1
+    slow=$(distant_survivor 200 "$quorate" recover force-new-cluster --yes)
+    recovery_check
+    crossed=$(<"$work/crossed")
+    row "$what ($crossed cross the link until then)" "$(distant_survivor 200 recovery_forced_by_hand)" "$slow" 1
+    hosts_ssh etcd1 "systemctl stop etcd && sed -i /^force-new-cluster:/d /etc/etcd/etcd.conf.yml"
+    row "the same at 0 ms" "$(distant_survivor 0 recovery_forced_by_hand)" "$near" 1
 }
 
 bench_distant() {
-    local size loop
+    local loop
     recovery_begin || return 0
     recovery_cluster 3
     distant_begin
@@ -132,12 +183,8 @@ bench_distant() {
     hosts_bare
     rm -rf "$QUORATE_HOME"/clusters/bench*
     row "\`cluster up\` on bare hosts" "$loop" "$(once far "$quorate" cluster up --file "$work/hosts.yaml" --yes)" 1
-    for size in ${BENCH_MIB:-5 200}; do
-        recovery_snapshot "$size"
-        recovery_cluster 3 "$size"
-        "$quorate" recover restore "$work/recovery.db" --yes >/dev/null 2>>"$work/errors"
-        distant_data_rows "$size"
-    done
+    distant_restore_rows
+    distant_survivor_rows "${BENCH_MIB:-2048}"
     distant_end
     hosts_bare
 }

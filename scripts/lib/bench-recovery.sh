@@ -84,10 +84,11 @@ recovery_restore_rows() {
 }
 
 # Destroys two members, runs a command, and prints the microseconds until the first write and until the command has ended.
+# The function that recovery_served names is called after the first write.
 recovery_survivor() {
     local name start first address
     address=$(hosts_address etcd1)
-    for name in etcd2 etcd3; do hosts_ssh "$name" 'systemctl stop etcd && rm -r /var/lib/etcd/member'; done
+    for name in etcd2 etcd3; do hosts_ssh "$name" 'systemctl stop etcd && rm -rf /var/lib/etcd/member'; done
     recovery_tidy
     start=$(now)
     once "$@" >"$work/whole" &
@@ -96,6 +97,7 @@ recovery_survivor() {
         [[ ! -s $work/failed && $(($(now) - start)) -lt 1800000000 ]] || die "no write after $*: $(tail -n 3 "$work/errors")"
     done
     first=$(($(now) - start))
+    "${recovery_served:-true}"
     wait $!
     echo "$first $(<"$work/whole")"
 }

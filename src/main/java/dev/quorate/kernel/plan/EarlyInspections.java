@@ -5,7 +5,6 @@ import dev.quorate.base.failure.OperatorException;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -16,7 +15,7 @@ import java.util.Set;
 final class EarlyInspections {
     private static final ParallelWork STEPS = new ParallelWork(64);
 
-    private final Map<Step, StepState> states = new IdentityHashMap<>();
+    private final IdentityHashMap<Step, StepState> states = new IdentityHashMap<>();
 
     /** Steps that were not done, or that failed. They will need an inspection after the changes before them. */
     private final Set<Step> open = Collections.newSetFromMap(new IdentityHashMap<>());

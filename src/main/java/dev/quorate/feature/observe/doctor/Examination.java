@@ -32,8 +32,7 @@ record Examination(
         EtcdClient client = connections.client();
         ClusterState state =
                 FirstDiagnosis.answered(diagnosed).orElseGet(() -> new ClusterState(0, List.of(), Optional.empty()));
-        try (var ofHosts = Pending.of(
-                        client.isDistant(), () -> withHosts ? hosts.read(diagnosed.evidence()) : HostReadings.NONE);
+        try (var ofHosts = Pending.of(true, () -> withHosts ? hosts.read(diagnosed.evidence()) : HostReadings.NONE);
                 var members =
                         new MemberExamination(client, sessions.current().etcd().timeouts(), state);
                 var authentication = Pending.of(
@@ -41,9 +40,7 @@ record Examination(
                         () -> state.quorum() ? authentication(client) : Optional.<Boolean>empty())) {
             DataReadings ofData = data.read(
                     client, state, diagnosed.evidence().client().serving().hashes());
-            if (!client.isDistant()) {
-                ofHosts.get(); // uses the time until the end of the period
-            }
+
             return new ExaminedCluster(
                     state, members.end(period, sleeper), authentication.get(), clock.instant(), ofData, ofHosts.get());
         }

@@ -1,6 +1,7 @@
 package dev.quorate.feature.practice.drill;
 
 import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.Quorum;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.Services;
 import dev.quorate.base.failure.OperatorException;
@@ -95,11 +96,17 @@ record DrillContext(OperationContext cluster, DrillRecord record, DrillTools too
 
     /** Unlike {@link StartMember}, this is shown by a dry run, in which the members still run. */
     Stage startVictims() {
+        // A majority that starts together has no cluster to be compared with, and the disaster may keep the first ones
+        // from answering.
+        boolean alone = victims().size() >= Quorum.majorityOf(cluster.all().size());
         return onVictims(layout -> DrillStep.once(
                 "start member",
                 layout.member().name(),
                 "start etcd",
-                () -> DrillStep.run(new StartMember(layout.node(), cluster.etcd()))));
+                () -> DrillStep.run(
+                        alone
+                                ? StartMember.withNewData(layout.node())
+                                : new StartMember(layout.node(), cluster.etcd()))));
     }
 
     /** @throws OperatorException if the cluster serves, but would not while {@code node} is stopped */

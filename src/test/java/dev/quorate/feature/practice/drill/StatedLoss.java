@@ -18,7 +18,7 @@ record StatedLoss(String source, BiPredicate<DrillWriter.Write, Long> covers) {
 
     private static final Pattern AFTER_REVISION = Pattern.compile("revision (\\d+)");
     private static final Pattern OF_ONE_MEMBER =
-            Pattern.compile("[Ww]rites that only (\\w+) ha[sd] (?:are lost|will be lost|are in its old data)");
+            Pattern.compile("[Ww]rites that only (\\w+) ha[sd] (?:are lost|will be lost|remain in its old data)");
     private static final Pattern NOTHING =
             Pattern.compile("(?i)no (data|current key) (is|was|will be)|current keys (are|were|will be) kept");
 
