@@ -10,4 +10,7 @@ public interface RetiredMembers {
 
     /** Why the member that has sent {@code header} from {@code endpoint} must not be used; empty if it may. */
     Optional<Failure> refusal(Endpoint endpoint, ResponseHeader header);
+
+    /** Whether a recovery has made the cluster {@code now} in place of the cluster {@code before}. */
+    boolean wasReplaced(long before, long now);
 }

@@ -9,11 +9,13 @@ import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.identity.ClusterRecord;
 import dev.quorate.cluster.identity.RecordCopies;
 import dev.quorate.session.StateDirectory;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The retired members of all clusters in a home: a line may reach them by {@code --endpoints}, without any context. The records are
@@ -50,13 +52,27 @@ public final class RecordedRetirements implements RetiredMembers {
                         ExitCode.ERROR));
     }
 
+    @Override
+    public boolean wasReplaced(long before, long now) {
+        return Stream.of(clusters())
+                .flatMap(name -> RecordCopies.in(identity(name)).stream())
+                .anyMatch(
+                        record -> record.clusterId() == now && record.retired().contains(before));
+    }
+
+    private String[] clusters() {
+        return Objects.requireNonNullElse(stateDirectory.clusters().toFile().list(), new String[0]);
+    }
+
+    private Path identity(String cluster) {
+        return new ClusterDirectory(stateDirectory.cluster(cluster)).identity();
+    }
+
     private synchronized Map<String, ClusterRecord> records() {
         if (System.nanoTime() - readAt > VALID_NANOS) {
             Map<String, ClusterRecord> found = new LinkedHashMap<>();
-            for (String name : Objects.requireNonNullElse(
-                    stateDirectory.clusters().toFile().list(), new String[0])) {
-                RecordCopies.withLeftOut(new ClusterDirectory(stateDirectory.cluster(name)).identity())
-                        .ifPresent(record -> found.put(name, record));
+            for (String name : clusters()) {
+                RecordCopies.withLeftOut(identity(name)).ifPresent(record -> found.put(name, record));
             }
             records = found;
             readAt = System.nanoTime();

@@ -100,6 +100,7 @@ final class SameCluster implements EndpointChoice {
     private boolean follows(Calls calls, Sender before, Sender now) throws InterruptedException {
         long id = now.header().clusterId();
         if (before.header().clusterId() == id
+                || retired.wasReplaced(before.header().clusterId(), id)
                 || retired.refusal(before.endpoint(), before.header()).isPresent()) {
             return true;
         }

@@ -8,15 +8,18 @@ import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.PutRequest;
 import dev.quorate.adapter.etcd.RangeRequest;
+import dev.quorate.adapter.etcd.grpc.GrpcClients;
 import dev.quorate.backup.snapshot.RestoreTool;
 import dev.quorate.backup.snapshot.VerifiedSnapshot;
 import dev.quorate.base.failure.Interruption;
 import dev.quorate.change.operation.PlanOptions;
+import dev.quorate.cluster.records.RecordedRetirements;
 import dev.quorate.kernel.plan.PlanListener;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepOutcome;
+import dev.quorate.session.StateDirectory;
 import dev.quorate.session.health.MemberState;
 import dev.quorate.testing.LocalCluster;
 import dev.quorate.testing.Waits;
@@ -52,8 +55,12 @@ class LargeRecoveryIT {
     private LocalCluster cluster;
     private long oldId;
 
+    /** Like the client of a prompt, it refuses to change to another cluster. It was last answered by etcd1. */
+    private EtcdClient session;
+
     @AfterEach
     void stop() {
+        session.close();
         cluster.close();
     }
 
@@ -66,7 +73,7 @@ class LargeRecoveryIT {
         assertThat(notes).anyMatch(note -> note.startsWith("etcd2 accepts writes now"));
         assertThat(snapshots()).isEmpty();
         assertThat(cluster.state().members()).hasSize(1);
-        put("between");
+        session.keys().put(PutRequest.of(Bytes.of("between"), Bytes.of("1")));
         assertThat(String.join(
                         "\n",
                         program()
@@ -141,6 +148,8 @@ class LargeRecoveryIT {
                     .header()
                     .clusterId();
         }
+        session = new GrpcClients().connect(cluster.settings(), new RecordedRetirements(new StateDirectory(home)));
+        session.at(session.endpoints().getFirst()).keys().range(RangeRequest.HEALTH);
         cluster.close();
         for (String member : List.of("etcd1", "etcd3")) {
             cluster.host(member).files().delete(cluster.layout(member).node().logDirectory());
