@@ -13,6 +13,7 @@ import io.grpc.netty.GrpcSslContexts;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -141,5 +142,13 @@ public final class IndependentClient implements AutoCloseable {
             client.close();
             client = null;
         }
+    }
+
+    /** Makes the database so large that a recovery starts one member first. No key is left. */
+    public void enlargeDatabase() throws IOException, InterruptedException {
+        for (int megabytes = 0; megabytes < 17; megabytes++) {
+            put("ballast", "b".repeat(1 << 20));
+        }
+        call(etcd -> etcd.getKVClient().delete(ByteSequence.from("ballast", StandardCharsets.UTF_8)));
     }
 }

@@ -38,6 +38,13 @@ public record KubernetesNodes(TestHosts hosts, List<String> apiServers) implemen
                         .toArray(String[]::new));
     }
 
+    /** Makes the database so large that a recovery starts one member first, as in most real clusters. */
+    public void enlargeDatabase() {
+        shell(
+                "etcd1",
+                "head -c 1000000 /dev/zero >/tmp/ballast; for i in $(seq 17); do kubectl create configmap ballast-$i --from-file=/tmp/ballast; done");
+    }
+
     /** Runs a shell line on a node as root; fails if it does. */
     public String shell(String node, String line) {
         return hosts.run(node, "sh", "-ec", line);

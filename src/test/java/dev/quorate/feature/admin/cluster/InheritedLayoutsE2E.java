@@ -171,6 +171,9 @@ class InheritedLayoutsE2E {
         loseData("etcd2");
         try (IndependentClient between = new IndependentClient(client)) {
             Waits.await("a write").ignoreExceptions().until(() -> between.put("between", "losses") != null);
+            if (layout != InheritedLayout.KUBESPRAY) {
+                between.enlargeDatabase();
+            }
         }
         loseData("etcd3");
 

@@ -110,13 +110,9 @@ final class Clients implements AutoCloseable {
         }
     }
 
-    /** Makes the database so large that a recovery starts one member first. */
     void enlargeDatabase() throws IOException, InterruptedException {
         try (var client = new IndependentClient(longTimeoutSettings(lab.client(firstMember())))) {
-            for (int megabytes = 0; megabytes < 17; megabytes++) {
-                client.put("ballast", "b".repeat(1 << 20));
-            }
-            client.call(etcd -> etcd.getKVClient().delete(bytes("ballast")));
+            client.enlargeDatabase();
         }
     }
 

@@ -130,6 +130,7 @@ class KubeadmFailuresE2E {
     @Test
     @Order(3)
     void allApiServersAreRestartedAfterALostQuorum() {
+        nodes.enlargeDatabase();
         createNamespace("etcd3", "acknowledged");
         nodes.kubectl("get namespace acknowledged");
         List<String> before = apiServerProcesses();

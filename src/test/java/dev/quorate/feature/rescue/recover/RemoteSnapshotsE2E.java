@@ -26,8 +26,8 @@ class RemoteSnapshotsE2E {
                 S3Server s3 = new S3Server(home, cluster.address(1).replaceFirst("\\d+$", "1"))) {
             cluster.up(HostedCluster.etcd(EtcdBinaries.V3_5));
             try (var client = new IndependentClient(cluster.client())) {
-                for (int megabyte = 0; megabyte < 17; megabyte++) {
-                    client.put("large/" + megabyte, "x".repeat(1 << 20));
+                for (int number = 0; number < 280; number++) {
+                    client.put("large/" + number, "x".repeat(1 << 16));
                 }
                 client.put("kept", "1");
             }

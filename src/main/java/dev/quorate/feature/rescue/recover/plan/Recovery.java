@@ -145,7 +145,8 @@ final class Recovery {
                                 OperationContext.nodes(context.reached())))
                         .filter(phase -> phase != RecoveryPhase.OBSOLETE);
         if (!continues()) {
-            shown = Optional.of(fresh.withFirst(shown.isPresent() ? shown.get().first() : first.run()));
+            shown = Optional.of(
+                    fresh.withFirst(shown.isPresent() ? shown.get().first() : ifJoinable(context, first.run())));
         }
         RecoveryRecord used = continues() ? found : shown.orElseThrow();
         record = Optional.of(used);
@@ -158,6 +159,11 @@ final class Recovery {
                         ClientAdvice.aboutV2Keys(OperationContext.nodes(context.reached())))
                 .flatMap(Optional::stream)
                 .toList();
+    }
+
+    private static Optional<String> ifJoinable(OperationContext context, Optional<String> first)
+            throws InterruptedException {
+        return first.isPresent() && RestoreStages.canJoin(context, first.get()) ? first : Optional.empty();
     }
 
     /** Finds out whether the hosts that take no part are enough for a quorum of their own. */

@@ -148,8 +148,16 @@ final class RecoveryCommands implements CommandGroup {
     private void restore(Invocation invocation) throws Exception {
         KnownCluster cluster = onNewHosts(invocation);
         Recovery recovery = recovery(invocation, cluster);
-        try (RestoreSource source = RestoreSource.of(
-                shared, invocation, invocation.get(SNAPSHOT), cluster, recovery.members(cluster.spec()))) {
+        try {
+            restore(invocation, cluster, recovery, recovery.members(cluster.spec()));
+        } catch (RestoreCluster.SnapshotNeededException _) {
+            restore(invocation, cluster, recovery, List.of());
+        }
+    }
+
+    private void restore(Invocation invocation, KnownCluster cluster, Recovery recovery, List<NodeSpec> readers)
+            throws Exception {
+        try (RestoreSource source = RestoreSource.of(shared, invocation, invocation.get(SNAPSHOT), cluster, readers)) {
             run(
                     invocation,
                     cluster,

@@ -70,7 +70,13 @@ record RestoreCluster(
         requireReadableBy(context.spec().etcd().version());
         Path location = remote.isPresent() ? snapshot.file() : snapshot.file().toAbsolutePath();
         recovery.survey(context, subject(), Optional.of(location), Optional.empty(), () -> first(context));
+        if (remote.isPresent() && recovery.record().first().isEmpty()) {
+            throw new SnapshotNeededException();
+        }
     }
+
+    /** All members must get the snapshot, so it has to be fetched. No host has been changed. */
+    static final class SnapshotNeededException extends RuntimeException {}
 
     /** Nearby, copies for all members are faster than their joins. Nobody could add members if the snapshot has an unknown password. */
     private Optional<String> first(OperationContext context) {

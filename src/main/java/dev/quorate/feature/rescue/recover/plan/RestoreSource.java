@@ -44,7 +44,7 @@ record RestoreSource(KnownCluster cluster, VerifiedSnapshot snapshot, Optional<S
         this(cluster, snapshot, origin, Optional.empty());
     }
 
-    /** @param members those of the new cluster */
+    /** @param members those of the new cluster, whose hosts may read the snapshot by themselves; none to fetch it in any case */
     static RestoreSource of(
             SharedServices shared, Invocation invocation, String word, KnownCluster cluster, List<NodeSpec> members)
             throws InterruptedException {

@@ -21,6 +21,7 @@ import dev.quorate.kernel.plan.CheckPreconditions;
 import dev.quorate.kernel.plan.Deferred;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.MemberSettings.State;
 import dev.quorate.model.spec.MemberUrls;
 import dev.quorate.model.spec.NodeSpec;
@@ -94,6 +95,17 @@ final class RestoreStages {
                 .toList();
     }
 
+    /** Whether the other members could join {@code first}. Their configuration may be of a kind that Quorate cannot edit. */
+    static boolean canJoin(OperationContext given, String first) throws InterruptedException {
+        List<NodeLayout> others = founders(given).stream()
+                .filter(layout -> !layout.member().name().equals(first))
+                .map(NodeLayout::withoutData)
+                .toList();
+        List<Stage> needed = Stage.sequence(
+                List.of(PrepareLogDirectory.of(OperationContext.nodes(others))), JoinStages.edits(given.only(others)));
+        return new CheckPreconditions(first, given.inspectedTogether(needed)).inspect() instanceof StepState.Done;
+    }
+
     private static OperationContext withJoining(OperationContext cluster, RecoveryRecord record) {
         JoinedMembers joined = JoinedMembers.of(cluster.clusterDirectory());
         List<NodeLayout> members = cluster.reached().stream()
@@ -133,7 +145,7 @@ final class RestoreStages {
 
     /** The member that starts alone, if one does. */
     Optional<StagedData> first() {
-        return record.first().map(_ -> founding().getFirst());
+        return record.first().isPresent() ? founding().stream().findFirst() : Optional.empty();
     }
 
     private List<StagedData> founding() {
@@ -166,8 +178,7 @@ final class RestoreStages {
     /** Makes every host fit to run its member, without touching data. */
     private List<Stage> prepare() {
         HostPreparation preparation = new HostPreparation(cluster, stages);
-        List<Stage> later =
-                Stage.sequence(List.of(stopMembers(), emptyJoining(), prepareLogs()), JoinStages.edits(started));
+        List<Stage> later = List.of(stopMembers(), emptyJoining());
         return Stage.sequence(
                 cluster.inspectedTogether(List.of(
                         CheckPreconditions.of(cluster.spec().name(), cluster.inspectedTogether(later)),
