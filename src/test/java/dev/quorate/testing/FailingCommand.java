@@ -29,7 +29,7 @@ public record FailingCommand(
 
     /** These are answered without the host. */
     private static final Set<String> LOCAL =
-            Set.of("name", "root", "files", "services", "equals", "hashCode", "toString");
+            Set.of("name", "root", "isDistant", "ask", "files", "services", "equals", "hashCode", "toString");
 
     public FailingCommand(String member, int number, boolean afterEffect) {
         this(member, number, afterEffect, new CopyOnWriteArrayList<>(), new AtomicBoolean());

@@ -26,10 +26,16 @@ record AllDiagnoses(Path home) {
 
     /** The conditions that evidence from the hosts may make of one that the endpoints show. */
     private static final Map<String, List<String>> MORE_EXACT = Map.of(
-            "degraded", List.of("corrupt"),
-            "writes-hang", List.of("all-damaged"),
-            "no-quorum", List.of("stopped", "quorum-lost"),
-            "unknown", List.of("stopped", "quorum-lost", "certificates-expired"));
+            "degraded",
+            List.of("corrupt"),
+            "writes-hang",
+            List.of("all-damaged"),
+            "no-quorum",
+            List.of("stopped", "quorum-lost"),
+            "tls-failed",
+            List.of("certificates-expired"),
+            "unknown",
+            List.of("stopped", "quorum-lost", "certificates-expired"));
 
     private record Answer(String condition, String severity, String next) {
 
@@ -61,13 +67,17 @@ record AllDiagnoses(Path home) {
         }
         assertThat(status.next()).isIn(exact.next(), "recover");
         checkDoctor(exact, status);
-        checkPrompt(status);
+        // The prompt does not say why no member answers.
+        checkPrompt(
+                status.condition().equals("tls-failed")
+                        ? new Answer("unknown", status.severity(), status.next())
+                        : status);
         return List.of(exact.next().split(", then "));
     }
 
     private void checkDoctor(Answer exact, Answer status) {
         Program.Result doctor = program().runScript("doctor --period 1ms -w json");
-        if (status.condition().equals("unknown")) {
+        if (List.of("unknown", "tls-failed").contains(status.condition())) {
             assertThat(doctor.status()).isEqualTo(2);
             assertThat(String.join("\n", doctor.error())).contains(exact.next().split(", then "));
             return;
