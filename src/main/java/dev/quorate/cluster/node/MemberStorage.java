@@ -224,8 +224,11 @@ public record MemberStorage(Node node, Path path, Kind kind, String mark) {
 
     /** Moves the entries of {@code restored}, a directory in {@link #staged}, to the member's directory. */
     public void swapIn(Path restored) throws InterruptedException {
-        List<String> entries = node.host().files().list(restored);
-        moveAside(state().stream().filter(entries::contains).toList());
+        List<String> entries;
+        try (var state = node.host().ask(this::state)) {
+            entries = node.host().files().list(restored);
+            moveAside(state.get().stream().filter(entries::contains).toList());
+        }
         NodeDirectory wanted = NodeDirectory.own(path, node.access(FileAccess.PRIVATE_DIRECTORY));
         if (!node.adopted()
                 || node.host()

@@ -6,7 +6,7 @@ import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdClientFactory;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.etcd.Member;
-import dev.quorate.base.concurrent.Pending;
+import dev.quorate.base.concurrent.PendingList;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
@@ -90,20 +90,16 @@ public record RunningCluster(String name, EtcdClientFactory clients, EtcdSetting
 
     /** The endpoint that is the leader now, if one is. */
     public static Optional<Endpoint> leader(EtcdClient client) {
-        List<Pending<Boolean>> answers = client.endpoints().stream()
-                .map(endpoint -> Pending.of(client.isDistant(), () -> leads(client, endpoint)))
-                .toList();
-        try {
-            for (int index = 0; index < answers.size(); index++) {
-                if (answers.get(index).get()) {
+        try (var answers =
+                PendingList.of(client.isDistant(), client.endpoints(), endpoint -> leads(client, endpoint))) {
+            for (int index = 0; index < client.endpoints().size(); index++) {
+                if (answers.get(index)) {
                     return Optional.of(client.endpoints().get(index));
                 }
             }
             return Optional.empty();
         } catch (InterruptedException e) {
             throw new Interruption(e);
-        } finally {
-            answers.forEach(Pending::close);
         }
     }
 

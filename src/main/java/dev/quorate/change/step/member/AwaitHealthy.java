@@ -5,6 +5,7 @@ import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdClientFactory;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.remote.ServiceStatus.State;
+import dev.quorate.base.concurrent.PendingList;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
@@ -120,10 +121,21 @@ public record AwaitHealthy(
 
     /** The first reason found why the cluster is not healthy; empty if it is. */
     private Optional<String> complaint(EtcdClient client) throws InterruptedException {
+        boolean distant = nodes.stream().anyMatch(node -> node.host().isDistant());
+        try (var leaders = PendingList.of(
+                distant,
+                client.endpoints(),
+                endpoint -> client.maintenance().status(endpoint).leader())) {
+            return complaint(client, leaders);
+        }
+    }
+
+    private Optional<String> complaint(EtcdClient client, PendingList<Long> leaders) throws InterruptedException {
         long leader = 0;
-        for (Endpoint endpoint : client.endpoints()) {
+        for (int index = 0; index < client.endpoints().size(); index++) {
+            Endpoint endpoint = client.endpoints().get(index);
             try {
-                long known = client.maintenance().status(endpoint).leader();
+                long known = leaders.get(index);
                 if (known == 0 || (leader != 0 && leader != known)) {
                     return Optional.of(endpoint + " reports no leader, or a different leader than the other members");
                 }

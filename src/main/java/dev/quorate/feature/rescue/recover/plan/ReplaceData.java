@@ -42,9 +42,11 @@ final class ReplaceData implements Step {
             return shared.get();
         }
         String why = data.joins() ? "the member will copy the new data from another member" : "the new data is ready";
-        return data.node().status().inactive()
-                ? StepState.needed(why, data.changes())
-                : new StepState.UnknownUntil(StopMember.TITLE, "", data.changes());
+        try (var changes = data.node().host().ask(data::changes)) {
+            return data.node().status().inactive()
+                    ? StepState.needed(why, changes.get())
+                    : new StepState.UnknownUntil(StopMember.TITLE, "", changes.get());
+        }
     }
 
     @Override

@@ -61,7 +61,10 @@ record RestoredData(RecoveryData snapshot, RevisionBump bump) {
         SnapshotSample sample = file.sample();
         long revision = bump.raised(file.newestRevision());
         try {
-            client.endpoints().forEach(endpoint -> compare(client.at(endpoint), sample, revision));
+            new ParallelWork(client.endpoints().size()).all(client.endpoints(), endpoint -> {
+                compare(client.at(endpoint), sample, revision);
+                return endpoint;
+            });
             return Optional.empty();
         } catch (OperatorException e) {
             if (e.failure().refusal() != Refusal.COMPACTED) {

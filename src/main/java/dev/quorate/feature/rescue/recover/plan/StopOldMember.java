@@ -26,8 +26,10 @@ record StopOldMember(StagedData data, Node installed) implements Step {
         if (data.progress() == StagedData.Progress.REPLACED) {
             return StepState.done("has its new data");
         }
-        Optional<StepState.Blocked> elsewhere = OpenFiles.of(installed).refusal();
-        return elsewhere.isPresent() ? elsewhere.get() : member().inspect();
+        try (var state = installed.host().ask(member()::inspect)) {
+            Optional<StepState.Blocked> elsewhere = OpenFiles.of(installed).refusal();
+            return elsewhere.isPresent() ? elsewhere.get() : state.get();
+        }
     }
 
     @Override
