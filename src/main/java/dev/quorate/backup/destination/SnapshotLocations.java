@@ -245,7 +245,7 @@ public record SnapshotLocations(
         StoredSnapshot stored = found.snapshot();
         return switch (found.storage()) {
             case HostStorage(Host host, Path directory)
-            when host.name().equals(member) && isInUse(cluster) ->
+            when host.name().equals(member) && isInUse(cluster) && !isAmongData(cluster, member, directory) ->
                 Optional.of(RemoteSnapshot.onHost(host, directory.resolve(stored.name()), stored.size()));
             case RcloneStorage bucket ->
                 bucket.temporaryLink(stored.name())
@@ -253,6 +253,11 @@ public record SnapshotLocations(
                                 member(cluster, member).host(), Path.of(found.location()), url, stored.size()));
             default -> Optional.empty();
         };
+    }
+
+    /** A recovery moves such a file aside, so an interrupted one would not find it again. */
+    private boolean isAmongData(ClusterSpec cluster, String member, Path directory) {
+        return member(cluster, member).node().stateDirectories().stream().anyMatch(directory::startsWith);
     }
 
     /** The names of hosts are those of the cluster in use. */

@@ -1,6 +1,7 @@
 package dev.quorate.feature.rescue.recover.plan;
 
 import dev.quorate.backup.snapshot.HostRestoreTools;
+import dev.quorate.cluster.node.Node;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
@@ -16,16 +17,17 @@ record ProvideRestoreTools(StagedData data, HostRestoreTools tools) implements S
 
     @Override
     public StepState inspect() throws InterruptedException {
-        return (!data.joins() && data.progress() != StagedData.Progress.NOTHING)
-                        || (data.joins()
-                                && data.node()
-                                        .host()
-                                        .files()
-                                        .stat(data.node().data())
-                                        .isEmpty())
-                        || tools.areOnHost(data.node(), data.directory())
+        return !isNeeded() || tools.areOnHost(data.node(), data.directory())
                 ? StepState.done()
                 : StepState.needed("they are not installed on the host", List.of("copy them to " + data.directory()));
+    }
+
+    /** A member that joins restores nothing, but its data may turn out to be the best. */
+    private boolean isNeeded() throws InterruptedException {
+        Node node = data.node();
+        return data.joins()
+                ? node.host().files().stat(node.data()).isPresent()
+                : data.progress() == StagedData.Progress.NOTHING;
     }
 
     @Override
