@@ -1,5 +1,7 @@
 package dev.quorate.manual;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.quorate.testing.Tools;
 import dev.quorate.testing.hosts.KubernetesNodes;
 import dev.quorate.testing.hosts.SingleKubeadmNode;
@@ -33,7 +35,8 @@ class KubeadmProcedureE2E {
             nodes.shell(NODE, "kill -STOP $(pidof etcd); cd /var/lib/etcd/member; shred wal/*.wal snap/db");
             nodes.shell(NODE, "kill -KILL $(pidof etcd)");
             KubernetesNodes.await("a failed start of etcd")
-                    .until(() -> replay.run("quorate recover").contains("panic"));
+                    .untilAsserted(
+                            () -> assertThat(replay.run("quorate recover")).contains("failed to open database"));
             replay.runUntil("quorate recover restore");
             replay.followAdvice();
 

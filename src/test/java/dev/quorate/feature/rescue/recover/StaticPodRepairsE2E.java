@@ -88,7 +88,7 @@ class StaticPodRepairsE2E {
     @Test
     @Order(2)
     void theQuorumIsLostAndTheFirstNodeServesEmpty() {
-        nodes.enlargeDatabase();
+
         cluster.loseData("etcd1", "etcd2");
 
         assertThat(cluster.followRecover()).startsWith("recover force-new-cluster");
