@@ -41,10 +41,7 @@ class RemoteSnapshotsE2E {
             assertDamageIsFoundInTime(cluster);
 
             cluster.hosts().run("etcd1", "mv", "/usr/bin/curl", "/usr/bin/curl.off");
-            assertThat(String.join(
-                            "\n",
-                            cluster.run("recover restore rclone:s3:backups/prod/large.db --dry-run")
-                                    .error()))
+            assertThat(restore("rclone:s3:backups/prod/large.db", "--dry-run"))
                     .contains("etcd1 cannot read the snapshot by itself")
                     .doesNotContain("Signature");
         }
@@ -54,14 +51,20 @@ class RemoteSnapshotsE2E {
         cluster.run("del kept");
         long sent = receivedFromHosts(cluster);
 
-        String said = String.join(
-                "\n", cluster.run("recover restore " + location + " --yes").error());
+        String said = restore(location, "--yes");
 
         assertThat(said).contains(member + " accepts writes now", "can tolerate 1 failure");
         assertThat(receivedFromHosts(cluster) - sent).isLessThan(12 << 20);
         assertThat(cluster.run("get kept").output()).isEqualTo("kept\n1\n");
         assertThat(cluster.run("recover").output()).contains("prod: healthy");
         cluster.assertNoDrift();
+    }
+
+    /** Returns the standard error. The built program finds the configuration of rclone in its home directory. */
+    private String restore(String location, String flag) throws Exception {
+        BuiltProgram.Result result = new BuiltProgram(home).run("recover", "restore", location, flag);
+        assertThat(result.status()).as(result.error()).isZero();
+        return result.error();
     }
 
     /** The bytes that have arrived at this machine's end of the hosts' bridge. */
