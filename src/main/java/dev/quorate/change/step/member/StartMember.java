@@ -53,7 +53,7 @@ public final class StartMember extends InformedStep<StartMember.Found> implement
         this.precautions = new StartPrecautions(node);
     }
 
-    /** For a member whose data the same plan has just restored or damaged, or that has none yet: it has no writes that the others lack. */
+    /** For a member whose data the same plan has just restored, or that has none yet: it has no writes that the others lack. */
     public static StartMember withNewData(Node node) {
         return new StartMember(node, Optional.empty(), List.of());
     }

@@ -1,9 +1,10 @@
 package dev.quorate.feature.practice.drill;
 
 import dev.quorate.adapter.etcd.EtcdClient;
-import dev.quorate.adapter.etcd.Quorum;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.Services;
+import dev.quorate.base.concurrent.ParallelWork;
+import dev.quorate.base.concurrent.Pending;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.step.member.QuorumPolicy;
@@ -96,17 +97,19 @@ record DrillContext(OperationContext cluster, DrillRecord record, DrillTools too
 
     /** Unlike {@link StartMember}, this is shown by a dry run, in which the members still run. */
     Stage startVictims() {
-        // A majority that starts together has no cluster to be compared with, and the disaster may keep the first ones
-        // from answering.
-        boolean alone = victims().size() >= Quorum.majorityOf(cluster.all().size());
-        return onVictims(layout -> DrillStep.once(
-                "start member",
-                layout.member().name(),
-                "start etcd",
-                () -> DrillStep.run(
-                        alone
-                                ? StartMember.withNewData(layout.node())
-                                : new StartMember(layout.node(), cluster.etcd()))));
+        List<StartMember> starts = victims().stream()
+                .map(layout -> new StartMember(layout.node(), cluster.etcd()))
+                .toList();
+        // All are compared with the cluster before the first starts, because the disaster may keep that one from
+        // answering.
+        Pending<List<Integer>> compared =
+                Pending.of(false, () -> new ParallelWork(starts.size()).all(starts, StartMember::turn));
+        return Stage.parallel(
+                starts,
+                start -> DrillStep.once("start member", start.target(), "start etcd", () -> {
+                    compared.get();
+                    DrillStep.run(start);
+                }));
     }
 
     /** @throws OperatorException if the cluster serves, but would not while {@code node} is stopped */

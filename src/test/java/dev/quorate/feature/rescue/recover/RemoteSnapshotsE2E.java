@@ -2,6 +2,7 @@ package dev.quorate.feature.rescue.recover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.testing.BuiltProgram;
 import dev.quorate.testing.S3Server;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.IndependentClient;

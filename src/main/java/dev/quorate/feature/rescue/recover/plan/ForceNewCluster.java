@@ -87,7 +87,7 @@ final class ForceNewCluster implements RecoveryOperation {
 
     /** The survivor, if it starts alone. With authentication, only root can add the other members. */
     private Optional<String> first(OperationContext context, List<Node> nodes) throws InterruptedException {
-        if (!Recovery.mayStartWithOne(context.spec(), largest)) {
+        if (!FirstMember.isWorthwhile(context.spec(), largest)) {
             return Optional.empty();
         }
         boolean root =

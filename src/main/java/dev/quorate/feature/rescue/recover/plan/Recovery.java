@@ -50,9 +50,6 @@ final class Recovery {
     /** For the restored write-ahead log: etcd allocates its files in advance. */
     private static final int MEGABYTES_OF_LOG = 256;
 
-    /** Smaller data is copied to all hosts sooner than their members could join one by one. */
-    private static final long MAX_SMALL_SIZE = 16 << 20;
-
     private final PlanOptions options;
     private final long bump;
     private final String token;
@@ -112,11 +109,6 @@ final class Recovery {
         return members;
     }
 
-    /** Whether data of {@code size} bytes may be given to one member only. The others need a changed configuration to join it. */
-    static boolean mayStartWithOne(ClusterSpec spec, long size) {
-        return size > MAX_SMALL_SIZE && MemberOwner.of(spec).allows(OwnerTask.CONFIGURE);
-    }
-
     /**
      * Finds an interrupted recovery of the same {@code subject}, and the highest revision.
      *
@@ -145,8 +137,8 @@ final class Recovery {
                                 OperationContext.nodes(context.reached())))
                         .filter(phase -> phase != RecoveryPhase.OBSOLETE);
         if (!continues()) {
-            shown = Optional.of(
-                    fresh.withFirst(shown.isPresent() ? shown.get().first() : ifJoinable(context, first.run())));
+            shown = Optional.of(fresh.withFirst(
+                    shown.isPresent() ? shown.get().first() : FirstMember.ifJoinable(context, first.run())));
         }
         RecoveryRecord used = continues() ? found : shown.orElseThrow();
         record = Optional.of(used);
@@ -159,11 +151,6 @@ final class Recovery {
                         ClientAdvice.aboutV2Keys(OperationContext.nodes(context.reached())))
                 .flatMap(Optional::stream)
                 .toList();
-    }
-
-    private static Optional<String> ifJoinable(OperationContext context, Optional<String> first)
-            throws InterruptedException {
-        return first.isPresent() && RestoreStages.canJoin(context, first.get()) ? first : Optional.empty();
     }
 
     /** Finds out whether the hosts that take no part are enough for a quorum of their own. */

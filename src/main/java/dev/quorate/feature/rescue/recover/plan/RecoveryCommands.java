@@ -148,21 +148,15 @@ final class RecoveryCommands implements CommandGroup {
     private void restore(Invocation invocation) throws Exception {
         KnownCluster cluster = onNewHosts(invocation);
         Recovery recovery = recovery(invocation, cluster);
-        try {
-            restore(invocation, cluster, recovery, recovery.members(cluster.spec()));
-        } catch (RestoreCluster.SnapshotNeededException _) {
-            restore(invocation, cluster, recovery, List.of());
-        }
-    }
-
-    private void restore(Invocation invocation, KnownCluster cluster, Recovery recovery, List<NodeSpec> readers)
-            throws Exception {
-        try (RestoreSource source = RestoreSource.of(shared, invocation, invocation.get(SNAPSHOT), cluster, readers)) {
-            run(
-                    invocation,
-                    cluster,
-                    new RestoreCluster(cluster, source.snapshot(), recovery, source.origin(), source.remote()));
-        }
+        RestoreSource.use(recovery.members(cluster.spec()), readers -> {
+            try (RestoreSource source =
+                    RestoreSource.of(shared, invocation, invocation.get(SNAPSHOT), cluster, readers)) {
+                run(
+                        invocation,
+                        cluster,
+                        new RestoreCluster(cluster, source.snapshot(), recovery, source.origin(), source.remote()));
+            }
+        });
     }
 
     private void forceNewCluster(Invocation invocation) throws Exception {

@@ -83,7 +83,7 @@ record RestoreCluster(
         if (remote.isPresent()) {
             return remote.map(RestoreSource.Remote::member);
         }
-        if (!Recovery.mayStartWithOne(context.spec(), snapshot.size()) || snapshot.authentication()) {
+        if (!FirstMember.isWorthwhile(context.spec(), snapshot.size()) || snapshot.authentication()) {
             return Optional.empty();
         }
         return context.reached().stream()

@@ -44,6 +44,21 @@ record RestoreSource(KnownCluster cluster, VerifiedSnapshot snapshot, Optional<S
         this(cluster, snapshot, origin, Optional.empty());
     }
 
+    /** A restore in which the hosts of {@code readers} may read the snapshot by themselves. */
+    @FunctionalInterface
+    interface Attempt {
+        void run(List<NodeSpec> readers) throws Exception;
+    }
+
+    /** Repeats {@code attempt} with a fetched snapshot if its plan finds that all members need one. */
+    static void use(List<NodeSpec> members, Attempt attempt) throws Exception {
+        try {
+            attempt.run(members);
+        } catch (RestoreCluster.SnapshotNeededException _) {
+            attempt.run(List.of());
+        }
+    }
+
     /** @param members those of the new cluster, whose hosts may read the snapshot by themselves; none to fetch it in any case */
     static RestoreSource of(
             SharedServices shared, Invocation invocation, String word, KnownCluster cluster, List<NodeSpec> members)
@@ -112,7 +127,7 @@ record RestoreSource(KnownCluster cluster, VerifiedSnapshot snapshot, Optional<S
                 .filter(file -> file.startsWith(directory(cluster)))
                 .isPresent();
         if (fetched
-                || !Recovery.mayStartWithOne(cluster.spec(), size)
+                || !FirstMember.isWorthwhile(cluster.spec(), size)
                 || !TrailingDigest.within(size)
                 || !MemberRuntime.of(cluster.spec()).hasSshHosts()) {
             return Optional.empty();
