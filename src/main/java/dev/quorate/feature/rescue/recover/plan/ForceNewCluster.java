@@ -85,7 +85,7 @@ final class ForceNewCluster implements RecoveryOperation {
         recovery.survey(context, subject(from), Optional.empty(), from, () -> first(context, nodes));
     }
 
-    /** The survivor, if it starts alone. With authentication, only root can add the other members. */
+    /** The survivor, if it starts alone. With authentication, only root can add the other members. The size of its file is not enough to decide, because etcd allocates 16 MiB in advance. */
     private Optional<String> first(OperationContext context, List<Node> nodes) throws InterruptedException {
         if (!FirstMember.isWorthwhile(context.spec(), largest)) {
             return Optional.empty();
@@ -96,12 +96,12 @@ final class ForceNewCluster implements RecoveryOperation {
         surveyed = Optional.of(choice(context, nodes).read());
         return surveyed.get().found().stream()
                 .findFirst()
-                .filter(best -> root
-                        || nodes.size() == 1
-                        || best.data()
-                                .database()
-                                .filter(found -> !found.cluster().authentication())
-                                .isPresent())
+                .filter(best -> best.data()
+                        .database()
+                        .filter(found -> FirstMember.isWorthwhile(context.spec(), found.size()))
+                        .filter(found ->
+                                root || nodes.size() == 1 || !found.cluster().authentication())
+                        .isPresent())
                 .map(best -> best.node().name());
     }
 

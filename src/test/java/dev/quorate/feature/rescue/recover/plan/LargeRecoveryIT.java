@@ -14,6 +14,7 @@ import dev.quorate.backup.snapshot.VerifiedSnapshot;
 import dev.quorate.base.failure.Interruption;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.cluster.records.RecordedRetirements;
+import dev.quorate.format.datadir.DataDirectories;
 import dev.quorate.kernel.plan.PlanListener;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
@@ -140,7 +141,10 @@ class LargeRecoveryIT {
         }
         put("kept");
         Waits.await("etcd2 has saved all")
-                .until(() -> Files.size(cluster.layout("etcd2").node().database()) > 17 << 20);
+                .until(() -> DataDirectories.local()
+                        .database(cluster.layout("etcd2").node().database())
+                        .filter(saved -> saved.size() > 17 << 20)
+                        .isPresent());
         try (EtcdClient client = cluster.connect()) {
             oldId = client.at(client.endpoints().get(1))
                     .keys()
