@@ -125,7 +125,7 @@ public interface ClusterOperation {
     }
 
     /** Returns {@code failure}, with advice that applies to this operation. */
-    default FailureException explained(FailureException failure) {
+    default FailureException explained(KnownCluster known, FailureException failure) {
         return failure;
     }
 

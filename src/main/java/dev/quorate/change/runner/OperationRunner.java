@@ -117,7 +117,7 @@ public final class OperationRunner {
                             () -> change(cluster, operation, tools.timestamp(), none, control))
                     .requireClear();
         } catch (FailureException e) {
-            throw operation.explained(e);
+            throw operation.explained(cluster, e);
         }
     }
 
@@ -139,7 +139,7 @@ public final class OperationRunner {
                     operation,
                     new Control(Optional.of(lock), () -> operation.begin(cluster), gate, Optional.of(down)));
         } catch (FailureException e) {
-            throw down.addedTo(operation.explained(e));
+            throw down.addedTo(operation.explained(cluster, e));
         }
     }
 

@@ -150,7 +150,7 @@ record ClusterDown(
 
     /** Adds what to do if the member's host does not come back. */
     @Override
-    public FailureException explained(FailureException failure) {
+    public FailureException explained(KnownCluster known, FailureException failure) {
         if (member.isEmpty() || !failure.failure().exitCode().equals(Obstacles.UNSEEN)) {
             return failure;
         }

@@ -139,7 +139,7 @@ record EndDrill(KnownCluster cluster, DrillRecord record, DrillTools tools) impl
     }
 
     @Override
-    public FailureException explained(FailureException failure) {
+    public FailureException explained(KnownCluster known, FailureException failure) {
         Failure found = failure.failure();
         if (failure.stoppedByOperator() || found.exitCode() == ExitCode.INVALID_INPUT) {
             return failure;

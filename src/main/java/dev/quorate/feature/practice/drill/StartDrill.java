@@ -89,7 +89,7 @@ record StartDrill(KnownCluster cluster, DrillRecord record, DrillTools tools) im
     }
 
     @Override
-    public FailureException explained(FailureException failure) {
+    public FailureException explained(KnownCluster known, FailureException failure) {
         return DrillRecord.find(cluster.clusterDirectory()).isEmpty()
                 ? failure
                 : failure.describedAs(failure.failure()

@@ -3,9 +3,12 @@ package dev.quorate.feature.admin.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.kernel.plan.Obstacles;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.file.ClusterDocument;
+import dev.quorate.model.spec.file.SpecWriter;
+import dev.quorate.session.StateDirectory;
 import dev.quorate.testing.LocalCluster;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -28,7 +31,7 @@ class ClusterDownTest {
         ClusterDown ofOne = new ClusterDown(SPEC, Optional.of(SPEC.members().getFirst()), false, LocalCluster::save);
 
         String name = SPEC.members().getFirst().name();
-        assertThat(ofOne.explained(unseen()).failure().hint())
+        assertThat(ofOne.explained(known(), unseen()).failure().hint())
                 .isEqualTo("run the command again when the host is reachable; if the host is permanently lost, run:"
                         + " cluster shrink " + name);
     }
@@ -38,14 +41,20 @@ class ClusterDownTest {
         OperatorException unseen = unseen();
         OperatorException refused = OperatorException.of(Obstacles.REFUSED, "cannot stop", "wait");
 
-        assertThat(new ClusterDown(SPEC, Optional.empty(), false, LocalCluster::save).explained(unseen))
+        assertThat(new ClusterDown(SPEC, Optional.empty(), false, LocalCluster::save).explained(known(), unseen))
                 .isSameAs(unseen);
         assertThat(new ClusterDown(SPEC, Optional.of(SPEC.members().getFirst()), false, LocalCluster::save)
-                        .explained(refused))
+                        .explained(known(), refused))
                 .isSameAs(refused);
     }
 
     private static OperatorException unseen() {
         return OperatorException.of(Obstacles.UNSEEN, "cannot inspect etcd1", "is it on?");
+    }
+
+    private static KnownCluster known() {
+        return KnownCluster.of(
+                ClusterDocument.parse(Path.of("cluster.yaml"), SpecWriter.write(SPEC, "For a test.")),
+                new StateDirectory(Path.of("state")));
     }
 }

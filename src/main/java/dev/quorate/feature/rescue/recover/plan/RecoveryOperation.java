@@ -37,8 +37,8 @@ interface RecoveryOperation extends ClusterOperation {
     }
 
     @Override
-    default FailureException explained(FailureException failure) {
-        return recovery().explained(failure);
+    default FailureException explained(KnownCluster cluster, FailureException failure) {
+        return FailureAdvice.of(cluster).explained(failure);
     }
 
     @Override
@@ -49,7 +49,6 @@ interface RecoveryOperation extends ClusterOperation {
 
     @Override
     default Optional<String> wayBack(KnownCluster cluster, NodeSpec member) {
-        return Optional.of("run the same command again, or run 'recover abort %s' to return to the old data"
-                .formatted(cluster.spec().name()));
+        return Optional.of(FailureAdvice.of(cluster).forStoppedMember());
     }
 }

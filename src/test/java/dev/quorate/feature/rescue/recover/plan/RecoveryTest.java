@@ -31,7 +31,10 @@ class RecoveryTest {
     void keepsTheAdviceToContinueIfAHostIsLostMeanwhile() {
         Failure lost = new Failure("etcd2: cannot connect", "run it again", ExitCode.BAD_CONNECTION);
 
-        assertThat(recovery(0).explained(new OperatorException(lost)).failure().hint())
+        assertThat(new FailureAdvice("prod", false)
+                        .explained(new OperatorException(lost))
+                        .failure()
+                        .hint())
                 .isEqualTo("run it again; if a host is permanently lost, exclude its member with --without NAME");
     }
 
