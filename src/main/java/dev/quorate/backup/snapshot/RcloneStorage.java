@@ -215,7 +215,7 @@ public record RcloneStorage(Host here, String remote, StateDirectory stateDirect
     }
 
     private boolean hasType(String type) throws InterruptedException {
-        return attempt(command("listremotes", "--long"))
+        return rclone("listremotes", "--long")
                 .text()
                 .lines()
                 .anyMatch(line -> line.matches(Pattern.quote(root()) + "\\s+" + type + "\\b.*"));
