@@ -32,7 +32,13 @@ public record StoredCluster(
         long removed) {
 
     /** A user with the names of its roles. */
-    public record User(String name, List<String> roles) {}
+    public record User(String name, List<String> roles, String passwordHash) {
+
+        @Override
+        public String toString() {
+            return name + " " + roles;
+        }
+    }
 
     /** Each alarm with the name of its member: {@code NOSPACE of etcd1}. */
     public List<String> alarmTexts() {

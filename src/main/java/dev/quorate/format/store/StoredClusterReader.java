@@ -75,7 +75,9 @@ public final class StoredClusterReader implements BoltDatabase.Visitor {
 
     private static StoredCluster.User user(StoredMessage user) {
         return new StoredCluster.User(
-                user.bytes(1).text(), user.all(3).stream().map(Slice::text).toList());
+                user.bytes(1).text(),
+                user.all(3).stream().map(Slice::text).toList(),
+                user.bytes(2).text());
     }
 
     private void role(StoredMessage role) throws DamagedException {

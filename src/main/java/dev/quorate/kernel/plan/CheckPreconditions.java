@@ -1,6 +1,5 @@
 package dev.quorate.kernel.plan;
 
-import dev.quorate.base.failure.OperatorException;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,29 +24,44 @@ public record CheckPreconditions(String target, List<Stage> later) implements Ch
         return new StepLabel("check preconditions", target);
     }
 
+    /** A step may be unable to inspect its target until the steps before it have run, so a failure is no refusal. */
     @Override
     public StepState inspect() throws InterruptedException {
-        EarlyInspections early = new EarlyInspections();
-        early.inspect(later);
-        for (Stage stage : later) {
-            for (Step step : stage.steps()) {
-                Optional<StepState> known = early.take(step);
-                if ((known.isPresent() ? known.get() : stateOf(step))
-                        instanceof StepState.Blocked(String reason, String remedy)) {
-                    return StepState.blocked(
-                            step.target().equals(target) ? reason : step.target() + ": " + reason, remedy);
-                }
+        EarlyInspections early = inspectEarly();
+        for (Step step : steps()) {
+            if (stateOf(step, early).orElse(null) instanceof StepState.Blocked(String reason, String remedy)) {
+                return StepState.blocked(step.target().equals(target) ? reason : step.target() + ": " + reason, remedy);
             }
         }
         return StepState.done();
     }
 
-    /** A step may be unable to inspect its target until the steps before it have run. */
-    private static StepState stateOf(Step step) throws InterruptedException {
-        try {
-            return step.inspect();
-        } catch (OperatorException e) {
-            return StepState.unknownUntil(step.title());
+    /** Whether every step could be inspected, and none is refused. */
+    public boolean areCertain() throws InterruptedException {
+        EarlyInspections early = inspectEarly();
+        for (Step step : steps()) {
+            if (stateOf(step, early)
+                    .filter(state -> !(state instanceof StepState.Blocked))
+                    .isEmpty()) {
+                return false;
+            }
         }
+        return true;
+    }
+
+    private EarlyInspections inspectEarly() throws InterruptedException {
+        EarlyInspections early = new EarlyInspections();
+        early.inspect(later);
+        return early;
+    }
+
+    private List<Step> steps() {
+        return later.stream().<Step>flatMap(stage -> stage.steps().stream()).toList();
+    }
+
+    /** Empty if the inspection fails. */
+    private static Optional<StepState> stateOf(Step step, EarlyInspections early) throws InterruptedException {
+        Optional<StepState> known = early.take(step);
+        return known.isPresent() ? known : EarlyInspections.stateOf(step);
     }
 }

@@ -37,8 +37,8 @@ final class EarlyInspections {
         }
     }
 
-    /** A failure is reported when the step has its turn and fails again. */
-    private static Optional<StepState> stateOf(Step step) throws InterruptedException {
+    /** Empty if the inspection fails. That is reported when the step has its turn and fails again. */
+    static Optional<StepState> stateOf(Step step) throws InterruptedException {
         try {
             return Optional.of(step.inspect());
         } catch (OperatorException _) {

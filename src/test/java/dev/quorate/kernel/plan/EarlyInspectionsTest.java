@@ -42,6 +42,20 @@ class EarlyInspectionsTest {
         assertThat(events).containsExactly("look a", "change a", "look a");
     }
 
+    @Test
+    void isNotCertainOfAStepThatCannotBeInspected() throws Exception {
+        Step blind = new Deferred("see the stone", "b", "", List.of(), () -> {
+            throw OperatorException.of(ExitCode.ERROR, "too dark");
+        });
+        var check = new CheckPreconditions("b", List.of(Stage.of(blind)));
+
+        assertThat(check.inspect()).isInstanceOf(StepState.Done.class);
+        assertThat(check.areCertain()).isFalse();
+        assertThat(new CheckPreconditions("a", List.of(Stage.of(step("a", StepState.needed("is missing")))))
+                        .areCertain())
+                .isTrue();
+    }
+
     private static Stage independent(Step step) {
         return Stage.of(step).independentIf(true);
     }

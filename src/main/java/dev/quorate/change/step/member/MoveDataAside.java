@@ -17,6 +17,8 @@ import java.util.Optional;
 /** Moves the data of a stopped member aside, within its file system, so that it can be moved back. */
 public final class MoveDataAside implements Step {
 
+    public static final String TITLE = "move data directory aside";
+
     private final Node node;
     private final String mark;
     private List<MemberStorage> moved = List.of();
@@ -29,7 +31,7 @@ public final class MoveDataAside implements Step {
 
     @Override
     public StepLabel label() {
-        return new StepLabel("move data directory aside", node.name());
+        return new StepLabel(TITLE, node.name());
     }
 
     @Override

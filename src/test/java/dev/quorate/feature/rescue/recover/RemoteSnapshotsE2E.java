@@ -45,6 +45,7 @@ class RemoteSnapshotsE2E {
             assertThat(restore("rclone:s3:backups/prod/large.db", "--dry-run"))
                     .contains("etcd1 cannot read the snapshot by itself")
                     .doesNotContain("Signature");
+            assertFetchedIfNobodyCouldAddMembers(cluster);
         }
     }
 
@@ -59,6 +60,20 @@ class RemoteSnapshotsE2E {
         assertThat(cluster.run("get kept").output()).isEqualTo("kept\n1\n");
         assertThat(cluster.run("recover").output()).contains("prod: healthy");
         cluster.assertNoDrift();
+    }
+
+    private void assertFetchedIfNobodyCouldAddMembers(HostedCluster cluster) {
+        String root = " --user root:secret";
+        cluster.run("user add root:secret; user grant-role root root; auth enable --yes");
+        Path file = home.resolve("protected.db");
+        cluster.run("snapshot save " + file + root + "; snapshot copy " + file + " etcd2:/var/backups/");
+        cluster.run("del kept" + root);
+
+        assertThat(cluster.run("recover restore etcd2:/var/backups/protected.db --yes" + root)
+                        .errorText())
+                .doesNotContain("accepts writes now");
+        assertThat(cluster.run("get kept" + root).output()).isEqualTo("kept\n1\n");
+        assertThat(cluster.run("recover" + root).output()).contains("prod: healthy");
     }
 
     /** Returns the standard error. The built program finds the configuration of rclone in its home directory. */

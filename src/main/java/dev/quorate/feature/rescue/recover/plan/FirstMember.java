@@ -1,25 +1,47 @@
 package dev.quorate.feature.rescue.recover.plan;
 
+import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.adapter.x509.PasswordHashes;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.operation.RootCertificate;
 import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.node.OwnerTask;
+import dev.quorate.format.store.StoredCluster;
 import dev.quorate.model.spec.ClusterSpec;
+import java.util.List;
 import java.util.Optional;
 
-/** When a recovery may give its data to one member only, which the others then join. See {@link RecoveryRecord#first}. */
-final class FirstMember {
+/**
+ * A member that could be the only one to get the data of a recovery, so that the others join it. See {@link RecoveryRecord#first}.
+ *
+ * @param size of the data in bytes
+ * @param authentication whether the data has authentication enabled
+ * @param users those in the data; empty if they were not read
+ */
+record FirstMember(String name, long size, boolean authentication, List<StoredCluster.User> users) {
+
     /** Smaller data is copied to all hosts sooner than their members could join one by one. */
     private static final long MAX_SMALL_SIZE = 16 << 20;
-
-    private FirstMember() {}
 
     /** @param size of the data in bytes */
     static boolean isWorthwhile(ClusterSpec spec, long size) {
         return size > MAX_SMALL_SIZE && MemberOwner.of(spec).allows(OwnerTask.CONFIGURE);
     }
 
-    /** {@code first}, if the other members could join it. */
-    static Optional<String> ifJoinable(OperationContext context, Optional<String> first) throws InterruptedException {
-        return first.isPresent() && RestoreStages.canJoin(context, first.get()) ? first : Optional.empty();
+    /** Its name if it may start alone, which requires that the others can join it. */
+    Optional<String> accepted(OperationContext context) throws InterruptedException {
+        boolean accepted = isWorthwhile(context.spec(), size)
+                && (context.reached().size() == 1 || (mayAddMembers(context) && RestoreStages.canJoin(context, name)));
+        return accepted ? Optional.of(name) : Optional.empty();
+    }
+
+    /** With authentication, only root may. No member serves yet, so the password is compared with the hash in the data. */
+    private boolean mayAddMembers(OperationContext context) {
+        return !authentication
+                || (context.settings(context.all()).credentials().orElse(null) instanceof EtcdSettings.Credentials login
+                        && login.user().equals(RootCertificate.USER)
+                        && users.stream()
+                                .anyMatch(user -> user.name().equals(login.user())
+                                        && PasswordHashes.matches(user.passwordHash(), login.password())));
     }
 }

@@ -1,6 +1,5 @@
 package dev.quorate.feature.rescue.recover.plan;
 
-import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.remote.FileFacts;
 import dev.quorate.backup.salvage.BaseSnapshots;
 import dev.quorate.base.concurrent.ParallelWork;
@@ -8,7 +7,6 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.operation.OperationContext;
-import dev.quorate.change.operation.RootCertificate;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.cluster.home.KnownCluster;
@@ -85,24 +83,21 @@ final class ForceNewCluster implements RecoveryOperation {
         recovery.survey(context, subject(from), Optional.empty(), from, () -> first(context, nodes));
     }
 
-    /** The survivor, if it starts alone. With authentication, only root can add the other members. The size of its file is not enough to decide, because etcd allocates 16 MiB in advance. */
-    private Optional<String> first(OperationContext context, List<Node> nodes) throws InterruptedException {
+    /** The survivor, if its data can be read. The size of its file is not that of its data, because etcd allocates 16 MiB in advance. */
+    private Optional<FirstMember> first(OperationContext context, List<Node> nodes) throws InterruptedException {
         if (!FirstMember.isWorthwhile(context.spec(), largest)) {
             return Optional.empty();
         }
-        boolean root =
-                context.settings(context.all()).credentials().orElse(null) instanceof EtcdSettings.Credentials login
-                        && login.user().equals(RootCertificate.USER);
         surveyed = Optional.of(choice(context, nodes).read());
         return surveyed.get().found().stream()
                 .findFirst()
-                .filter(best -> best.data()
+                .flatMap(best -> best.data()
                         .database()
-                        .filter(found -> FirstMember.isWorthwhile(context.spec(), found.size()))
-                        .filter(found ->
-                                root || nodes.size() == 1 || !found.cluster().authentication())
-                        .isPresent())
-                .map(best -> best.node().name());
+                        .map(found -> new FirstMember(
+                                best.node().name(),
+                                found.size(),
+                                found.cluster().authentication(),
+                                found.cluster().users())));
     }
 
     private SurvivorChoice choice(OperationContext context, List<Node> nodes) {

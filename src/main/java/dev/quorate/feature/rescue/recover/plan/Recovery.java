@@ -5,8 +5,6 @@ import dev.quorate.adapter.etcd.Quorum;
 import dev.quorate.backup.snapshot.VerifiedSnapshot;
 import dev.quorate.base.concurrent.Pending;
 import dev.quorate.base.failure.ExitCode;
-import dev.quorate.base.failure.Failure;
-import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.kubernetes.ApiServers;
 import dev.quorate.change.operation.OperationContext;
@@ -24,7 +22,6 @@ import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.cluster.records.RevisionRecord;
 import dev.quorate.diagnosis.evidence.RecoveryPhase;
 import dev.quorate.kernel.command.Invocation;
-import dev.quorate.kernel.plan.Obstacles;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.model.spec.ClusterSpec;
@@ -57,9 +54,6 @@ final class Recovery {
     private final Clock clock;
     private Optional<Instant> begun = Optional.empty();
     private Optional<Instant> served = Optional.empty();
-
-    /** The record before it is written. The plan that runs keeps the first member of the plan that was shown. */
-    private Optional<RecoveryRecord> shown = Optional.empty();
 
     private Optional<RecoveryRecord> record = Optional.empty();
     private Optional<RevisionBump> revision = Optional.empty();
@@ -112,14 +106,14 @@ final class Recovery {
     /**
      * Finds an interrupted recovery of the same {@code subject}, and the highest revision.
      *
-     * @param first chooses {@link RecoveryRecord#first} for a recovery that begins now
+     * @param first proposes {@link RecoveryRecord#first} for a recovery that begins now
      */
     void survey(
             OperationContext context,
             String subject,
             Optional<Path> snapshot,
             Optional<String> from,
-            Pending.Work<Optional<String>> first)
+            Pending.Work<Optional<FirstMember>> first)
             throws InterruptedException {
         RecoveryRecord fresh = fresh(
                         context.spec(),
@@ -136,11 +130,7 @@ final class Recovery {
                                 JoinedMembers.of(context.clusterDirectory()),
                                 OperationContext.nodes(context.reached())))
                         .filter(phase -> phase != RecoveryPhase.OBSOLETE);
-        if (!continues()) {
-            shown = Optional.of(fresh.withFirst(
-                    shown.isPresent() ? shown.get().first() : FirstMember.ifJoinable(context, first.run())));
-        }
-        RecoveryRecord used = continues() ? found : shown.orElseThrow();
+        RecoveryRecord used = continues() ? found : fresh.withFirst(firstMember(context, first));
         record = Optional.of(used);
         surveyLeftOut(context);
         revision = Optional.of(
@@ -151,6 +141,16 @@ final class Recovery {
                         ClientAdvice.aboutV2Keys(OperationContext.nodes(context.reached())))
                 .flatMap(Optional::stream)
                 .toList();
+    }
+
+    /** The plan that runs keeps the first member of the plan that was shown. */
+    private Optional<String> firstMember(OperationContext context, Pending.Work<Optional<FirstMember>> proposal)
+            throws InterruptedException {
+        if (record.isPresent()) {
+            return record.get().first();
+        }
+        Optional<FirstMember> proposed = proposal.run();
+        return proposed.isPresent() ? proposed.get().accepted(context) : Optional.empty();
     }
 
     /** Finds out whether the hosts that take no part are enough for a quorum of their own. */
@@ -313,18 +313,6 @@ final class Recovery {
                         .withoutPortsOf(unreachable)
                         .withoutPortsOf(without)
                         .withRoom(room));
-    }
-
-    /** Adds what to do if a host does not come back. */
-    FailureException explained(FailureException failure) {
-        Failure found = failure.failure();
-        if (found.exitCode() != Obstacles.UNSEEN) {
-            return failure;
-        }
-        String hint =
-                Optional.ofNullable(found.hint()).map(first -> first + "; ").orElse("")
-                        + "if a host is permanently lost, exclude its member with --without NAME";
-        return new OperatorException(found.withHint(hint), failure);
     }
 
     /** A recovery of several operations begins with the first. */

@@ -1,5 +1,6 @@
 package dev.quorate.feature.rescue.recover.plan;
 
+import dev.quorate.change.step.member.MoveDataAside;
 import dev.quorate.change.step.member.StopMember;
 import dev.quorate.cluster.node.OtherUsers;
 import dev.quorate.kernel.plan.Step;
@@ -24,7 +25,7 @@ final class ReplaceData implements Step {
     @Override
     public StepLabel label() {
         return new StepLabel(
-                data.joins() ? "move data directory aside" : TITLE, data.node().name());
+                data.joins() ? MoveDataAside.TITLE : TITLE, data.node().name());
     }
 
     @Override

@@ -78,18 +78,14 @@ record RestoreCluster(
     /** All members must get the snapshot, so it has to be fetched. No host has been changed. */
     static final class SnapshotNeededException extends RuntimeException {}
 
-    /** Nearby, copies for all members are faster than their joins. Nobody could add members if the snapshot has an unknown password. */
-    private Optional<String> first(OperationContext context) {
-        if (remote.isPresent()) {
-            return remote.map(RestoreSource.Remote::member);
-        }
-        if (!FirstMember.isWorthwhile(context.spec(), snapshot.size()) || snapshot.authentication()) {
-            return Optional.empty();
-        }
-        return context.reached().stream()
-                .filter(layout -> layout.host().isDistant())
-                .map(layout -> layout.member().name())
-                .findFirst();
+    /** Nearby, copies of a local snapshot for all members are faster than their joins. */
+    private Optional<FirstMember> first(OperationContext context) {
+        return remote.map(RestoreSource.Remote::member)
+                .or(() -> context.reached().stream()
+                        .filter(layout -> layout.host().isDistant())
+                        .map(layout -> layout.member().name())
+                        .findFirst())
+                .map(member -> new FirstMember(member, snapshot.size(), snapshot.authentication(), List.of()));
     }
 
     private RecoveryData data() {

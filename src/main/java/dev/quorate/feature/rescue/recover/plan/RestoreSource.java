@@ -138,12 +138,11 @@ record RestoreSource(KnownCluster cluster, VerifiedSnapshot snapshot, Optional<S
                 if (seen.isPresent()) {
                     VerifiedSnapshot snapshot =
                             seen.get().described(found.snapshot().saved());
-                    var source = new RestoreSource(
+                    return Optional.of(new RestoreSource(
                             cluster,
                             snapshot,
                             Optional.of(origin(snapshot.file(), snapshot)),
-                            Optional.of(new Remote(member.name(), seen.get())));
-                    return snapshot.authentication() && members.size() > 1 ? Optional.empty() : Optional.of(source);
+                            Optional.of(new Remote(member.name(), seen.get()))));
                 }
             } catch (OperatorException e) {
                 invocation.note(

@@ -21,7 +21,6 @@ import dev.quorate.kernel.plan.CheckPreconditions;
 import dev.quorate.kernel.plan.Deferred;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
-import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.MemberSettings.State;
 import dev.quorate.model.spec.MemberUrls;
 import dev.quorate.model.spec.NodeSpec;
@@ -95,7 +94,10 @@ final class RestoreStages {
                 .toList();
     }
 
-    /** Whether the other members could join {@code first}. Their configuration may be of a kind that Quorate cannot edit. */
+    /**
+     * Whether the other members could join {@code first}. Their configuration may be of a kind that Quorate cannot edit. False if that
+     * cannot be found out.
+     */
     static boolean canJoin(OperationContext given, String first) throws InterruptedException {
         List<NodeLayout> others = founders(given).stream()
                 .filter(layout -> !layout.member().name().equals(first))
@@ -103,7 +105,7 @@ final class RestoreStages {
                 .toList();
         List<Stage> needed = Stage.sequence(
                 List.of(PrepareLogDirectory.of(OperationContext.nodes(others))), JoinStages.edits(given.only(others)));
-        return new CheckPreconditions(first, given.inspectedTogether(needed)).inspect() instanceof StepState.Done;
+        return new CheckPreconditions(first, given.inspectedTogether(needed)).areCertain();
     }
 
     private static OperationContext withJoining(OperationContext cluster, RecoveryRecord record) {

@@ -11,7 +11,10 @@ import dev.quorate.adapter.etcd.RangeRequest;
 import dev.quorate.adapter.etcd.grpc.GrpcClients;
 import dev.quorate.backup.snapshot.RestoreTool;
 import dev.quorate.backup.snapshot.VerifiedSnapshot;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.Interruption;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.cluster.records.RecordedRetirements;
 import dev.quorate.format.datadir.DataDirectories;
@@ -128,10 +131,37 @@ class LargeRecoveryIT {
 
         assertThat(program().runScript("recover lab").output())
                 .contains("not all members have joined", "do: recover force-new-cluster lab");
+        Failure lost = new Failure("etcd1: cannot connect", "run it again", ExitCode.BAD_CONNECTION);
+        assertThat(FailureAdvice.of(cluster.known())
+                        .explained(new OperatorException(lost))
+                        .failure()
+                        .hint())
+                .contains("recover abort lab")
+                .doesNotContain("--without");
     }
 
-    /** etcd2 survives. */
+    @Tag("long")
+    @Test
+    void startsAloneWithAuthenticationOnlyIfRootCanLogIn() throws Exception {
+        loseTheQuorum(
+                EtcdBinaries.V3_5,
+                () -> program()
+                        .scriptSucceeds(
+                                "cluster up lab --yes; user add root:right; user grant-role root root; auth enable --yes --user root:right"));
+        String recover = "recover force-new-cluster lab --user root:";
+
+        assertThat(program().scriptSucceeds(recover + "wrong --dry-run").text()).doesNotContain("Promote etcd1");
+        assertThat(program().scriptSucceeds(recover + "right --dry-run").text()).contains("Promote etcd1");
+        assertThat(program().scriptSucceeds(recover + "right --yes").errorText())
+                .contains("etcd2 accepts writes now", "can tolerate 1 failure");
+    }
+
     private void loseTheQuorum(String version) throws Exception {
+        loseTheQuorum(version, () -> {});
+    }
+
+    /** etcd2 survives, after {@code last} has run. */
+    private void loseTheQuorum(String version, Runnable last) throws Exception {
         cluster = LocalCluster.of(home, 3).running(version);
         cluster.up();
         try (EtcdClient client = cluster.connect()) {
@@ -154,6 +184,7 @@ class LargeRecoveryIT {
         }
         session = new GrpcClients().connect(cluster.settings(), new RecordedRetirements(new StateDirectory(home)));
         session.at(session.endpoints().getFirst()).keys().range(RangeRequest.HEALTH);
+        last.run();
         cluster.close();
         for (String member : List.of("etcd1", "etcd3")) {
             cluster.host(member).files().delete(cluster.layout(member).node().logDirectory());
