@@ -77,7 +77,8 @@ final class DownMembers implements PlanListener {
     /** What the operator must do to get the member back; empty if it is running. */
     private Optional<String> wayBack(NodeLayout member) throws InterruptedException {
         Node node = member.node();
-        if (node.state() == ServiceStatus.State.RUNNING) {
+        ServiceStatus.State state = node.state();
+        if (state == ServiceStatus.State.RUNNING) {
             return Optional.empty();
         }
         String name = cluster.spec().name();
@@ -85,7 +86,9 @@ final class DownMembers implements PlanListener {
         if (own.isPresent()) {
             return own;
         }
+        // A member that has crashed would crash again if it were only started.
         if (operation.isRecovery()
+                || state == ServiceStatus.State.DEAD
                 || (node.joined() && node.host().files().stat(node.data()).isEmpty())) {
             return Optional.of("run 'recover %s' and follow its advice".formatted(name));
         }

@@ -46,8 +46,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class OperationRunnerTest {
 
@@ -341,12 +341,15 @@ class OperationRunnerTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void saysAfterAFailureOrCtrlCWhichMembersAreDown(boolean interrupted) {
+    @CsvSource({"false, STOPPED", "true, STOPPED", "false, DEAD"})
+    void saysAfterAFailureOrCtrlCWhichMembersAreDown(boolean interrupted, ServiceStatus.State third) {
         JoinedMembers.keep(cluster.clusterDirectory(), cluster.spec());
         hosts.values().forEach(host -> host.withService("etcd.service", ServiceStatus.State.RUNNING));
         hosts.get("etcd2").withFile(Path.of("/var/lib/etcd/member"), "", FileAccess.PRIVATE);
-        hosts.get("etcd3").withService("etcd.service", ServiceStatus.State.DEAD);
+        hosts.get("etcd3").withService("etcd.service", third);
+        if (third == ServiceStatus.State.DEAD) { // it has crashed in spite of its data
+            hosts.get("etcd3").withFile(Path.of("/var/lib/etcd/member"), "", FileAccess.PRIVATE);
+        }
 
         assertThatThrownBy(() -> runner().run(line(), cluster, new StopAndFail(interrupted)))
                 .isInstanceOfSatisfying(FailureException.class, thrown -> {
