@@ -19,9 +19,14 @@ final class Repack {
 
     private static final LocalDateTime TIME = LocalDateTime.of(2026, 1, 1, 0, 0);
 
-    /** Libraries for Windows, and parts of Spring that only its container uses: the program has none. */
-    private static final Pattern UNUSED = Pattern.compile(
-            ".*\\.dll|org/springframework/(aop|aot|asm|cache|cglib|expression|javapoet|jmx|scheduling|scripting|validation)/.*");
+    /** Libraries for Windows, parts of Spring that only its container uses, and formats and protocols that the program never meets. */
+    private static final Pattern UNUSED = Pattern.compile(String.join(
+            "|",
+            ".*\\.dll",
+            "org/springframework/(aop|aot|asm|cache|cglib|expression|javapoet|jmx|scheduling|scripting|validation)/.*",
+            "org/apache/commons/compress/(harmony|java)/.*",
+            "org/bouncycastle/(cades|dvcs|eac|est|its|mime|oer|tsp)/.*",
+            "io/netty/handler/codec/spdy/.*"));
 
     public static void main(String[] arguments) throws IOException {
         try (ZipFile from = new ZipFile(arguments[0]);
