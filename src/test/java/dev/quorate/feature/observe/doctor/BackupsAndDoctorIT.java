@@ -185,7 +185,7 @@ class BackupsAndDoctorIT {
         hosts.run("etcd1", "sh", "-ec", """
     mkdir /srv/far && cd /srv/far
     old() { echo '{"saved":"2020-01-01T00:00:00Z","revision":'$2} | tee prod-$1T000000Z.db >prod-$1T000000Z.db.json; }
-    old etcd1-20200101 99999; old etcd1-20200102 1; old etcd1-20200103 1; old etcd2-20200101 1
+    old etcd1-20200101 99999; old etcd1-20200102 1; old etcd1-20200103 1; old etcd1-20200104 1; old etcd2-20200101 1
     """);
 
         prod().succeeds(
@@ -197,9 +197,10 @@ class BackupsAndDoctorIT {
                         "--keep-uploaded=2",
                         "--rclone-config=" + configuration);
 
+        // The first snapshot after a loss of data stays, because it shows the loss.
         assertThat(hosts.run("etcd1", "ls", "/srv/far"))
-                .contains("etcd1-20200101", "etcd1-20200103", "etcd2-20200101")
-                .doesNotContain("20200102");
+                .contains("etcd1-20200101", "etcd1-20200102", "etcd1-20200104", "etcd2-20200101")
+                .doesNotContain("20200103");
     }
 
     @Test
