@@ -27,7 +27,8 @@ class PackageUpgradeE2E {
     void isRolledBackAfterTheFirstMemberAndThenDoneWithOneRestartOfEach() throws Exception {
         try (HostedCluster cluster = HostedCluster.onFreshHosts(home, 3)) {
             cluster.up("etcd: {version: 3.4.23, source: package}\n");
-            assertThat(cluster.refused(UPGRADE)).contains("have etcd-server 3.5.30; available versions: 3.4.23");
+            // The hosts cannot reach Debian's repositories.
+            assertThat(cluster.refused(UPGRADE)).contains("the old package lists do not have etcd-server 3.5.30");
             offerNewVersion(cluster);
 
             cluster.underLoad("upgrade of packages, rolled back", cluster.client(), 1, () -> {
