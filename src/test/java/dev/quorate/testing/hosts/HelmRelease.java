@@ -139,7 +139,7 @@ public final class HelmRelease implements AutoCloseable {
     public void loseVolume(String pod) {
         Path old = volume(pod);
         kubectl("delete", claim(pod), "--wait=false");
-        kubectl("delete", "pod", pod, "--grace-period=1");
+        deletePods(1, List.of(pod));
         Waits.await("a new volume for " + pod)
                 .until(() -> field(claim(pod), "{.spec.volumeName}"), name -> !name.isEmpty() && !old.endsWith(name));
         volumes.remove(pod);
@@ -150,8 +150,24 @@ public final class HelmRelease implements AutoCloseable {
         if (chart == Chart.BITNAMI_10) {
             pods().forEach(pod -> signal(pod, "STOP"));
         }
-        kubectl("delete", "pods", "--all", "--grace-period=" + (chart == Chart.BITNAMI_10 ? 1 : 10));
+        deletePods(chart == Chart.BITNAMI_10 ? 1 : 10, pods());
         awaitReady();
+    }
+
+    /** kubectl itself would wait forever for a pod that is created again before it begins to watch. */
+    private void deletePods(int gracePeriod, List<String> names) {
+        List<String> old = names.stream()
+                .map(pod -> field("pod/" + pod, "{.metadata.uid}"))
+                .filter(uid -> !uid.isEmpty())
+                .toList();
+        List<String> arguments =
+                new ArrayList<>(List.of("delete", "pods", "--wait=false", "--grace-period=" + gracePeriod));
+        arguments.addAll(names);
+        kubectl(arguments.toArray(String[]::new));
+        Waits.await("the end of the pods " + names)
+                .until(
+                        () -> field("pods", "{.items[*].metadata.uid}"),
+                        uids -> old.stream().noneMatch(uids::contains));
     }
 
     /** Writes ca.crt, client.crt and client.key of {@link Chart#GUIDE_TLS} into {@code directory}. */
