@@ -64,9 +64,12 @@ class RemoteSnapshotsE2E {
 
     private void assertFetchedIfNobodyCouldAddMembers(HostedCluster cluster) {
         String root = " --user root:secret";
-        cluster.run("user add root:secret; user grant-role root root; auth enable --yes");
+        cluster.run("user add root:secret");
+        cluster.run("user grant-role root root");
+        cluster.run("auth enable --yes" + root);
         Path file = home.resolve("protected.db");
-        cluster.run("snapshot save " + file + root + "; snapshot copy " + file + " etcd2:/var/backups/");
+        cluster.run("snapshot save " + file + root);
+        cluster.run("snapshot copy " + file + " etcd2:/var/backups/");
         cluster.run("del kept" + root);
 
         assertThat(cluster.run("recover restore etcd2:/var/backups/protected.db --yes" + root)
