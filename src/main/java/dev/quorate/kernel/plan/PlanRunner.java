@@ -8,6 +8,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Runs a plan stage by stage. Each step inspects its target, changes it if needed, and inspects it again. After a stage
@@ -125,7 +127,7 @@ public final class PlanRunner {
             }
             Optional<FailureException> failure = mode.failureRule().of(plan, taken);
             if (failure.isPresent()) {
-                broken.put(branchToLeaveOut(stage, failure.get()), failure.get());
+                broken.put(branchToLeaveOut(stage, failure.get(), broken.values()), failure.get());
             }
             outcomes.addAll(taken);
         }
@@ -137,11 +139,16 @@ public final class PlanRunner {
         return report;
     }
 
-    private static String branchToLeaveOut(Stage stage, FailureException failure) {
+    /** A failure outside any branch ends the plan, and is reported with the {@code earlier} failures of branches. */
+    private static String branchToLeaveOut(
+            Stage stage, FailureException failure, Collection<FailureException> earlier) {
         if (failure.stoppedByOperator()) {
             throw failure;
         }
-        return stage.branch().orElseThrow(() -> failure);
+        return stage.branch()
+                .orElseThrow(() -> StageFailure.together(Stream.concat(Stream.of(failure), earlier.stream())
+                                .toList())
+                        .orElseThrow());
     }
 
     private List<StepOutcome> takeStage(

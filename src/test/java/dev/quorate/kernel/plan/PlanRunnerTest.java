@@ -200,6 +200,17 @@ class PlanRunnerTest {
     }
 
     @Test
+    void aLaterFailureDoesNotHideThatOfABranch() {
+        Plan plan = plan(
+                Stage.of(step("a", StepState.blocked("the stone is glued", "call the mason")))
+                        .inBranch("wall"),
+                Stage.of(step("b", StepState.blocked("the stone is cracked", "buy another"))));
+
+        assertThatThrownBy(() -> runner.run(plan, PlanListener.NONE))
+                .hasMessageContainingAll("the stone is glued", "the stone is cracked");
+    }
+
+    @Test
     void whatCouldNotBeLookedAtIsToldBeforeWhatIsRefusedAndHasAStatusOfItsOwn() {
         Plan refused = plan(Stage.of(step("a", StepState.blocked("the stone is glued", "call the mason"))));
         Plan both = plan(
