@@ -36,12 +36,12 @@ public record CheckPreconditions(String target, List<Stage> later) implements Ch
         return StepState.done();
     }
 
-    /** Whether every step could be inspected, and none is refused. */
+    /** Whether the state of every step is known now, and none is refused. */
     public boolean areCertain() throws InterruptedException {
         EarlyInspections early = inspectEarly();
         for (Step step : steps()) {
             if (stateOf(step, early)
-                    .filter(state -> !(state instanceof StepState.Blocked))
+                    .filter(state -> state instanceof StepState.Done || state instanceof StepState.Needed)
                     .isEmpty()) {
                 return false;
             }

@@ -56,6 +56,14 @@ class EarlyInspectionsTest {
                 .isTrue();
     }
 
+    @Test
+    void isNotCertainOfAStepThatWaitsForAnother() throws Exception {
+        Step waiting = step("a", StepState.unknownUntil("light the lamp"));
+
+        assertThat(new CheckPreconditions("a", List.of(Stage.of(waiting))).areCertain())
+                .isFalse();
+    }
+
     private static Stage independent(Step step) {
         return Stage.of(step).independentIf(true);
     }

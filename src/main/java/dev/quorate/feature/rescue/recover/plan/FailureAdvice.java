@@ -8,7 +8,7 @@ import dev.quorate.kernel.plan.Obstacles;
 import java.util.Optional;
 
 /**
- * What to do after a recovery has failed. Once the new cluster has started, no advice may replace its data.
+ * What to do after a recovery has failed. Once the new cluster is on record as verified, no advice replaces its data.
  *
  * @param started whether the new cluster has been verified, and may have accepted writes
  */
@@ -28,14 +28,16 @@ record FailureAdvice(String cluster, boolean started) {
         if (found.exitCode() != Obstacles.UNSEEN) {
             return failure;
         }
-        String advice = started
-                ? "run 'recover abort %1$s', which keeps the new cluster and its writes, and then 'recover %1$s'"
-                        .formatted(cluster)
-                : "exclude its member with --without NAME";
+        String advice = started ? toKeepNewCluster(cluster) : "exclude its member with --without NAME";
         String hint =
                 Optional.ofNullable(found.hint()).map(first -> first + "; ").orElse("")
                         + "if a host is permanently lost, " + advice;
         return new OperatorException(found.withHint(hint), failure);
+    }
+
+    static String toKeepNewCluster(String cluster) {
+        return "run 'recover abort %1$s', which keeps the new cluster and its writes, and then 'recover %1$s'"
+                .formatted(cluster);
     }
 
     /** For a member that the recovery has left stopped. */

@@ -123,6 +123,7 @@ final class Recovery {
                         RevisionBump.highestIn(context))
                 .of(OperationContext.nodes(context.reached()));
         RecoveryRecord found = RecoveryRecord.of(context.clusterDirectory(), fresh);
+        boolean shownAsContinued = continues();
         continued = found.equals(fresh)
                 ? Optional.empty()
                 : Optional.of(RecoveryProgress.onHosts(
@@ -130,6 +131,16 @@ final class Recovery {
                                 JoinedMembers.of(context.clusterDirectory()),
                                 OperationContext.nodes(context.reached())))
                         .filter(phase -> phase != RecoveryPhase.OBSOLETE);
+        if (shownAsContinued && !continues()) {
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    "the interrupted recovery can no longer be continued: data has changed since the plan was shown",
+                    "to see what to do next, run 'recover %s'"
+                            .formatted(context.spec().name()));
+        }
+        if (snapshot.isPresent() && !continues()) {
+            RecoveryProgress.requireNoWritesSinceStart(context);
+        }
         RecoveryRecord used = continues() ? found : fresh.withFirst(firstMember(context, first));
         record = Optional.of(used);
         surveyLeftOut(context);

@@ -141,6 +141,40 @@ class LargeRecoveryIT {
     }
 
     @Tag("long")
+    @ParameterizedTest
+    @ValueSource(strings = {VERIFY, "add member"})
+    void refusesToRestoreOverTheWritesOfTheFirstMember(String title) throws Exception {
+        Path snapshot = home.resolve("old.db");
+        loseTheQuorum(
+                EtcdBinaries.V3_5, () -> program().scriptSucceeds("cluster up lab --yes; snapshot save " + snapshot));
+        interruptAfter(step -> step.title().equals(title));
+        session.keys().put(PutRequest.of(Bytes.of("between"), Bytes.of("1")));
+        String restore = "recover restore " + snapshot + " lab --without etcd3 --yes";
+
+        var refused = program().runScript(restore);
+
+        assertThat(refused.status()).isEqualTo(1);
+        assertThat(refused.errorText()).contains("etcd2 may have accepted writes", "recover abort lab");
+        assertThat(cluster.missing(List.of("kept", "between"))).isEmpty();
+        program().scriptSucceeds("recover abort lab --yes; " + restore);
+        assertThat(cluster.missing(List.of("kept", "between"))).containsExactly("between");
+    }
+
+    @Tag("long")
+    @Test
+    void stopsIfTheRecoveryThatWasShownCannotBeContinued() throws Exception {
+        loseTheQuorum(EtcdBinaries.V3_5);
+        interruptAfter(step -> step.title().equals("add member"));
+        ForceNewCluster force = force();
+        cluster.operations().preview(cluster.known(), force);
+        cluster.close();
+        cluster.host("etcd2").files().delete(cluster.layout("etcd2").node().logDirectory());
+
+        assertThatThrownBy(() -> cluster.operations().change(cluster.known(), force, PlanListener.NONE))
+                .hasMessageContaining("can no longer be continued");
+    }
+
+    @Tag("long")
     @Test
     void startsAloneWithAuthenticationOnlyIfRootCanLogIn() throws Exception {
         loseTheQuorum(
@@ -212,11 +246,14 @@ class LargeRecoveryIT {
                 }
             }
         };
-        var recovery = new Recovery(PlanOptions.NONE.asRecovery(), BUMP, "fresh", Set.of(), Clock.systemUTC());
-        var force = new ForceNewCluster("lab", recovery, Optional.empty());
-        assertThatThrownBy(() -> cluster.operations().change(cluster.known(), force, interruption))
+        assertThatThrownBy(() -> cluster.operations().change(cluster.known(), force(), interruption))
                 .isInstanceOf(Interruption.class);
         return notes;
+    }
+
+    private static ForceNewCluster force() {
+        var recovery = new Recovery(PlanOptions.NONE.asRecovery(), BUMP, "fresh", Set.of(), Clock.systemUTC());
+        return new ForceNewCluster("lab", recovery, Optional.empty());
     }
 
     private void assertRecovered(String... keys) throws Exception {
