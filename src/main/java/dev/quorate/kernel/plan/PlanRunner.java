@@ -8,16 +8,14 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Runs a plan stage by stage. Each step inspects its target, changes it if needed, and inspects it again. After a stage
@@ -114,24 +112,32 @@ public final class PlanRunner {
         Instant start = clock.instant();
         listener.planStarted(plan);
         List<StepOutcome> outcomes = new ArrayList<>();
-        Map<String, FailureException> broken = new LinkedHashMap<>();
+        List<FailureException> failures = new ArrayList<>();
+        Set<String> broken = new HashSet<>();
         EarlyInspections early = new EarlyInspections();
         for (int index = 0; index < plan.stages().size(); index++) {
             Stage stage = plan.stages().get(index);
-            if (stage.branch().filter(broken::containsKey).isPresent()) {
+            if (stage.branch().filter(broken::contains).isPresent()) {
                 continue;
             }
-            List<StepOutcome> taken = takeStage(plan, index, listener, mode.after(outcomes), early);
-            if (mode.changes() && !taken.stream().allMatch(outcome -> outcome.before() instanceof StepState.Done)) {
-                early.discard();
+            Optional<FailureException> failure;
+            try {
+                List<StepOutcome> taken = takeStage(plan, index, listener, mode.after(outcomes), early);
+                outcomes.addAll(taken);
+                failure = mode.failureRule().of(plan, taken);
+            } catch (InterruptedException e) {
+                failure = Optional.of(interrupted(plan, stage, e));
             }
-            Optional<FailureException> failure = mode.failureRule().of(plan, taken);
             if (failure.isPresent()) {
-                broken.put(branchToLeaveOut(stage, failure.get(), broken.values()), failure.get());
+                if (stage.branch().isEmpty() || failure.get().stoppedByOperator()) {
+                    failures.addFirst(failure.get());
+                    break;
+                }
+                failures.add(failure.get());
+                broken.add(stage.branch().get());
             }
-            outcomes.addAll(taken);
         }
-        StageFailure.together(broken.values()).ifPresent(failure -> {
+        StageFailure.together(failures).ifPresent(failure -> {
             throw failure;
         });
         PlanReport report = new PlanReport(plan, outcomes);
@@ -139,33 +145,19 @@ public final class PlanRunner {
         return report;
     }
 
-    /** A failure outside any branch ends the plan, and is reported with the {@code earlier} failures of branches. */
-    private static String branchToLeaveOut(
-            Stage stage, FailureException failure, Collection<FailureException> earlier) {
-        if (failure.stoppedByOperator()) {
-            throw failure;
-        }
-        return stage.branch()
-                .orElseThrow(() -> StageFailure.together(Stream.concat(Stream.of(failure), earlier.stream())
-                                .toList())
-                        .orElseThrow());
-    }
-
-    private List<StepOutcome> takeStage(
-            Plan plan, int index, PlanListener listener, Work work, EarlyInspections early) {
+    private List<StepOutcome> takeStage(Plan plan, int index, PlanListener listener, Work work, EarlyInspections early)
+            throws InterruptedException {
         Stage stage = plan.stages().get(index);
         Instant start = clock.instant();
         listener.stageStarted(stage);
-        List<StepOutcome> outcomes;
-        try {
-            // A stage that is not independent may make a change, or wait.
-            early.inspect(plan.stages().stream()
-                    .skip(index)
-                    .takeWhile(later -> later.independent() || !work.changes())
-                    .toList());
-            outcomes = outcomesOf(stage, listener, work, early);
-        } catch (InterruptedException e) {
-            throw interrupted(plan, stage, e);
+        // A stage that is not independent may make a change, or wait.
+        early.inspect(plan.stages().stream()
+                .skip(index)
+                .takeWhile(later -> later.independent() || !work.changes())
+                .toList());
+        List<StepOutcome> outcomes = outcomesOf(stage, listener, work, early);
+        if (work.changes() && !outcomes.stream().allMatch(outcome -> outcome.before() instanceof StepState.Done)) {
+            early.discard();
         }
         listener.stageFinished(stage, outcomes, Duration.between(start, clock.instant()));
         return outcomes;

@@ -211,6 +211,21 @@ class PlanRunnerTest {
     }
 
     @Test
+    void anInterruptionDoesNotHideTheFailureOfABranch() {
+        Step interrupted = new Deferred("set the stone", "b", "", List.of(), () -> {
+            throw new InterruptedException();
+        });
+        Plan plan = plan(
+                Stage.of(step("a", StepState.blocked("the stone is glued", "call the mason")))
+                        .inBranch("wall"),
+                Stage.of(interrupted));
+
+        assertThatThrownBy(() -> runner.run(plan, PlanListener.NONE))
+                .isInstanceOf(Interruption.class)
+                .hasMessageContainingAll("interrupted", "the stone is glued");
+    }
+
+    @Test
     void whatCouldNotBeLookedAtIsToldBeforeWhatIsRefusedAndHasAStatusOfItsOwn() {
         Plan refused = plan(Stage.of(step("a", StepState.blocked("the stone is glued", "call the mason"))));
         Plan both = plan(
