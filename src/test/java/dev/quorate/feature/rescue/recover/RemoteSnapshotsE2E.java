@@ -43,7 +43,7 @@ class RemoteSnapshotsE2E {
 
             cluster.hosts().run("etcd1", "mv", "/usr/bin/curl", "/usr/bin/curl.off");
             assertThat(restore("rclone:s3:backups/prod/large.db", "--dry-run"))
-                    .contains("etcd1 cannot read the snapshot by itself")
+                    .contains("etcd1 cannot get the snapshot directly")
                     .doesNotContain("Signature");
             assertFetchedIfNobodyCouldAddMembers(cluster);
         }

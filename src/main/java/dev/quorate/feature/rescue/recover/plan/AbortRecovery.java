@@ -181,7 +181,8 @@ final class AbortRecovery implements ClusterOperation {
                 context.tools().clock());
         return List.of(
                 Stage.of(context.remember(founders(context))),
-                Stage.of(new RecordCluster(context, replaced, recovery.leftOut(context))),
+                Stage.of(new RecordCluster(
+                        context, replaced, recovery.excluded(context).members())),
                 Stage.of(record.afterVerification().keep("record new cluster", context)));
     }
 

@@ -15,11 +15,18 @@ import java.util.Optional;
 record FailureAdvice(String cluster, boolean started) {
 
     static FailureAdvice of(KnownCluster cluster) {
-        return new FailureAdvice(
-                cluster.spec().name(),
-                RecoveryRecord.read(cluster.clusterDirectory())
-                        .filter(RecoveryRecord::verified)
-                        .isPresent());
+        return new FailureAdvice(cluster.spec().name(), mayHaveStarted(cluster));
+    }
+
+    /** An unreadable record must not hide the failure that is being explained. */
+    private static boolean mayHaveStarted(KnownCluster cluster) {
+        try {
+            return RecoveryRecord.read(cluster.clusterDirectory())
+                    .filter(RecoveryRecord::verified)
+                    .isPresent();
+        } catch (OperatorException _) {
+            return true;
+        }
     }
 
     /** Adds what to do if a host does not come back. With {@code --without}, a recovery begins again. */

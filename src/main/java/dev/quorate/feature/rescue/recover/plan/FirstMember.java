@@ -28,11 +28,18 @@ record FirstMember(String name, long size, boolean authentication, List<StoredCl
         return size > MAX_SMALL_SIZE && MemberOwner.of(spec).allows(OwnerTask.CONFIGURE);
     }
 
-    /** Its name if it may start alone, which requires that the others can join it. */
-    Optional<String> accepted(OperationContext context) throws InterruptedException {
-        boolean accepted = isWorthwhile(context.spec(), size)
-                && (context.reached().size() == 1 || (mayAddMembers(context) && RestoreStages.canJoin(context, name)));
-        return accepted ? Optional.of(name) : Optional.empty();
+    /** Why it may not start alone, for the plan; empty if the others can join it. */
+    Optional<String> obstacle(OperationContext context) throws InterruptedException {
+        if (context.reached().size() == 1) {
+            return Optional.empty();
+        }
+        String slower = "the data is copied to every host before any member starts, because ";
+        if (!mayAddMembers(context)) {
+            return Optional.of(slower + "only root can add members, and its password was not verified");
+        }
+        return RestoreStages.canJoin(context, name)
+                ? Optional.empty()
+                : Optional.of(slower + "the other members could not be prepared to join " + name);
     }
 
     /** With authentication, only root may. No member serves yet, so the password is compared with the hash in the data. */

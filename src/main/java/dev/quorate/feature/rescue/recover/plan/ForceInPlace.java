@@ -62,7 +62,7 @@ record ForceInPlace(KnownCluster cluster, NodeSpec survivor, Recovery recovery) 
                 .orElseGet(() -> context.layout(survivor, State.NEW));
         List<Node> nodes = OperationContext.nodes(context.reached());
         return List.of(
-                recovery.checkLeftOut(context),
+                recovery.excluded(context).check(),
                 Stage.of(new CheckBinaries(member.node())),
                 Stage.of(new CheckInPlace(
                         context.spec().name(),

@@ -129,8 +129,8 @@ final class ForceNewCluster implements RecoveryOperation {
         Path journal = RecoveryRecord.file(context.clusterDirectory());
         Stage check = Stage.of(new CheckSurvivors(choice, surviving, journal, surveyed));
         return Stage.sequence(
-                context.inspectedTogether(
-                        List.of(recovery.checkLeftOut(context), check.onlyIf(!record.verified()), checkRoom(context))),
+                context.inspectedTogether(List.of(
+                        recovery.excluded(context).check(), check.onlyIf(!record.verified()), checkRoom(context))),
                 stages.all(Stage.sequence(stages.stopForReading(), List.of(Stage.of(step))), surviving));
     }
 

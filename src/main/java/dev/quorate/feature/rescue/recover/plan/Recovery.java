@@ -1,7 +1,5 @@
 package dev.quorate.feature.rescue.recover.plan;
 
-import dev.quorate.adapter.etcd.Endpoint;
-import dev.quorate.adapter.etcd.Quorum;
 import dev.quorate.backup.snapshot.VerifiedSnapshot;
 import dev.quorate.base.concurrent.Pending;
 import dev.quorate.base.failure.ExitCode;
@@ -10,19 +8,15 @@ import dev.quorate.change.kubernetes.ApiServers;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.step.host.CheckHost;
-import dev.quorate.cluster.home.AppliedFile;
 import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.cluster.home.KnownCluster;
-import dev.quorate.cluster.identity.ExcludedMember;
 import dev.quorate.cluster.node.HostNeeds.Room;
 import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.OwnerTask;
-import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.cluster.records.RevisionRecord;
 import dev.quorate.diagnosis.evidence.RecoveryPhase;
 import dev.quorate.kernel.command.Invocation;
-import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.MemberUrls;
@@ -31,12 +25,11 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** What all recoveries have in common: which members take part, how they are told apart, and how long they take. */
@@ -59,6 +52,7 @@ final class Recovery {
     private Optional<RevisionBump> revision = Optional.empty();
     private List<String> warnings = List.of();
     private Optional<String> splitWarning = Optional.empty();
+    private Optional<String> firstRefused = Optional.empty();
     private final ApiServers apiServers = new ApiServers();
     private final OtherApiServers otherApiServers = new OtherApiServers();
     /** Of the interrupted recovery that this one continues. */
@@ -160,26 +154,19 @@ final class Recovery {
         if (record.isPresent()) {
             return record.get().first();
         }
-        Optional<FirstMember> proposed = proposal.run();
-        return proposed.isPresent() ? proposed.get().accepted(context) : Optional.empty();
+        Optional<FirstMember> proposed =
+                proposal.run().filter(first -> FirstMember.isWorthwhile(context.spec(), first.size()));
+        firstRefused = proposed.isPresent() ? proposed.get().obstacle(context) : Optional.empty();
+        return proposed.filter(_ -> firstRefused.isEmpty()).map(FirstMember::name);
     }
 
     /** Finds out whether the hosts that take no part are enough for a quorum of their own. */
     void surveyLeftOut(OperationContext context) throws InterruptedException {
-        List<String> names = new ArrayList<>();
-        for (NodeLayout member : leavingHosts(context)) {
-            // A member that has data at its new address is still on its old host.
-            if (context.reached().stream().noneMatch(member::equals)
-                    || member.host().files().stat(member.node().data()).isEmpty()) {
-                names.add(member.member().name());
-            }
-        }
-        splitWarning = Optional.of(
-                        ("if the hosts of %s come back, they can form the old cluster again and accept writes; keep"
-                                        + " them powered off, or run 'recover fence %s' as soon as they are reachable")
-                                .formatted(
-                                        String.join(", ", names), context.spec().name()))
-                .filter(_ -> names.size() >= Quorum.majorityOf(context.all().size()));
+        splitWarning = excluded(context).splitWarning();
+    }
+
+    ExcludedHosts excluded(OperationContext context) {
+        return new ExcludedHosts(context, without);
     }
 
     /** The record of the interrupted recovery that the last {@link #survey} has found, or a new one. */
@@ -189,7 +176,9 @@ final class Recovery {
 
     /** What else the recovery of the last {@link #survey} costs. */
     List<String> warnings() {
-        return Stream.concat(warnings.stream(), splitWarning.stream()).toList();
+        return Stream.of(warnings.stream(), splitWarning.stream(), firstRefused.stream())
+                .flatMap(Function.identity())
+                .toList();
     }
 
     /** The API servers that it stops and starts. */
@@ -254,63 +243,6 @@ final class Recovery {
      */
     String commonTo(ClusterSpec spec) {
         return new MemberUrls(spec.withMembers(members(spec))).initialCluster() + " +" + bump;
-    }
-
-    /** Checks that members do not still serve on hosts that it leaves out. Without a client certificate, all would seem down. */
-    Stage checkLeftOut(OperationContext context) {
-        context.requireClientCertificate();
-        List<NodeLayout> leftOut = leavingHosts(context);
-        Set<String> names =
-                leftOut.stream().map(layout -> layout.member().name()).collect(Collectors.toSet());
-        return Stage.of(new CheckExcludedMembers(
-                        atOldHosts(context, leftOut),
-                        names,
-                        Quorum.majorityOf(context.all().size())))
-                .onlyIf(!leftOut.isEmpty());
-    }
-
-    private List<NodeLayout> leavingHosts(OperationContext context) {
-        return context.all().stream()
-                .filter(layout -> without.contains(layout.member().name()) || hasOtherHost(layout))
-                .toList();
-    }
-
-    /** The members of the old cluster whose hosts take no part. */
-    List<ExcludedMember> leftOut(OperationContext context) {
-        return leavingHosts(context).stream()
-                .flatMap(layout -> atOldHosts(context, List.of(layout)).settings().endpoints().stream()
-                        .limit(1)
-                        .map(endpoint -> ExcludedMember.of(
-                                layout.member().name(),
-                                hasOtherHost(layout)
-                                        ? formerAddress(context, layout)
-                                        : layout.member().address(),
-                                endpoint)))
-                .toList();
-    }
-
-    private static String formerAddress(OperationContext context, NodeLayout layout) {
-        return AppliedFile.of(context.cluster())
-                .flatMap(applied -> applied.member(layout.node().formerName()))
-                .orElse(layout.member())
-                .address();
-    }
-
-    /** Not at the new hosts, where the members of an interrupted recovery may serve. */
-    private static RunningCluster atOldHosts(OperationContext context, List<NodeLayout> members) {
-        List<Endpoint> endpoints = members.stream()
-                .flatMap(member -> hasOtherHost(member)
-                        ? member.move().orElseThrow().formerClientUrls().stream()
-                                .map(Endpoint::new)
-                        : context.settings(List.of(member)).endpoints().stream()
-                                .filter(endpoint -> member.member().isAt(endpoint.host())))
-                .toList();
-        RunningCluster all = context.etcd(members);
-        return new RunningCluster(all.name(), all.clients(), all.settings().withEndpoints(endpoints), all.polling());
-    }
-
-    private static boolean hasOtherHost(NodeLayout member) {
-        return member.move().filter(move -> !move.formerHosts().isEmpty()).isPresent();
     }
 
     /** Checks that a host can run its member, and has room for {@code size} bytes of data twice. */

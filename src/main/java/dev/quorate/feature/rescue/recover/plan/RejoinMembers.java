@@ -91,11 +91,14 @@ record RejoinMembers(NodeSpec survivor, Recovery recovery, boolean asks) impleme
                 List.of(
                         Stage.parallel(context.current(), member -> new StartMember(member.node(), context.etcd())),
                         Stage.of(context.awaitHealthy()),
-                        Stage.of(new RecordCluster(context, context.current(), recovery.leftOut(context)))),
+                        Stage.of(new RecordCluster(
+                                context,
+                                context.current(),
+                                recovery.excluded(context).members()))),
                 new ClusterUp(recovery.options()).plan(context),
                 List.of(
                         apiServers.start(),
-                        FenceMember.all(context, recovery.leftOut(context)),
+                        FenceMember.all(context, recovery.excluded(context).members()),
                         apiServers.awaitReady()));
     }
 

@@ -105,7 +105,10 @@ record RestoreCluster(
         Stage checkRoom =
                 Stage.parallel(context.reached(), member -> recovery.check(member, Set.of(), snapshot.size()));
         return Stage.sequence(
-                List.of(checkRoom.onlyIf(beginsAgain), recovery.checkLeftOut(context)), stages.all(List.of(), data()));
+                List.of(
+                        checkRoom.onlyIf(beginsAgain),
+                        recovery.excluded(context).check()),
+                stages.all(List.of(), data()));
     }
 
     /** @throws OperatorException if the snapshot is from a newer minor version: etcd {@code version} would not start with it */

@@ -145,9 +145,8 @@ record RestoreSource(KnownCluster cluster, VerifiedSnapshot snapshot, Optional<S
                             Optional.of(new Remote(member.name(), seen.get()))));
                 }
             } catch (OperatorException e) {
-                invocation.note(
-                        "warning: %s cannot read the snapshot by itself, so it is copied through this machine: %s"
-                                .formatted(member.name(), e.failure().what()));
+                invocation.note("warning: %s cannot get the snapshot directly, so it is copied through this machine: %s"
+                        .formatted(member.name(), e.failure().what()));
                 break;
             }
         }

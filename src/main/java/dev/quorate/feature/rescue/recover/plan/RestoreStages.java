@@ -53,7 +53,7 @@ final class RestoreStages {
     RestoreStages(OperationContext given, Recovery recovery) {
         this.recovery = recovery;
         this.record = recovery.record();
-        this.leftOut = recovery.leftOut(given);
+        this.leftOut = recovery.excluded(given).members();
         this.cluster = new OperationContext(
                 given.cluster(),
                 founders(given),

@@ -185,6 +185,7 @@ class LargeRecoveryIT {
         String recover = "recover force-new-cluster lab --user root:";
 
         assertThat(program().scriptSucceeds(recover + "wrong --dry-run").text()).doesNotContain("Promote etcd1");
+        assertThat(program().runScript(recover + "wrong").text()).contains("only root can add members");
         assertThat(program().scriptSucceeds(recover + "right --dry-run").text()).contains("Promote etcd1");
         assertThat(program().scriptSucceeds(recover + "right --yes").errorText())
                 .contains("etcd2 accepts writes now", "can tolerate 1 failure");
