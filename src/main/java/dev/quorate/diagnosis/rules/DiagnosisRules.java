@@ -35,12 +35,13 @@ public final class DiagnosisRules {
             always(SplitRules::foreignEndpoints),
             // What endangers data.
             withQuorum(StartRules::renamedByCopy),
-            withQuorum(StartRules::displacedByCopy),
+            withQuorum((evidence, _) -> StartRules.displacedByCopy(evidence)),
             withQuorum(DataRules::olderData),
             withQuorum(DataRules::corrupt),
             // Why there is no quorum, from the cheapest repair to the most expensive.
             withoutQuorum(QuorumRules::hostsUnknown),
             withoutQuorum(QuorumRules::notCreated),
+            withoutQuorum(StartRules::displacedByCopy),
             withoutQuorum(QuorumRules::unanswered),
             withoutQuorum(LostDataRules::rolledBack),
             withoutQuorum(LostDataRules::majorityBehind),

@@ -77,7 +77,7 @@ final class StartRules {
     }
 
     /** Two processes with one member ID make the original exit, so the copy cannot be rebuilt until it is stopped. */
-    static Optional<Verdict> displacedByCopy(ClusterEvidence evidence, ClusterState state) {
+    static Optional<Verdict> displacedByCopy(ClusterEvidence evidence) {
         for (MemberEvidence copy : evidence.members()) {
             boolean runs =
                     copy.host().filter(host -> host.service() == State.RUNNING).isPresent();
@@ -86,7 +86,7 @@ final class StartRules {
                     .findFirst();
             if (runs && copy.hasCopiedData() && owner.isPresent()) {
                 return Verdict.of(
-                        ClusterCondition.DEGRADED,
+                        evidence.quorum() ? ClusterCondition.DEGRADED : ClusterCondition.CANNOT_START,
                         List.of(),
                         List.of(evidence.advise(
                                 Action.STOP_COPY,

@@ -194,6 +194,20 @@ class StartRulesTest {
     }
 
     @Test
+    void aRunningCopyIsStoppedIfItHasCostTheQuorum() {
+        var copy = new StartObstacle(StartObstacle.Kind.COPIED_DATA, "/data has the data of etcd1", "");
+        Optional<DataDirectory> data = MemberFixtures.data(2, 9, Optional.empty());
+        Diagnosis diagnosis = new BrokenCluster()
+                .unanswering(MemberFixtures.findings(data, "", List.of()))
+                .serving()
+                .unanswering(blocked(data, copy))
+                .diagnosis();
+
+        assertThat(diagnosis.condition()).isEqualTo(ClusterCondition.CANNOT_START);
+        assertThat(diagnosis.advice()).extracting(Advice::action).containsExactly(Action.STOP_COPY);
+    }
+
+    @Test
     void aMemberWhoseNameACopyHasOverwrittenIsNotRebuilt() {
         ClusterEvidence listed =
                 new BrokenCluster().serving().serving().serving().evidence();
