@@ -98,7 +98,7 @@ public final class ContainerCluster implements AutoCloseable {
             """;
 
     /** Advice for members that are still starting. */
-    private static final String DIAGNOSE_AGAIN = "do: (\\(manually\\) wait|recover --command-timeout).*";
+    private static final String DIAGNOSE_AGAIN = "do: (\\(manually\\) wait|recover --(dial|command)-timeout).*";
 
     private static final String COMPOSE = "cd /srv/app && docker compose ";
 

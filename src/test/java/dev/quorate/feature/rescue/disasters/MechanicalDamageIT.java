@@ -23,6 +23,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -54,6 +55,7 @@ class MechanicalDamageIT {
     @Tag("long")
     @ParameterizedTest
     @MethodSource("seeds")
+    @Timeout(3600)
     void everyDamageIsRepaired(long seed) throws IOException, InterruptedException {
         Pattern chosen = Pattern.compile(System.getProperty("damage", ""));
         run(
