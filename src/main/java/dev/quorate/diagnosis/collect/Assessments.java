@@ -100,6 +100,21 @@ public record Assessments(
     private Assessment assess(AssessedCluster cluster, Optional<RestorableSnapshot> snapshot)
             throws InterruptedException {
         Instant start = auditor.clock().instant();
+        Assessment found = look(cluster, snapshot);
+        if (found.evidence().records().dryRuns().containsValue(DryRunResult.NO_CHANGE)) {
+            // The fault may have ended between the diagnosis and the dry run.
+            found = look(cluster, snapshot);
+        }
+        if (cluster.clusterDirectory().isPresent()) {
+            found.remember(cluster.clusterDirectory().get(), start);
+        } else if (cluster.context().isPresent()) {
+            found.rememberRevision(cluster.context().get(), Duration.ZERO);
+        }
+        return found;
+    }
+
+    private Assessment look(AssessedCluster cluster, Optional<RestorableSnapshot> snapshot)
+            throws InterruptedException {
         ClusterEvidence evidence = endpoints.addTo(cluster, collector.of(cluster), snapshot);
         Assessment found = DiagnosisRules.assess(evidence);
         if (!found.diagnosis().healthy() || !found.diagnosis().steps().isEmpty()) {
@@ -114,11 +129,6 @@ public record Assessments(
                     DRY_RUN_TIMEOUT.plus(connecting));
         }
 
-        if (cluster.clusterDirectory().isPresent()) {
-            found.remember(cluster.clusterDirectory().get(), start);
-        } else if (cluster.context().isPresent()) {
-            found.rememberRevision(cluster.context().get(), Duration.ZERO);
-        }
         return found;
     }
 

@@ -5,14 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.grpc.GrpcClients;
 import dev.quorate.adapter.remote.Host;
-import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.evidence.UnknownCluster;
 import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.diagnosis.rules.Assessment;
 import dev.quorate.diagnosis.rules.DiagnosisRules;
+import dev.quorate.kernel.command.DryRunResult;
+import dev.quorate.kernel.command.DryRuns;
 import dev.quorate.session.StateDirectory;
+import dev.quorate.session.audit.AuditFile;
 import dev.quorate.session.health.SizeLog;
+import dev.quorate.testing.Auditors;
 import dev.quorate.testing.LocalCluster;
 import dev.quorate.testing.StartedCluster;
 import dev.quorate.testing.etcd.EtcdBinaries;
@@ -22,7 +25,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -83,6 +88,33 @@ class EvidenceCollectorIT {
         }
     }
 
+    /** An engine restarts a member, or a colleague does, between the diagnosis and the dry run of its advice. */
+    @Test
+    @Tag("long")
+    void looksAgainIfTheAdviceHasNothingLeftToDo(@TempDir Path home) throws Exception {
+        try (LocalCluster other = LocalCluster.of(home, 3)) {
+            other.up();
+            other.host("etcd3").services().kill(other.known().spec().service().unit());
+            DryRuns afterStart = (commands, _) -> {
+                other.up();
+                return Map.of(commands.getFirst(), DryRunResult.NO_CHANGE);
+            };
+            var state = new StateDirectory(home);
+            var assessments = new Assessments(
+                    collector(home),
+                    new EndpointRecords(state, null, _ -> Optional.empty()),
+                    new AuditFile(state.audit()),
+                    Auditors.in(home),
+                    null,
+                    afterStart,
+                    _ -> List::of);
+
+            try (EtcdClient client = other.connect()) {
+                assertThat(assessments.of(assessed(other, client)).condition()).isEqualTo(ClusterCondition.HEALTHY);
+            }
+        }
+    }
+
     /** Nothing but an endpoint is known, and it does not let us in. */
     @Test
     void seesThatACertificateHasExpiredFromOutside() throws Exception {
@@ -114,19 +146,21 @@ class EvidenceCollectorIT {
     }
 
     private static Assessment assess(LocalCluster cluster, Path directory) throws InterruptedException {
-        KnownCluster known = cluster.known();
         try (EtcdClient client = cluster.connect()) {
-            return DiagnosisRules.assess(collector(directory)
-                    .of(new AssessedCluster(
-                            "lab",
-                            "",
-                            Optional.of(known),
-                            Optional.of(client),
-                            Optional.empty(),
-                            cluster.settings(),
-                            Optional.empty(),
-                            Optional.empty())));
+            return DiagnosisRules.assess(collector(directory).of(assessed(cluster, client)));
         }
+    }
+
+    private static AssessedCluster assessed(LocalCluster cluster, EtcdClient client) {
+        return new AssessedCluster(
+                "lab",
+                "",
+                Optional.of(cluster.known()),
+                Optional.of(client),
+                Optional.empty(),
+                cluster.settings(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     private static EvidenceCollector collector(Path directory) {
