@@ -58,18 +58,23 @@ record RunningVersions(ClusterState state, String cluster, Map<String, Set<Strin
         return members;
     }
 
-    /** Asks one member after the other: one that was replaced may lack the metric (seen with 3.5.30). */
+    /** Asks one member after the other: one may not respond in time, and one that was replaced may lack the metric (seen with 3.5.30). */
     private static String clusterVersion(EtcdClient client, ClusterState state) {
-        return state.members().stream()
-                .filter(MemberState::healthy)
-                .flatMap(member -> member.endpoint().stream())
-                .map(client::metrics)
-                .map(CLUSTER_VERSION::matcher)
-                .filter(Matcher::find)
-                .map(version -> version.group(1))
-                .findFirst()
-                .orElseThrow(() -> OperatorException.of(
-                        ExitCode.ERROR, "no member reported the cluster version", "run 'status' to check the members"));
+        OperatorException failure = OperatorException.of(
+                ExitCode.ERROR, "no member reported the cluster version", "run 'status' to check the members");
+        for (MemberState member :
+                state.members().stream().filter(MemberState::healthy).toList()) {
+            try {
+                Matcher version = CLUSTER_VERSION.matcher(
+                        member.endpoint().map(client::metrics).orElse(""));
+                if (version.find()) {
+                    return version.group(1);
+                }
+            } catch (OperatorException e) {
+                failure = e;
+            }
+        }
+        throw failure;
     }
 
     /** The versions of the members that respond, in ascending order. */
