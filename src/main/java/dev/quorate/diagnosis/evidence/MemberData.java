@@ -1,5 +1,7 @@
 package dev.quorate.diagnosis.evidence;
 
+import dev.quorate.adapter.remote.ProcessExit;
+import dev.quorate.cluster.node.ImageScript;
 import dev.quorate.cluster.node.LogReason;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.format.datadir.DataDirectories;
@@ -24,9 +26,32 @@ public final class MemberData {
         if (node.status().alive()) {
             Optional<DataDirectory> found = node.readData().filter(DataDirectory::startable);
             if (found.isPresent() && !lacksEntries(node, found.get())) {
-                return found;
+                return failsToStart(node) ? lastingDamage(node).or(() -> found) : found;
             }
         }
+        return examine(node);
+    }
+
+    /** Then its process does not show that etcd has accepted the data. */
+    private static boolean failsToStart(Node node) throws InterruptedException {
+        Optional<ImageScript> script = node.runtime().imageScript(node);
+        return script.isPresent()
+                ? script.get().waitsWithoutEtcd()
+                : node.services()
+                        .lastExit(node.service())
+                        .filter(ProcessExit::retrying)
+                        .isPresent();
+    }
+
+    /** The data, if two examinations find the same damage. A file that is written meanwhile can look damaged once. */
+    private static Optional<DataDirectory> lastingDamage(Node node) throws InterruptedException {
+        Optional<String> damage = examine(node).flatMap(DataDirectory::damage);
+        return damage.isEmpty()
+                ? Optional.empty()
+                : examine(node).filter(data -> data.damage().equals(damage));
+    }
+
+    private static Optional<DataDirectory> examine(Node node) throws InterruptedException {
         long largest = node.host().isDistant() ? ALWAYS_CHECKED_IF_DISTANT : ALWAYS_CHECKED;
         Optional<DataDirectory> found = examine(node, largest);
         boolean unchecked = found.filter(DataDirectory::startable)
