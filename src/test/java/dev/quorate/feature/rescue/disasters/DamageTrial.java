@@ -162,8 +162,10 @@ final class DamageTrial {
         }
     }
 
-    private static boolean isForPerson(Step step) {
-        return step.command().isEmpty() || step.action().seeksCause();
+    /** Once the damage is undone, members that are still starting get the time that the advice asks for. */
+    private boolean isForPerson(Step step) {
+        boolean waits = !present && step.action() == Action.DIAGNOSE_SLOWLY;
+        return step.command().isEmpty() || (step.action().seeksCause() && !waits);
     }
 
     private boolean isPossible(Step step) {
