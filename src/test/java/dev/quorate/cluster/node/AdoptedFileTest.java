@@ -181,6 +181,21 @@ class AdoptedFileTest {
                 .startsWith(program + " is also used by events.service");
     }
 
+    /** Quorate asks for the version in one step while it inspects another. */
+    @ParameterizedTest
+    @CsvSource({"--version, false", "--name=events, true"})
+    void aProcessCountsUnlessItOnlyPrintsTheVersion(String argument, boolean counts) throws Exception {
+        String script = "cp /bin/sh \"$0\" && exec \"$0\" -c 'echo; read -r line' \"$1\"";
+        Process etcd = new ProcessBuilder("sh", "-c", script, program.toString(), argument).start();
+        try {
+            assertThat(etcd.getInputStream().read()).isEqualTo('\n');
+
+            assertThat(OtherUsers.ofProgram(layout.node()).isPresent()).isEqualTo(counts);
+        } finally {
+            etcd.destroy();
+        }
+    }
+
     @Test
     void theDataOfAnotherEtcdIsNotMovedWithThatOfTheMember() throws Exception {
         Files.createDirectories(root.resolve("data/member"));

@@ -59,6 +59,8 @@ grep -l -s -x etcd /proc/[0-9]*/comm | while read -r file; do
     process=${file%/comm}
     # shellcheck disable=SC3013 # dash, bash and busybox know -ef
     [ "$process/root" -ef / ] || continue
+    # Another inspection may be asking the program for its version at this moment.
+    case $({ tr '\0' ' ' <"$process/cmdline"; } 2>/dev/null) in '' | *' --version ') continue ;; esac
     unit=$(grep -o -s '[^/]*\.service' "$process/cgroup" | tail -n 1)
     [ "$unit" != "$own" ] || continue
     used=$({ readlink "$process/exe"; cat "$process/cmdline" "$process/environ"; } 2>/dev/null | words | expanded)
