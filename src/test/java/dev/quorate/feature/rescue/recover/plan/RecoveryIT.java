@@ -162,7 +162,7 @@ class RecoveryIT {
             loseAllButTheBest(cluster, "var");
 
             assertThat(cluster.operations()
-                            .preview(cluster.known(), again)
+                            .preview(cluster.known(), new RestoreCluster(cluster.known(), huge, recovery()))
                             .obstacles()
                             .targets())
                     .containsExactlyInAnyOrder("etcd1", "etcd2", "etcd3");
