@@ -129,7 +129,7 @@ class LockIT {
                         "--",
                         "sh",
                         "-c",
-                        "while [ -e \"$1\" ]; do sleep 0.1; done & sleep 1; echo done",
+                        "while [ -e \"$1\" ]; do sleep 0.1; done & echo done; sleep 1",
                         "sh",
                         running.toString());
 
