@@ -101,8 +101,8 @@ public record Assessments(
             throws InterruptedException {
         Instant start = auditor.clock().instant();
         Assessment found = look(cluster, snapshot);
-        if (found.evidence().records().dryRuns().containsValue(DryRunResult.NO_CHANGE)) {
-            // The fault may have ended between the diagnosis and the dry run.
+        if (found.mayBeOutdated()) {
+
             found = look(cluster, snapshot);
         }
         if (cluster.clusterDirectory().isPresent()) {

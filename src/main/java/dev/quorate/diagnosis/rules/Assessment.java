@@ -14,6 +14,7 @@ import dev.quorate.diagnosis.result.Diagnosis;
 import dev.quorate.diagnosis.result.Observation;
 import dev.quorate.diagnosis.result.Outage;
 import dev.quorate.diagnosis.result.SeenDiagnosis;
+import dev.quorate.kernel.command.DryRunResult;
 import dev.quorate.kernel.finding.Severity;
 import dev.quorate.session.audit.AuditEvent;
 import dev.quorate.session.audit.AuditNote;
@@ -51,6 +52,12 @@ public record Assessment(ClusterEvidence evidence, Diagnosis diagnosis, List<Dia
                 .filter(command -> !evidence.records().dryRuns().containsKey(command))
                 .distinct()
                 .toList();
+    }
+
+    /** Whether a repair was withdrawn because it would change nothing. The fault may have ended between the diagnosis and the dry run. */
+    public boolean mayBeOutdated() {
+        return evidence.records().dryRuns().containsValue(DryRunResult.NO_CHANGE)
+                && diagnosis.causes().stream().anyMatch(cause -> cause.kind() == Cause.Kind.REPAIR_REFUSED);
     }
 
     /** The same assessment, with another check that could not be completed. */

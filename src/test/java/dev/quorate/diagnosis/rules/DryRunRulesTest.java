@@ -56,6 +56,18 @@ class DryRunRulesTest {
     }
 
     @Test
+    void mayBeOutdatedOnlyIfANeedlessRepairWasWithdrawn() {
+        Map<String, DryRunResult> needless = Map.of("cluster up prod", DryRunResult.NO_CHANGE);
+        BrokenCluster restarting = new BrokenCluster().serving().serving().stopped(MemberFixtures.restarting(""));
+
+        assertThat(assess(stopped, needless).mayBeOutdated()).isTrue();
+        assertThat(assess(restarting, needless).mayBeOutdated()).isFalse();
+        assertThat(assess(stopped, Map.of("cluster up prod", DryRunResult.refused(NO_CA)))
+                        .mayBeOutdated())
+                .isFalse();
+    }
+
+    @Test
     void anObstacleCountsOnlyIfItLeavesNoMemberToRepair() {
         assertThat(tried(stopped, skipping("etcd1")).next()).isEqualTo("cluster up prod");
         assertThat(tried(stopped, skipping("etcd3")).next()).contains("import it");
