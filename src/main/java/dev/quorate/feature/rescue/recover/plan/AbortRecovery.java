@@ -99,8 +99,7 @@ final class AbortRecovery implements ClusterOperation {
             RecoveryProgress.OnHost host = RecoveryProgress.OnHost.of(
                     record.asRecorded(member.node()), record, JoinedMembers.of(context.clusterDirectory()));
             touched |= host.touched();
-            if (!record.joins(member.member().name())
-                    && (record.verified() || host.progress() == StagedData.Progress.REPLACED)) {
+            if (!record.joins(member.member().name()) && host.hasNewData(record)) {
                 withNewData.add(member);
             }
         }

@@ -40,14 +40,14 @@ record ExcludedHosts(OperationContext context, Set<String> without) {
     /** Checks that members do not still serve on these hosts. Without a client certificate, all would seem down. */
     Stage check() {
         context.requireClientCertificate();
-        List<NodeLayout> leftOut = layouts();
+        List<NodeLayout> excluded = layouts();
         Set<String> names =
-                leftOut.stream().map(layout -> layout.member().name()).collect(Collectors.toSet());
+                excluded.stream().map(layout -> layout.member().name()).collect(Collectors.toSet());
         return Stage.of(new CheckExcludedMembers(
-                        atOldHosts(leftOut),
+                        atOldHosts(excluded),
                         names,
                         Quorum.majorityOf(context.all().size())))
-                .onlyIf(!leftOut.isEmpty());
+                .onlyIf(!excluded.isEmpty());
     }
 
     private List<NodeLayout> layouts() {

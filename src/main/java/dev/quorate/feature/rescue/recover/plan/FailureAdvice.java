@@ -50,7 +50,7 @@ record FailureAdvice(String cluster, boolean started) {
     /** For a member that the recovery has left stopped. */
     String forStoppedMember() {
         return started
-                ? "run the same command again; the new cluster keeps its data"
+                ? "run the same command again to continue the recovery"
                 : "run the same command again, or run 'recover abort %s' to return to the old data".formatted(cluster);
     }
 }

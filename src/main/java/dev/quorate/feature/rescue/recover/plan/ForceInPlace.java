@@ -75,7 +75,7 @@ record ForceInPlace(KnownCluster cluster, NodeSpec survivor, Recovery recovery) 
                                 .filter(layout -> !layout.member().equals(survivor))
                                 .map(layout -> layout.withoutData().node())
                                 .toList()))),
-                Stage.of(recovery.recordInPlace(context, survivor.name()).keep("record recovery", context)),
+                Stage.of(new RecordRecovery(recovery.recordInPlace(context, survivor.name()), context)),
                 recovery.apiServers().stop(() -> false),
                 Stage.parallel(nodes, StopMember::forOutage),
                 Stage.of(new RecordCluster(context, List.of(member), List.of())),

@@ -128,16 +128,14 @@ final class Recovery {
         if (shownAsContinued && !continues()) {
             throw OperatorException.of(
                     ExitCode.ERROR,
-                    "the interrupted recovery can no longer be continued: data has changed since the plan was shown",
+                    "the interrupted recovery can no longer be continued: its record or its data has changed since the plan was shown",
                     "to see what to do next, run 'recover %s'"
                             .formatted(context.spec().name()));
         }
-        if (snapshot.isPresent() && !continues()) {
-            RecoveryProgress.requireNoWritesSinceStart(context);
-        }
+
         RecoveryRecord used = continues() ? found : fresh.withFirst(firstMember(context, first));
         record = Optional.of(used);
-        surveyLeftOut(context);
+        surveyExcluded(context);
         revision = Optional.of(
                 new RevisionBump(bump, used.highest(), context.spec().etcd().version()));
         apiServers.survey(context);
@@ -161,7 +159,7 @@ final class Recovery {
     }
 
     /** Finds out whether the hosts that take no part are enough for a quorum of their own. */
-    void surveyLeftOut(OperationContext context) throws InterruptedException {
+    void surveyExcluded(OperationContext context) throws InterruptedException {
         splitWarning = excluded(context).splitWarning();
     }
 
@@ -272,11 +270,11 @@ final class Recovery {
         new ClientAdvice(data, apiServers.names(), otherApiServers.besides(apiServers, data))
                 .lines()
                 .forEach(invocation::note);
-        noteLeftOut(invocation, cluster);
+        noteExcluded(invocation, cluster);
         RecoveryRecord.delete(cluster.clusterDirectory());
     }
 
-    void noteLeftOut(Invocation invocation, KnownCluster cluster) {
+    void noteExcluded(Invocation invocation, KnownCluster cluster) {
         String how = MemberOwner.of(cluster.spec()).allows(OwnerTask.MOVE)
                 ? "to add it again, run 'member replace %1$s %2$s' (with --host to use another host)"
                 : "to see how to add it again, run 'recover %2$s'";

@@ -1,7 +1,6 @@
 package dev.quorate.feature.rescue.recover.plan;
 
 import dev.quorate.backup.snapshot.VerifiedSnapshot;
-import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.PlanOptions;
@@ -107,38 +106,14 @@ public final class RecoveryProgress {
             return new OnHost(progress, staged.isTouched(), lost);
         }
 
+        /** Of a member that does not join another one. After the verification, the files that show the progress may be gone. */
+        boolean hasNewData(RecoveryRecord record) {
+            return record.verified() || progress == StagedData.Progress.REPLACED;
+        }
+
         private static boolean isDamaged(Node node) throws InterruptedException {
             return !node.status().alive()
                     && node.readData().filter(DataDirectory::startable).isEmpty();
-        }
-    }
-
-    /**
-     * The first member of an unfinished recovery is announced as writable while the command still runs. A restore that was meant to
-     * continue that recovery would discard those writes.
-     *
-     * @throws OperatorException if that member has started and still has its data
-     */
-    static void requireNoWritesSinceStart(OperationContext context) throws InterruptedException {
-        Optional<RecoveryRecord> found = RecoveryRecord.read(context.clusterDirectory());
-        Optional<Node> first = found.flatMap(RecoveryRecord::first)
-                .flatMap(name -> OperationContext.nodes(context.reached()).stream()
-                        .filter(node -> node.name().equals(name))
-                        .findFirst());
-        if (first.isEmpty()) {
-            return;
-        }
-        RecoveryRecord record = found.orElseThrow();
-        OnHost host = OnHost.of(record.asRecorded(first.get()), record, JoinedMembers.of(context.clusterDirectory()));
-        if (!host.lost()
-                && (record.verified()
-                        || (host.progress() == StagedData.Progress.REPLACED
-                                && first.get().status().alive()))) {
-            throw OperatorException.of(
-                    ExitCode.ERROR,
-                    "%s may have accepted writes since the unfinished '%s', and this command would not continue that recovery"
-                            .formatted(first.get().name(), record.request().line()),
-                    FailureAdvice.toKeepNewCluster(context.spec().name()));
         }
     }
 

@@ -75,7 +75,7 @@ record RejoinMembers(NodeSpec survivor, Recovery recovery, boolean asks) impleme
 
     @Override
     public void survey(OperationContext context) throws InterruptedException {
-        recovery.surveyLeftOut(context);
+        recovery.surveyExcluded(context);
         recovery.apiServers().survey(context);
     }
 
@@ -117,7 +117,7 @@ record RejoinMembers(NodeSpec survivor, Recovery recovery, boolean asks) impleme
         cluster.recordApplied();
         invocation.note("%s, with the data of %s; writes that only the others had are lost"
                 .formatted(recovery.servesAgain(cluster), survivor.name()));
-        recovery.noteLeftOut(invocation, cluster);
+        recovery.noteExcluded(invocation, cluster);
         RecoveryRecord.delete(cluster.clusterDirectory());
         RecoveryRecord.delete(journal(cluster.clusterDirectory(), survivor));
     }

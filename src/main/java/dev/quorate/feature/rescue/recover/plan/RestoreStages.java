@@ -47,13 +47,13 @@ final class RestoreStages {
     private final List<StopOldMember> stops;
     private final HostRestoreTools tools;
     private final ApiServers apiServers;
-    private final List<ExcludedMember> leftOut;
+    private final List<ExcludedMember> excluded;
 
     /** @param given the cluster as it is on record */
     RestoreStages(OperationContext given, Recovery recovery) {
         this.recovery = recovery;
         this.record = recovery.record();
-        this.leftOut = recovery.excluded(given).members();
+        this.excluded = recovery.excluded(given).members();
         this.cluster = new OperationContext(
                 given.cluster(),
                 founders(given),
@@ -185,7 +185,7 @@ final class RestoreStages {
                 cluster.inspectedTogether(List.of(
                         CheckPreconditions.of(cluster.spec().name(), cluster.inspectedTogether(later)),
                         preparation.checkAuthority())),
-                List.of(Stage.of(record.keep("record recovery", cluster)), findClients(), stages.importAuthority()),
+                List.of(Stage.of(new RecordRecovery(record, cluster)), findClients(), stages.importAuthority()),
                 preparation.here(),
                 preparation.onHostsForRepair(),
                 cluster.inspectedTogether(List.of(prepareLogs(), stages.preventEmptyStart())));
@@ -220,7 +220,7 @@ final class RestoreStages {
                 Stage.parallel(founding(), data -> afterwards(StartMember.withNewData(data.node()), List.of(data))),
                 Stage.of(afterwards(started.awaitHealthy(), staged)),
                 new ClusterStages(started, recovery.options()).rememberMembers(),
-                Stage.of(afterwards(new RecordCluster(started, founders, leftOut), staged)),
+                Stage.of(afterwards(new RecordCluster(started, founders, excluded), staged)),
                 Stage.of(new VerifyNewCluster(
                         started.etcd(), OperationContext.nodes(founders), restored, recovery::firstServes)));
     }
@@ -232,7 +232,7 @@ final class RestoreStages {
                 List.of(
                         onceReplaced(apiServers.start()),
                         stages.installTools(),
-                        onceReplaced(FenceMember.all(cluster, leftOut))),
+                        onceReplaced(FenceMember.all(cluster, excluded))),
                 snapshot.afterwards(),
                 List.of(
                         Stage.parallel(staged, data -> new RemoveRecoveryFiles(data, record.verified())),

@@ -161,6 +161,41 @@ class LargeRecoveryIT {
     }
 
     @Tag("long")
+    @ParameterizedTest
+    @CsvSource({"verify cluster, etcd3", "promote member, etcd2"})
+    void refusesToRestoreOverTheWritesOfAStoppedCluster(String title, String without) throws Exception {
+        Path snapshot = home.resolve("old.db");
+        loseTheQuorum(
+                EtcdBinaries.V3_5, () -> program().scriptSucceeds("cluster up lab --yes; snapshot save " + snapshot));
+        interruptAfter(step -> step.title().equals(title));
+        cluster.close();
+
+        var refused = program().runScript("recover restore %s lab --without %s --yes".formatted(snapshot, without));
+
+        assertThat(refused.status()).isEqualTo(1);
+        assertThat(refused.errorText()).contains("etcd2 may have accepted writes", "recover abort lab");
+    }
+
+    @Tag("long")
+    @Test
+    void restoresASnapshotIfOnlyTheLostFirstMemberHadTheData() throws Exception {
+        Path snapshot = home.resolve("old.db");
+        loseTheQuorum(
+                EtcdBinaries.V3_5, () -> program().scriptSucceeds("cluster up lab --yes; snapshot save " + snapshot));
+        interruptAfter(step -> step.title().equals("record new cluster"));
+        cluster.close();
+
+        assertThat(program()
+                        .runScript("recover force-new-cluster lab --from etcd1 --yes")
+                        .status())
+                .isEqualTo(1);
+        program().scriptSucceeds("recover restore %s lab --without etcd2 --yes".formatted(snapshot));
+
+        assertThat(program().scriptSucceeds("get kept --print-value-only").output())
+                .isEqualToIgnoringWhitespace("1");
+    }
+
+    @Tag("long")
     @Test
     void stopsIfTheRecoveryThatWasShownCannotBeContinued() throws Exception {
         loseTheQuorum(EtcdBinaries.V3_5);
