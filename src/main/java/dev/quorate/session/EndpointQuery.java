@@ -2,6 +2,7 @@ package dev.quorate.session;
 
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.PortState;
 import dev.quorate.base.concurrent.Daemons;
 import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
@@ -86,10 +87,25 @@ public final class EndpointQuery {
     /** The endpoints that did not answer in time but accept connections: with more time they may answer. */
     public static List<Endpoint> slowButListening(EtcdClient client, List<? extends Reply<?>> replies)
             throws InterruptedException {
+        return lateWith(Set.of(PortState.OPEN), client, replies);
+    }
+
+    /**
+     * Like {@link #slowButListening}, but also those with a closed port. Such a call was late only because this process was slow, and
+     * another one reports the real cause.
+     */
+    public static List<Endpoint> slowButReachable(EtcdClient client, List<? extends Reply<?>> replies)
+            throws InterruptedException {
+        return lateWith(Set.of(PortState.OPEN, PortState.CLOSED), client, replies);
+    }
+
+    private static List<Endpoint> lateWith(Set<PortState> states, EtcdClient client, List<? extends Reply<?>> replies)
+            throws InterruptedException {
         List<Endpoint> late =
                 replies.stream().filter(Reply::late).map(Reply::endpoint).toList();
-        return ask(late, MAX_PROBE_TIME.plus(client.distanceAllowance()), client::listens).stream()
-                .filter(reply -> reply.value().orElseGet(() -> reply.late() && isTunnel(reply.endpoint())))
+        return ask(late, MAX_PROBE_TIME.plus(client.distanceAllowance()), client::portState).stream()
+                .filter(reply ->
+                        reply.value().map(states::contains).orElseGet(() -> reply.late() && isTunnel(reply.endpoint())))
                 .map(Reply::endpoint)
                 .toList();
     }

@@ -1,5 +1,6 @@
 package dev.quorate.testing;
 
+import dev.quorate.adapter.etcd.PortState;
 import dev.quorate.adapter.etcd.Alarm;
 import dev.quorate.adapter.etcd.AlarmList;
 import dev.quorate.adapter.etcd.Endpoint;
@@ -376,8 +377,8 @@ public final class FakeCluster extends UnforeseenCalls {
     }
 
     @Override
-    public boolean listens(Endpoint endpoint) {
-        return delays.frozen.contains(endpoint) || answers.containsKey(endpoint);
+    public PortState portState(Endpoint endpoint) {
+        return PortState.openIf(delays.frozen.contains(endpoint) || answers.containsKey(endpoint));
     }
 
     @Override

@@ -98,8 +98,8 @@ public final class CachedClients implements EtcdClientFactory, AutoCloseable {
         }
 
         @Override
-        public boolean listens(Endpoint endpoint) {
-            return client.listens(endpoint);
+        public PortState portState(Endpoint endpoint) {
+            return client.portState(endpoint);
         }
 
         @Override

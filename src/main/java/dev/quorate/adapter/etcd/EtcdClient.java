@@ -35,7 +35,11 @@ public interface EtcdClient extends AutoCloseable {
     Optional<X509Certificate> serverCertificate(Endpoint endpoint);
 
     /** Whether something accepts connections at {@code endpoint}, so that it may still answer. Waits only briefly. */
-    boolean listens(Endpoint endpoint);
+    default boolean listens(Endpoint endpoint) {
+        return portState(endpoint) == PortState.OPEN;
+    }
+
+    PortState portState(Endpoint endpoint);
 
     /** The time to add to a timeout because the cluster is far away. Zero until this client has connected, and for a cluster nearby. */
     default Duration distanceAllowance() {

@@ -255,7 +255,7 @@ public final class ClusterProbe {
     private List<Reply<MemberList>> lists() throws InterruptedException {
         List<Reply<MemberList>> lists = EndpointQuery.untilFirst(client.endpoints(), left(time.silent()), this::list);
         while (!lists.isEmpty() && lists.getLast().value().isEmpty()) {
-            List<Endpoint> slow = EndpointQuery.slowButListening(client, lists);
+            List<Endpoint> slow = EndpointQuery.slowButReachable(client, lists);
             Duration waited = spent();
             if (slow.isEmpty() || left(time.whole()).isZero()) {
                 return lists;

@@ -3,6 +3,7 @@ package dev.quorate.adapter.etcd.grpc;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.etcd.PagePorts;
+import dev.quorate.adapter.etcd.PortState;
 import dev.quorate.adapter.etcd.Readiness;
 import dev.quorate.adapter.etcd.Tunnels;
 import dev.quorate.base.failure.ExitCode;
@@ -180,8 +181,8 @@ final class Channels implements AutoCloseable {
         return new ConnectionDiagnosis(security, settings.timeouts().dial(), allowance());
     }
 
-    boolean listens(Endpoint endpoint) {
-        return diagnosis().listens(endpoint, maker.acceptTimeout());
+    PortState portState(Endpoint endpoint) {
+        return diagnosis().portState(endpoint, maker.acceptTimeout());
     }
 
     Duration allowance() {

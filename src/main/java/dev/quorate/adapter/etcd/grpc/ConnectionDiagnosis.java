@@ -1,6 +1,7 @@
 package dev.quorate.adapter.etcd.grpc;
 
 import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.PortState;
 import dev.quorate.base.concurrent.Daemons;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
@@ -54,9 +55,8 @@ record ConnectionDiagnosis(TransportSecurity security, Duration dialTimeout, Dur
                 .peek().stream().findFirst();
     }
 
-    /** Whether something accepts connections at {@code endpoint}. */
-    boolean listens(Endpoint endpoint, Duration timeout) {
-        return new EndpointProbe(endpoint, security, timeout, dialTimeout).listens();
+    PortState portState(Endpoint endpoint, Duration timeout) {
+        return new EndpointProbe(endpoint, security, timeout, dialTimeout).portState();
     }
 
     Map<Endpoint, EndpointProblem> probe(List<Endpoint> endpoints) throws InterruptedException {

@@ -1,6 +1,7 @@
 package dev.quorate.adapter.etcd.grpc;
 
 import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.PortState;
 import dev.quorate.adapter.etcd.Tunnels;
 import dev.quorate.base.failure.Failure;
 import java.io.IOException;
@@ -74,24 +75,29 @@ final class EndpointProbe {
         }
     }
 
-    boolean listens() {
+    PortState portState() {
         Optional<Path> file = endpoint.socket();
         if (file.isPresent()) {
-            return new SocketProbe(file.get(), dialTimeout).listens();
+            return PortState.openIf(new SocketProbe(file.get(), dialTimeout).listens());
         }
         Optional<Tunnels.Tunnel> tunnel = security.tunnel(endpoint);
         if (tunnel.isPresent()) {
-            return tunnel.get().problem().isEmpty();
+            return PortState.openIf(tunnel.get().problem().isEmpty());
         }
         InetSocketAddress address = address();
         if (address.isUnresolved()) {
-            return false;
+            return PortState.UNREACHABLE;
         }
         try (Socket socket = connect()) {
-            return socket.isConnected();
+            return PortState.openIf(socket.isConnected());
         } catch (IOException e) {
-            return false;
+            return isRefusal(e) ? PortState.CLOSED : PortState.UNREACHABLE;
         }
+    }
+
+    private static boolean isRefusal(IOException failure) {
+        return failure instanceof ConnectException
+                && String.valueOf(failure.getMessage()).contains("refused");
     }
 
     /**
@@ -107,9 +113,8 @@ final class EndpointProbe {
     }
 
     private EndpointProblem refused(ConnectException cause) {
-        String message = String.valueOf(cause.getMessage());
-        if (!message.contains("refused")) {
-            return unreachable("the host cannot be reached: " + message);
+        if (!isRefusal(cause)) {
+            return unreachable("the host cannot be reached: " + cause.getMessage());
         }
         return new EndpointProblem(
                 "nothing is listening on this port (connection refused)",

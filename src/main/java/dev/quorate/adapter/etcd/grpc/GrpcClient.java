@@ -9,6 +9,7 @@ import dev.quorate.adapter.etcd.Leases;
 import dev.quorate.adapter.etcd.Maintenance;
 import dev.quorate.adapter.etcd.Membership;
 import dev.quorate.adapter.etcd.PagePorts;
+import dev.quorate.adapter.etcd.PortState;
 import dev.quorate.adapter.etcd.Readiness;
 import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.adapter.etcd.Tunnels;
@@ -105,8 +106,8 @@ final class GrpcClient implements EtcdClient {
     }
 
     @Override
-    public boolean listens(Endpoint endpoint) {
-        return channels.listens(endpoint);
+    public PortState portState(Endpoint endpoint) {
+        return channels.portState(endpoint);
     }
 
     @Override

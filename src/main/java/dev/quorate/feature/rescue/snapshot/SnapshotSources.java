@@ -85,7 +85,7 @@ record SnapshotSources(EtcdClient client, Timeouts timeouts) {
         if (!answered(replies).isEmpty() || !left.isPositive()) {
             return replies;
         }
-        List<Endpoint> slow = EndpointQuery.slowButListening(client, replies);
+        List<Endpoint> slow = EndpointQuery.slowButReachable(client, replies);
         return EndpointQuery.updated(replies, first, EndpointQuery.ask(slow, left, call));
     }
 
