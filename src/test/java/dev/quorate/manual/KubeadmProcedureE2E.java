@@ -21,9 +21,7 @@ class KubeadmProcedureE2E {
     @Test
     void backsUpAndRestoresTheNode() throws Exception {
         try (KubernetesNodes nodes = SingleKubeadmNode.fresh()) {
-            KubernetesNodes.await("a namespace, after the election of the last member")
-                    .until(() -> nodes.shell(NODE, "kubectl get namespace shop || kubectl create namespace shop")
-                            .contains("shop"));
+            nodes.kubectl("create namespace shop");
             String ssh = Tools.require("ssh").toString();
             String config = nodes.hosts().sshConfig().toString();
             ProcedureReplay replay = new ProcedureReplay(

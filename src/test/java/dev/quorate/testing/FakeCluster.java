@@ -1,6 +1,5 @@
 package dev.quorate.testing;
 
-import dev.quorate.adapter.etcd.PortState;
 import dev.quorate.adapter.etcd.Alarm;
 import dev.quorate.adapter.etcd.AlarmList;
 import dev.quorate.adapter.etcd.Endpoint;
@@ -14,6 +13,7 @@ import dev.quorate.adapter.etcd.MemberList;
 import dev.quorate.adapter.etcd.Membership;
 import dev.quorate.adapter.etcd.Membership.Added;
 import dev.quorate.adapter.etcd.PeerUrls;
+import dev.quorate.adapter.etcd.PortState;
 import dev.quorate.adapter.etcd.RangeResponse;
 import dev.quorate.adapter.etcd.Readiness;
 import dev.quorate.adapter.etcd.ResponseHeader;

@@ -31,6 +31,9 @@ public final class SingleKubeadmNode {
                     .until(() -> nodes.etcdctl("member remove " + id).contains("removed"));
             nodes.hosts().powerOff(other);
         }
+        KubernetesNodes.await("a write, after the election of the last member")
+                .until(() -> nodes.kubectl("annotate --overwrite namespace default members=1")
+                        .contains("annotated"));
         String etcd = EtcdBinaries.etcd(EtcdBinaries.V3_6).getParent().toString();
         String disk = nodes.hosts().disk(NAME).toString();
         Shell.run(
