@@ -5,6 +5,7 @@ import dev.quorate.backup.snapshot.RestoreInput;
 import dev.quorate.backup.snapshot.VerifiedSnapshot;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.time.PointInTime;
 import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.cluster.home.KnownCluster;
@@ -138,7 +139,10 @@ record RestoreCluster(
                 .formatted(
                         name,
                         origin.orElse("the data in %s (revision %d, saved %s)"
-                                .formatted(snapshot.file().getFileName(), snapshot.revision(), snapshot.saved()))));
+                                .formatted(
+                                        snapshot.file().getFileName(),
+                                        snapshot.revision(),
+                                        PointInTime.text(snapshot.saved())))));
         if (remote.isEmpty() && new SnapshotFile(snapshot.file()).isDatabaseCopy()) {
             losses.add("the file is a copy of a database, not a snapshot: its pages are undamaged, but its values"
                     + " have no checksum, and writes that were only in the write-ahead log are missing");
