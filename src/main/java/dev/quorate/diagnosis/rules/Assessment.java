@@ -2,8 +2,10 @@ package dev.quorate.diagnosis.rules;
 
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.records.SeenRevision;
+import dev.quorate.diagnosis.advice.Action;
 import dev.quorate.diagnosis.advice.Advice;
 import dev.quorate.diagnosis.advice.AdviceOrder;
+import dev.quorate.diagnosis.advice.Precondition;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.FailedRepair;
 import dev.quorate.diagnosis.evidence.MemberCondition;
@@ -47,11 +49,17 @@ public record Assessment(ClusterEvidence evidence, Diagnosis diagnosis, List<Dia
     public List<String> untriedCommands() {
         return AdviceOrder.options(diagnosis.advice()).stream()
                 .map(List::getFirst)
-                .filter(Advice::canBeTried)
+                .filter(step -> step.canBeTried() && !preparesMove(step))
                 .map(Advice::command)
                 .filter(command -> !evidence.records().dryRuns().containsKey(command))
                 .distinct()
                 .toList();
+    }
+
+    /** Its dry run would wait for the silent hosts a second time, and the move that follows cannot be tried without an address. */
+    private static boolean preparesMove(Advice step) {
+        return step.action() == Action.REMOVE_MEMBER
+                && step.preconditions().stream().anyMatch(each -> each.kind() == Precondition.Kind.HOSTS_GONE);
     }
 
     /** Whether a repair was withdrawn because it would change nothing. The fault may have ended between the diagnosis and the dry run. */

@@ -68,6 +68,15 @@ class DryRunRulesTest {
     }
 
     @Test
+    void doesNotWaitForSilentHostsASecondTime() {
+        Assessment found =
+                assess(new BrokenCluster().serving().serving().serving().off().off(), Map.of());
+
+        assertThat(found.diagnosis().advice()).extracting(Advice::action).contains(Action.REMOVE_MEMBER);
+        assertThat(found.untriedCommands()).isEmpty();
+    }
+
+    @Test
     void anObstacleCountsOnlyIfItLeavesNoMemberToRepair() {
         assertThat(tried(stopped, skipping("etcd1")).next()).isEqualTo("cluster up prod");
         assertThat(tried(stopped, skipping("etcd3")).next()).contains("import it");
