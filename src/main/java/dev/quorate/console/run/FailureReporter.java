@@ -32,12 +32,17 @@ public final class FailureReporter {
                     "an answer is required, but standard input has ended",
                     "pass the answer on standard input");
         }
-        if (thrown instanceof InterruptedException) {
+        if (thrown instanceof InterruptedException || isClosedTerminal(thrown)) {
             return new Interruption(thrown);
         }
         Failure internal = Failure.of(ExitCode.ERROR, "internal error: " + oneLine(thrown))
                 .withHint("this is a bug in quorate; run the command again with --debug and report the output");
         return new OperatorException(internal, thrown);
+    }
+
+    /** JLine closes the terminal as soon as a signal ends the program, while a command may still use it. */
+    private static boolean isClosedTerminal(Throwable thrown) {
+        return thrown instanceof IllegalStateException && "Terminal has been closed".equals(thrown.getMessage());
     }
 
     /** Describes an error of the virtual machine, such as running out of memory or stack while reading input. */

@@ -102,7 +102,6 @@ public record Assessments(
         Instant start = auditor.clock().instant();
         Assessment found = look(cluster, snapshot);
         if (found.mayBeOutdated()) {
-
             found = look(cluster, snapshot);
         }
         if (cluster.clusterDirectory().isPresent()) {

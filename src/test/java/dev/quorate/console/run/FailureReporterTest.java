@@ -1,14 +1,19 @@
 package dev.quorate.console.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
+import org.jline.terminal.impl.DumbTerminal;
 import org.junit.jupiter.api.Test;
 
 class FailureReporterTest {
@@ -49,5 +54,16 @@ class FailureReporterTest {
     void callsOnlyWhatNobodyForesawAnInternalError() {
         assertThat(reporter.explain(new IllegalStateException("x")).failure().what())
                 .startsWith("internal error: ");
+    }
+
+    @Test
+    void takesAClosedTerminalForAnInterruption() throws Exception {
+        var terminal = new DumbTerminal(InputStream.nullInputStream(), OutputStream.nullOutputStream());
+        terminal.close();
+
+        Throwable thrown = catchThrowable(terminal::reader);
+
+        assertThat(thrown).isNotNull();
+        assertThat(Interruption.isSilent(new FailureReporter().explain(thrown))).isTrue();
     }
 }
