@@ -4,6 +4,7 @@ import dev.quorate.adapter.remote.FileFacts;
 import dev.quorate.backup.salvage.BaseSnapshots;
 import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.operation.OperationContext;
@@ -16,6 +17,8 @@ import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.NodeSpec;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -153,6 +156,26 @@ final class ForceNewCluster implements RecoveryOperation {
                     ExitCode.ERROR, "the selected data has been damaged or removed since the plan was shown");
         }
         survivors = Optional.of(left);
+    }
+
+    @Override
+    public FailureException explained(KnownCluster known, FailureException failure) {
+        return toAbort(known)
+                .map(advice -> failure.describedAs(failure.failure().withHint(advice)))
+                .orElseGet(() -> RecoveryOperation.super.explained(known, failure));
+    }
+
+    @Override
+    public Optional<String> wayBack(KnownCluster known, NodeSpec member) {
+        return toAbort(known).or(() -> RecoveryOperation.super.wayBack(known, member));
+    }
+
+    /** A member can get its data back after the recovery has begun. The same command would then be refused again. */
+    private Optional<String> toAbort(KnownCluster known) {
+        return survivors
+                .filter(left -> from.isEmpty() && left.haveQuorum())
+                .filter(_ -> Files.exists(RecoveryRecord.file(known.clusterDirectory())))
+                .map(_ -> "run 'recover abort %1$s' and then 'recover %1$s'".formatted(cluster));
     }
 
     @Override

@@ -147,7 +147,7 @@ record Survivors(List<Survivor> found, List<Survivor> damaged, int voters) {
     }
 
     /** Whether they can elect a leader: then the cluster is not lost, but only stopped. */
-    private boolean haveQuorum() {
+    boolean haveQuorum() {
         return votes() >= Quorum.majorityOf(voters);
     }
 

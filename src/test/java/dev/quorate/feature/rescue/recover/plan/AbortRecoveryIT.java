@@ -2,12 +2,14 @@ package dev.quorate.feature.rescue.recover.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
 import dev.quorate.Program;
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.backup.snapshot.VerifiedSnapshot;
 import dev.quorate.base.failure.Interruption;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.step.member.StopMember;
 import dev.quorate.cluster.node.MemberStorage;
@@ -15,12 +17,15 @@ import dev.quorate.cluster.node.Node;
 import dev.quorate.kernel.plan.PlanListener;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.StepOutcome;
+import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.testing.LocalCluster;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -95,6 +100,41 @@ class AbortRecoveryIT {
         assertThat(program().runScript("cluster up lab --yes; recover").output())
                 .contains("lab: healthy");
         assertThat(cluster.missing(List.of("kept", "later"))).containsExactly("later");
+    }
+
+    @Tag("long")
+    @Test
+    void advisesToAbortIfTheClusterTurnsOutNotToBeLost() throws Exception {
+        cluster = LocalCluster.of(home, 3);
+        cluster.up();
+        program().scriptSucceeds("cluster up lab --yes; put kept 1");
+        cluster.close();
+        Path log = cluster.layout("etcd1").node().logDirectory();
+        Path hidden = Files.move(log, home.resolve("hidden"));
+        cluster.host("etcd3").files().delete(cluster.layout("etcd3").node().logDirectory());
+        var force = new ForceNewCluster(
+                "lab", new Recovery(PlanOptions.NONE, 1000, "fresh", Set.of(), Clock.systemUTC()), Optional.empty());
+        NodeSpec survivor = cluster.known().member("etcd2");
+        PlanListener regainingData = new PlanListener() {
+            @Override
+            public void stageFinished(Stage finished, List<StepOutcome> outcomes, Duration took) {
+                if (finished.title().equals("record recovery")) {
+                    assertThat(force.wayBack(cluster.known(), survivor).orElseThrow())
+                            .contains("run the same command again");
+                    assertThat(hidden.toFile().renameTo(log.toFile())).isTrue();
+                }
+            }
+        };
+
+        OperatorException refusal = catchThrowableOfType(
+                OperatorException.class, () -> cluster.operations().change(cluster.known(), force, regainingData));
+
+        assertThat(refusal).hasMessageContaining("the cluster is not lost");
+        assertThat(force.explained(cluster.known(), refusal).failure().hint())
+                .isEqualTo("run 'recover abort lab' and then 'recover lab'")
+                .isEqualTo(force.wayBack(cluster.known(), survivor).orElseThrow());
+        assertThat(program().runScript("recover abort lab --yes; recover lab").output())
+                .contains("do: cluster up");
     }
 
     /** The cluster is one of an earlier release, whose members would start empty. */
