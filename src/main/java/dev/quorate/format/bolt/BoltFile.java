@@ -56,7 +56,7 @@ final class BoltFile implements AutoCloseable {
         }
         Meta newest = found.get();
         if (newest.pages() < 2 || newest.pages() > Integer.MAX_VALUE) {
-            throw new DamagedException("has an invalid page count (" + newest.pages() + ")");
+            throw new DamagedException("has an invalid page count (" + Long.toUnsignedString(newest.pages()) + ")");
         }
         if (newest.size() > size) {
             throw new DamagedException("is truncated: it has only " + size + " of " + newest.size() + " bytes");
@@ -115,14 +115,16 @@ final class BoltFile implements AutoCloseable {
     /** Reads page {@code id} with its overflow pages. */
     Page page(long id) throws IOException, DamagedException {
         if (id < 2 || id >= meta.pages()) {
-            throw new DamagedException("refers to page " + id + ", but has only " + meta.pages() + " pages");
+            throw new DamagedException(
+                    "refers to page " + Long.toUnsignedString(id) + ", but has only " + meta.pages() + " pages");
         }
         long position = id * meta.pageSize();
         byte[] bytes = new byte[meta.pageSize()];
         read(channel, ByteBuffer.wrap(bytes), position);
         Page page = new Page(bytes, 0);
         if (page.id() != id) {
-            throw new DamagedException("has page " + page.id() + " where page " + id + " should be");
+            throw new DamagedException(
+                    "has page " + Long.toUnsignedString(page.id()) + " where page " + id + " should be");
         }
         return page.overflow() == 0 ? page : whole(page, id, position);
     }

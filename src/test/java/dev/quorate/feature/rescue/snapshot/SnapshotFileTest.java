@@ -70,6 +70,8 @@ class SnapshotFileTest {
     @ParameterizedTest
     @CsvSource({
         "1024, 9, has page 9 where page 2 should be",
+        "1031, 128, has page 9223372036854775810 where page 2 should be",
+        "1066, 128, 'refers to page 9223372036854775811, but has only 4 pages'",
         "1032, 8, has a page of unknown type 8 (page 2)",
         "1034, 99, has a page with an invalid entry count (page 2)",
         "1036, 9, 'has a page with an invalid size (page 2, 5120 bytes)'",
