@@ -1,10 +1,15 @@
 package dev.quorate.feature.admin.cluster.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EndpointStatus.DowngradeInfo;
 import dev.quorate.adapter.etcd.EndpointStatus.Storage;
+import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.feature.admin.cluster.upgrade.VersionHop.Direction;
 import dev.quorate.kernel.finding.Finding;
 import dev.quorate.kernel.finding.Severity;
@@ -12,6 +17,8 @@ import dev.quorate.kernel.plan.StepState;
 import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.testing.FakeCluster;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -116,6 +123,30 @@ class VersionChecksTest {
     void membersGoBackTo34OnlyWhileTheUpgradeIsUnfinished() throws Exception {
         assertThat(findings(running("3.5.33"), down("3.4.45"), "3.4", same())).isEmpty();
         assertThat(findings(running("3.5.33"), down("3.4.45"), "3.5", same())).isNotEmpty();
+    }
+
+    @Test
+    void asksAnotherMemberForTheClusterVersion() throws Exception {
+        String metric = "etcd_cluster_version{cluster_version=\"3.5\"} 1\n";
+
+        assertThat(probe(Map.of("http://e1", "", "http://e2", metric)).cluster())
+                .isEqualTo("3.5");
+        assertThat(probe(Map.of("http://e2", metric)).cluster()).isEqualTo("3.5");
+        assertThatThrownBy(() -> probe(Map.of("http://e1", "", "http://e2", "")))
+                .hasMessage("no member reported the cluster version");
+        assertThatThrownBy(() -> probe(Map.of("http://e2", ""))).hasMessage("http://e1 did not respond");
+    }
+
+    /** @param metrics by endpoint; the other endpoints do not respond to that request */
+    private static RunningVersions probe(Map<String, String> metrics) throws InterruptedException {
+        FakeCluster cluster = running("3.5.33");
+        InvocationHandler calls = (_, method, arguments) -> method.getName().equals("metrics")
+                ? Optional.ofNullable(metrics.get(((Endpoint) arguments[0]).text()))
+                        .orElseThrow(() -> OperatorException.of(
+                                ExitCode.BAD_CONNECTION, ((Endpoint) arguments[0]).text() + " did not respond"))
+                : method.invoke(cluster, arguments);
+        return RunningVersions.probe((EtcdClient)
+                Proxy.newProxyInstance(EtcdClient.class.getClassLoader(), new Class<?>[] {EtcdClient.class}, calls));
     }
 
     private static FakeCluster running(String version) {

@@ -25,6 +25,7 @@ import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepOutcome;
 import dev.quorate.session.StateDirectory;
 import dev.quorate.session.health.MemberState;
+import dev.quorate.testing.FailingCommand;
 import dev.quorate.testing.LocalCluster;
 import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.EtcdBinaries;
@@ -174,6 +175,38 @@ class LargeRecoveryIT {
 
         assertThat(refused.status()).isEqualTo(1);
         assertThat(refused.errorText()).contains("etcd2 may have accepted writes", "recover abort lab");
+    }
+
+    @Tag("long")
+    @Test
+    void neverRestoresOverTheFirstMemberIfItsHostCannotBeAsked() throws Exception {
+        Path snapshot = home.resolve("old.db");
+        loseTheQuorum(
+                EtcdBinaries.V3_5, () -> program().scriptSucceeds("cluster up lab --yes; snapshot save " + snapshot));
+        interruptAfter(step -> step.title().equals(VERIFY));
+        session.keys().put(PutRequest.of(Bytes.of("between"), Bytes.of("1")));
+        FailingCommand none = new FailingCommand("etcd2", 0, false);
+        assertThatThrownBy(() -> restore(snapshot, none)).hasMessageContaining("etcd2 may have accepted writes");
+        assertThat(none.sent()).isNotEmpty();
+
+        for (int number = 1; number <= none.sent().size(); number++) {
+            FailingCommand fault = new FailingCommand("etcd2", number, false);
+            assertThatThrownBy(() -> restore(snapshot, fault), "command %d", number)
+                    .isInstanceOf(OperatorException.class);
+            assertThat(fault.stoppedAny()).as(fault.toString()).isFalse();
+        }
+
+        assertThat(cluster.missing(List.of("kept", "between"))).isEmpty();
+    }
+
+    private void restore(Path snapshot, FailingCommand fault) {
+        var recovery = new Recovery(PlanOptions.NONE.asRecovery(), BUMP, "other", Set.of(), Clock.systemUTC());
+        var state = new StateDirectory(home);
+        LocalCluster.operations(state, fault.among(LocalCluster.hosts(state)), System.getenv(), Optional.empty())
+                .change(
+                        cluster.known(),
+                        new RestoreCluster(cluster.known(), VerifiedSnapshot.of(snapshot), recovery),
+                        PlanListener.NONE);
     }
 
     @Tag("long")
