@@ -89,8 +89,9 @@ class RecoveryE2E {
     @Order(2)
     void aHostThatIsOffHidesNothingAndWhatDoesNotNeedItIsDone() {
         ClusterSpec spec = spec("8000");
-        hosts.powerOff("etcd3");
+        // In the other order, etcd can hang in its shutdown until systemd kills it after 90 s.
         hosts.run("etcd2", "sh", "-c", "systemctl stop etcd; rm /etc/etcd/pki/etcd.key");
+        hosts.powerOff("etcd3");
 
         PlanReport plan = inspect(spec);
 
