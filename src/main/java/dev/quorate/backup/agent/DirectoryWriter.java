@@ -3,6 +3,7 @@ package dev.quorate.backup.agent;
 import dev.quorate.backup.destination.ChangeFileName;
 import dev.quorate.backup.snapshot.LocalStorage;
 import dev.quorate.backup.snapshot.SnapshotStorage;
+import dev.quorate.backup.snapshot.StoredSnapshot;
 import dev.quorate.backup.snapshot.WorkDirectory;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
@@ -70,7 +71,7 @@ public record DirectoryWriter(Path directory) implements DestinationWriter {
 
     @Override
     public Path draft(WorkDirectory work) {
-        return directory.resolve(".snapshot");
+        return directory.resolve(StoredSnapshot.DRAFT);
     }
 
     @Override

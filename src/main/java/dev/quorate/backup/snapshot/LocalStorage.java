@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.util.ArrayList;
@@ -64,12 +65,21 @@ public record LocalStorage(Path directory) implements SnapshotStorage {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
                     if (StoredSnapshot.mayBeSnapshot(
                             file.getFileName().toString(), file.toFile().length())) {
-                        found.add(StoredSnapshot.of(file));
+                        unlessDeleted(file).ifPresent(found::add);
                     }
                 }
             }
             return found.stream().filter(StoredSnapshot::isListed).toList();
         });
+    }
+
+    /** A backup agent or a scheduled snapshot can rename or delete a file at any time. */
+    private static Optional<StoredSnapshot> unlessDeleted(Path file) throws IOException {
+        try {
+            return Optional.of(StoredSnapshot.of(file));
+        } catch (NoSuchFileException _) {
+            return Optional.empty();
+        }
     }
 
     @Override

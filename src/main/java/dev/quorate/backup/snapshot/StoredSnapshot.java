@@ -3,7 +3,8 @@ package dev.quorate.backup.snapshot;
 import dev.quorate.format.snapshot.Packing;
 import dev.quorate.format.snapshot.TrailingDigest;
 import java.io.IOException;
-import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -23,6 +24,9 @@ import java.util.regex.Pattern;
  */
 public record StoredSnapshot(Path file, Instant saved, long size, Optional<SnapshotManifest> manifest) {
 
+    /** The name of a backup agent's snapshot until it is complete and verified. */
+    public static final String DRAFT = ".snapshot";
+
     private static final Pattern CHANGES = Pattern.compile(".*Z\\.changes(\\.\\d+)?");
 
     public static final Comparator<StoredSnapshot> NEWEST_FIRST =
@@ -34,7 +38,9 @@ public record StoredSnapshot(Path file, Instant saved, long size, Optional<Snaps
     /** Whether a file may be a snapshot, by its length or its name. A change file of a continuous backup may have that length by chance. */
     static boolean mayBeSnapshot(String name, long size) {
         return Packing.isSuggestedBy(name)
-                || (TrailingDigest.within(size) && !CHANGES.matcher(name).matches());
+                || (TrailingDigest.within(size)
+                        && !name.equals(DRAFT)
+                        && !CHANGES.matcher(name).matches());
     }
 
     /** Whether {@code name} ends as that of a plain or compressed snapshot does. */
@@ -71,11 +77,10 @@ public record StoredSnapshot(Path file, Instant saved, long size, Optional<Snaps
     }
 
     private static String digest(Path file) throws IOException {
-        byte[] last = new byte[TrailingDigest.LENGTH];
-        try (RandomAccessFile content = new RandomAccessFile(file.toFile(), "r")) {
-            content.seek(Math.max(0, content.length() - last.length));
-            int read = content.read(last);
-            return read == last.length ? HexFormat.of().formatHex(last) : "";
+        ByteBuffer last = ByteBuffer.allocate(TrailingDigest.LENGTH);
+        try (FileChannel content = FileChannel.open(file)) {
+            content.read(last, Math.max(0, content.size() - last.capacity()));
+            return last.hasRemaining() ? "" : HexFormat.of().formatHex(last.array());
         }
     }
 

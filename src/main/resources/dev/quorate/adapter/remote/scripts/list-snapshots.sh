@@ -6,7 +6,8 @@ for file in *; do
     [ -f "./$file" ] || continue
     size=$(stat -Lc %s "./$file") || continue
     case $file in *.gz | *.zst | *.zip | *.tgz | *.tar) ;; *) [ $((size % 512)) = 32 ] || continue ;; esac
-    printf '%s\0' "$file" "$size" "$(stat -Lc %Y "./$file")" "$(tail -c 32 "./$file" | od -An -vtx1 | tr -d ' \n')"
+    changed=$(stat -Lc %Y "./$file") || continue
+    printf '%s\0' "$file" "$size" "$changed" "$(tail -c 32 "./$file" | od -An -vtx1 | tr -d ' \n')"
     [ ! -f "./$file.json" ] || head -c 65536 "./$file.json" | tr -d '\0'
     printf '\0'
 done
