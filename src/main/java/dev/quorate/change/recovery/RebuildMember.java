@@ -7,6 +7,7 @@ import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.stages.RemovalStages;
 import dev.quorate.change.stages.ReplaceMember;
 import dev.quorate.change.step.member.MoveLeader;
+import dev.quorate.change.step.member.PromoteMember;
 import dev.quorate.change.step.member.StopMember;
 import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.cluster.home.KnownCluster;
@@ -100,9 +101,9 @@ public record RebuildMember(ReplaceMember replacement, ApiServers apiServers) im
 
     @Override
     public void done(Invocation invocation, KnownCluster cluster, PlanReport report) {
-        invocation.note(("%1$s has rejoined the cluster with the data of the majority. No data was lost from the"
+        invocation.note(("%1$s has rejoined the cluster%2$s. No data was lost from the"
                         + " majority. Any writes that only %1$s had remain in its old data on its host, which was not deleted.")
-                .formatted(member()));
+                .formatted(member(), PromoteMember.hasCompared(report) ? " with the data of the majority" : ""));
     }
 
     @Override

@@ -41,7 +41,9 @@ public record JoinStages(NodeLayout layout, RunningCluster cluster, OperationCon
                 List.of(
                         Stage.of(StartMember.withNewData(layout.node())),
                         Stage.of(new PromoteMember(
-                                newcomer, cluster.with(context.tools().polling(OperationTools.TO_CATCH_UP))))));
+                                newcomer,
+                                cluster.with(context.tools().polling(OperationTools.TO_CATCH_UP)),
+                                context.settings(List.of(layout)).endpoints()))));
     }
 
     /** See {@link HostInstallation#riskyEdits}. */

@@ -10,6 +10,7 @@ import dev.quorate.change.step.member.CheckRejoin;
 import dev.quorate.change.step.member.CheckRoomToJoin;
 import dev.quorate.change.step.member.DisarmStaleAlarm;
 import dev.quorate.change.step.member.MoveDataAside;
+import dev.quorate.change.step.member.PromoteMember;
 import dev.quorate.change.step.member.RemoveMember;
 import dev.quorate.change.step.member.ReportAlarms;
 import dev.quorate.cluster.home.JoinedMembers;
@@ -235,8 +236,9 @@ public record ReplaceMember(String name, NodeSpec old, NodeSpec member, PlanOpti
 
     @Override
     public void done(Invocation invocation, KnownCluster cluster, PlanReport report) {
-        invocation.note(
-                member.name() + " has rejoined the cluster with a complete copy of the cluster's data. No data was lost"
-                        + " from the other members.");
+        invocation.note("%s has rejoined the cluster%s. No data was lost from the other members."
+                .formatted(
+                        member.name(),
+                        PromoteMember.hasCompared(report) ? " with a complete copy of the cluster's data" : ""));
     }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.change.step.member;
 
+import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.remote.ServiceStatus.State;
@@ -7,13 +8,16 @@ import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
+import dev.quorate.base.time.Polling;
 import dev.quorate.cluster.node.DatabaseWait;
 import dev.quorate.cluster.node.LogReason;
 import dev.quorate.cluster.node.MemberIdentity;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.RunningCluster;
+import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
+import dev.quorate.kernel.plan.StepOutcome;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
@@ -25,7 +29,7 @@ import java.util.Set;
 
 /**
  * Promotes a learner to a voting member once it has caught up, and waits until it takes part. etcd itself decides when: the
- * learner must be connected and have nine tenths of the leader's log.
+ * learner must be connected and have nine tenths of the leader's log. The step is done only when the member's data has been compared.
  */
 public final class PromoteMember implements Step {
 
@@ -38,15 +42,24 @@ public final class PromoteMember implements Step {
     private static final Set<Refusal> TRANSIENT = EnumSet.of(
             Refusal.LEARNER_BEHIND, Refusal.MEMBERS_NOT_CONNECTED, Refusal.MEMBERS_NOT_STARTED, Refusal.NO_LEARNER);
 
+    private static final String VOTES = "already a voting member";
     private static final Duration MEASURE_EVERY = Duration.ofSeconds(4);
 
     private final MemberIdentity newcomer;
     private final RunningCluster cluster;
+    private final JoinedData data;
+    private volatile Optional<StepState> compared = Optional.empty();
     private Optional<CatchUp> measured = Optional.empty();
     private long measuredAt;
     private volatile Optional<String> progress = Optional.empty();
 
     public PromoteMember(MemberIdentity newcomer, RunningCluster cluster) {
+        this(newcomer, cluster, List.of());
+    }
+
+    /** @param endpoints at which this machine reaches the new member */
+    public PromoteMember(MemberIdentity newcomer, RunningCluster cluster, List<Endpoint> endpoints) {
+        this.data = new JoinedData(newcomer.name(), endpoints);
         this.newcomer = newcomer;
         this.cluster = cluster;
     }
@@ -71,9 +84,10 @@ public final class PromoteMember implements Step {
             if (member.get().learner()) {
                 return StepState.needed("currently a learner", List.of("member promote " + newcomer.name()));
             }
-            return member.get().started()
-                    ? StepState.done("already a voting member")
-                    : StepState.needed("not joined yet");
+            if (!member.get().started()) {
+                return StepState.needed("not joined yet");
+            }
+            return compared.isPresent() ? compared.get() : data.compare(client, member.get(), VOTES);
         }
     }
 
@@ -107,7 +121,30 @@ public final class PromoteMember implements Step {
             cluster.awaitKnown(
                     client,
                     members -> newcomer.among(members).filter(Member::learner).isEmpty());
+            Optional<Member> voter = find(client);
+            if (voter.isPresent()) {
+                var brief = new Polling(
+                        cluster.polling().pause(),
+                        RunningCluster.PROBE_TIMEOUT,
+                        cluster.polling().interval());
+                DatabaseWait.toReceive(client, brief).until(() -> data.votes(client, voter.get()));
+                compared = Optional.of(data.compare(client, voter.get(), VOTES));
+            }
         }
+    }
+
+    @Override
+    public List<String> notes() {
+        return compared.orElse(null) instanceof StepState.Done done ? done.warnings() : List.of();
+    }
+
+    /** Whether the data of each member that has joined in {@code report} was found to be that of the others. */
+    public static boolean hasCompared(PlanReport report) {
+        List<StepOutcome> own = report.outcomes().stream()
+                .filter(outcome -> outcome.step().title().equals(TITLE))
+                .toList();
+        return StepOutcome.warnings(own).isEmpty()
+                && own.stream().allMatch(outcome -> outcome.step().notes().isEmpty());
     }
 
     @Override
@@ -135,7 +172,7 @@ public final class PromoteMember implements Step {
         if (member.isEmpty()) {
             return false;
         }
-        if (member.get().learner()) {
+        if (member.get().learner() && !data.isApplying(client, member.get())) {
             promote(client, member.get().id());
         }
         return find(client).filter(known -> !known.learner()).isPresent();

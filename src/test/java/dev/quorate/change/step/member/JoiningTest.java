@@ -125,7 +125,8 @@ class JoiningTest {
         step.apply();
 
         assertThat(cluster.changes()).containsOnlyOnce("promote 4");
-        assertThat(step.inspect()).isEqualTo(StepState.done("already a voting member"));
+        assertThat(step.inspect()).isEqualTo(StepState.done("already a voting member", step.notes()));
+        assertThat(step.notes()).singleElement().asString().contains("not known whether etcd4 has the same data");
     }
 
     @Test
@@ -230,7 +231,8 @@ class JoiningTest {
         step.apply();
 
         assertThat(cluster.changes()).containsOnlyOnce("promote 4");
-        assertThat(step.inspect()).isEqualTo(StepState.done("already a voting member"));
+        assertThat(step.inspect()).isEqualTo(StepState.done("already a voting member", step.notes()));
+        assertThat(step.notes()).singleElement().asString().contains("not known whether etcd4 has the same data");
     }
 
     @Test

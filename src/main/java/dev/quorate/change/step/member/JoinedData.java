@@ -1,0 +1,140 @@
+package dev.quorate.change.step.member;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EndpointStatus;
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.Member;
+import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.cluster.node.RunningCluster;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.session.EndpointQuery;
+import dev.quorate.session.Reply;
+import dev.quorate.session.health.MemberHashes;
+import dev.quorate.session.health.UncomparedMember;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Compares the data of a joining member with that of the others. Raft only proves that it has their log, and a database can have
+ * writes that its log lacks, as after a start with {@code --force-new-cluster}.
+ */
+final class JoinedData {
+
+    private static final Duration TO_HASH = Duration.ofMinutes(2);
+
+    private final String name;
+    private final List<Endpoint> endpoints;
+    private Optional<EndpointStatus> source = Optional.empty();
+
+    /** @param endpoints of the member; empty to use those that it advertises */
+    JoinedData(String name, List<Endpoint> endpoints) {
+        this.name = name;
+        this.endpoints = endpoints;
+    }
+
+    /**
+     * Whether {@code learner} still has entries to apply. It reports no hash, so only its revision is checked, and only if it answers.
+     *
+     * @throws OperatorException if it has applied them, but lacks writes
+     */
+    boolean isApplying(EtcdClient client, Member learner) throws InterruptedException {
+        if (source.isEmpty()) {
+            source = first(client, client.endpoints()).value();
+        }
+        Optional<EndpointStatus> own = status(client, learner).flatMap(Reply::value);
+        if (source.isEmpty() || own.isEmpty()) {
+            return false;
+        }
+        long wanted = source.get().header().revision();
+        if (own.get().header().revision() >= wanted) {
+            return false;
+        }
+        if (own.get().raftAppliedIndex() < source.get().raftIndex()) {
+            return true;
+        }
+        // A status has the revision from before its index was read.
+        long revision = status(client, learner)
+                .flatMap(Reply::value)
+                .map(again -> again.header().revision())
+                .orElse(wanted);
+        if (revision < wanted) {
+            throw refusal("has applied the raft log, but has revision %d instead of %d, so it remains a learner"
+                            .formatted(revision, wanted))
+                    .failure();
+        }
+        return false;
+    }
+
+    boolean votes(EtcdClient client, Member member) throws InterruptedException {
+        return status(client, member)
+                .flatMap(Reply::value)
+                .filter(status -> !status.learner())
+                .isPresent();
+    }
+
+    /** One other member with the same hash is enough, because damage to a third is not the fault of this join. */
+    StepState compare(EtcdClient client, Member voter, String found) throws InterruptedException {
+        Optional<Reply<EndpointStatus>> own = status(client, voter);
+        String why = "it is not responding to this machine";
+        if (own.isPresent()) {
+            Endpoint at = own.get().endpoint();
+            Map<Endpoint, EndpointStatus> all =
+                    new LinkedHashMap<>(Map.of(at, own.get().value().orElseThrow()));
+            EndpointQuery.ask(client.endpoints(), RunningCluster.PROBE_TIMEOUT, client.maintenance()::status)
+                    .forEach(reply -> reply.value()
+                            .filter(status -> status.leader() != 0)
+                            .ifPresent(status -> all.put(reply.endpoint(), status)));
+            MemberHashes compared = MemberHashes.of(client, all, TO_HASH);
+            int equal = Collections.frequency(
+                    compared.hashes().values(), compared.hashes().get(at));
+            if (compared.gap().behind().containsKey(at)
+                    || (equal == 1 && compared.hashes().size() > 1)) {
+                return refusal("has joined, but its data differs from that of the other members");
+            }
+            if (equal > 1
+                    && compared.uncompared().stream()
+                            .noneMatch(each -> each.name().equals(at.text()))) {
+                return StepState.done(found);
+            }
+            why = compared.uncompared().stream()
+                    .map(UncomparedMember::why)
+                    .findFirst()
+                    .orElse("no other member is responding");
+        }
+        return StepState.done(
+                found,
+                List.of(
+                        "it is not known whether %s has the same data as the other members (%s); to compare them, run recover"
+                                .formatted(name, why)));
+    }
+
+    private StepState.Blocked refusal(String what) {
+        return new StepState.Blocked(
+                name + " " + what,
+                "run 'member remove %s'. The cluster's raft log probably does not match its database, so another join would end the same way; to get a new log, run 'snapshot save FILE', then 'recover restore FILE'"
+                        .formatted(ShellCommand.quote(name)));
+    }
+
+    /** Empty unless this very member answers. */
+    private Optional<Reply<EndpointStatus>> status(EtcdClient client, Member member) throws InterruptedException {
+        List<Endpoint> own = endpoints.isEmpty()
+                ? member.clientUrls().stream().map(Endpoint::new).toList()
+                : endpoints;
+        return own.isEmpty()
+                ? Optional.empty()
+                : Optional.of(first(client, own))
+                        .filter(reply -> reply.value()
+                                .filter(status -> status.header().memberId() == member.id())
+                                .isPresent());
+    }
+
+    private static Reply<EndpointStatus> first(EtcdClient client, List<Endpoint> endpoints)
+            throws InterruptedException {
+        return EndpointQuery.untilFirst(endpoints, RunningCluster.PROBE_TIMEOUT, client.maintenance()::status)
+                .getLast();
+    }
+}
