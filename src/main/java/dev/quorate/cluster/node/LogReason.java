@@ -21,7 +21,7 @@ public final class LogReason {
 
     /** What Go writes before a stack trace. After a fatal line, it repeats the message without the error. */
     private static final Pattern PANIC =
-            Pattern.compile("^(panic|fatal error|runtime/cgo): |^runtime: failed to create");
+            Pattern.compile("^(panic|fatal error|runtime/cgo): |^runtime: (failed to create|cannot allocate)");
 
     private static final Pattern GRAVE = Pattern.compile(FATAL.pattern() + "|" + PANIC.pattern());
 
@@ -37,8 +37,12 @@ public final class LogReason {
     private static final Pattern FAILED_EXIT =
             Pattern.compile("\\.service: Main process exited, code=exited, status=[1-9]");
 
-    /** A line that has a level, or one of systemd. */
-    private static final Pattern NOT_PLAIN = Pattern.compile("^\\{| [A-Z] \\| |^Start(ing|ed) |\\.service: ");
+    /** A line that has a level. */
+    private static final Pattern NOT_PLAIN = Pattern.compile("^\\{| [A-Z] \\| ");
+
+    /** A line of systemd, or of a shell's trace. */
+    private static final Pattern NOT_OWN =
+            Pattern.compile("^(Start|Stopp)(ing|ed) |^Failed to start |\\.service: |^\\++ ");
 
     private static final Pattern ERROR = Pattern.compile("\"error\":\"|: Control process exited");
 
@@ -104,11 +108,13 @@ public final class LogReason {
     /** etcd 3.4 sends its lines to the journal without their level. So does a script that starts etcd. */
     private static Optional<String> beforeFailure(List<String> run) {
         int exit = lastIndex(run, FAILED_EXIT.asPredicate());
-        return exit < 1
+        List<String> own = run.stream()
+                .filter(line -> !line.isBlank() && !NOT_OWN.matcher(line).find())
+                .toList();
+        return exit < 0 || own.isEmpty()
                 ? Optional.empty()
-                : Optional.of(run.get(exit - 1))
-                        .filter(line ->
-                                !line.isBlank() && !NOT_PLAIN.matcher(line).find());
+                : Optional.of(own.getLast())
+                        .filter(line -> !NOT_PLAIN.matcher(line).find());
     }
 
     static boolean isGrave(String line) {

@@ -1,11 +1,14 @@
 package dev.quorate.cluster.node;
 
+import dev.quorate.adapter.remote.ProcessExit;
 import dev.quorate.model.nodeconfig.Setting;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
-/** The limits of a service below which etcd cannot start, whatever its data is. */
+/** The limits of a service below which etcd cannot start. */
 enum ProcessLimit {
     /** etcd keeps 150 for its own files, and exits if none is left for clients. */
     OPEN_FILES("LimitNOFILE", 151),
@@ -19,6 +22,8 @@ enum ProcessLimit {
     THREADS("TasksMax", 6),
     MEMORY("MemoryMax", 8L << 20);
 
+    private static final Set<ProcessLimit> OF_MEMORY = Set.of(ADDRESS_SPACE, DATA, MEMORY);
+
     private final String setting;
     private final long minimum;
 
@@ -29,8 +34,11 @@ enum ProcessLimit {
 
     static List<StartObstacle> tooLow(Node node) throws InterruptedException {
         Map<String, Long> limits = node.services().limits(node.service());
+        boolean starved = OF_MEMORY.stream().anyMatch(limit -> limits.containsKey(limit.setting))
+                && keepsRunningOutOfMemory(node);
         return Stream.of(values())
-                .filter(limit -> limits.getOrDefault(limit.setting, Long.MAX_VALUE) < limit.minimum(node))
+                .filter(limit -> limits.getOrDefault(limit.setting, Long.MAX_VALUE)
+                        < (starved && OF_MEMORY.contains(limit) ? Long.MAX_VALUE : limit.minimum(node)))
                 .map(limit -> new StartObstacle(
                         StartObstacle.Kind.LIMIT,
                         "its service has %s=%d, which is too low for etcd"
@@ -38,6 +46,15 @@ enum ProcessLimit {
                         "raise or remove %s in the unit or its drop-ins ('systemctl cat %s' shows them), and run systemctl daemon-reload"
                                 .formatted(limit.setting, node.service())))
                 .toList();
+    }
+
+    /** How much memory is enough depends on the data, so only a failure shows that a limit is too low. */
+    private static boolean keepsRunningOutOfMemory(Node node) throws InterruptedException {
+        Optional<ProcessExit> exit =
+                node.services().lastExit(node.service()).filter(found -> found.retrying() && found.restarts() > 0);
+        return exit.isPresent()
+                && (exit.get().kind() == ProcessExit.Kind.OUT_OF_MEMORY
+                        || LogReason.of(node).matches(".*(out of|allocate) memory.*"));
     }
 
     private long minimum(Node node) {

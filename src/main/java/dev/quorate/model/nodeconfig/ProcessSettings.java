@@ -102,6 +102,9 @@ public record ProcessSettings(List<String> arguments, Map<String, String> variab
         String name = option.successor()
                 .map(next -> next.gate().orElse(next.setting().flag()))
                 .orElse(option.flag());
-        return List.of(SettingEntry.inEffect(name, source, option.canonical(value)));
+        boolean renamed =
+                !source.equals(option.variable()) && Setting.ofFlag(name).isEmpty();
+        return List.of(SettingEntry.inEffect(
+                name, renamed ? source + ", as " + option.flag() : source, option.canonical(value)));
     }
 }

@@ -147,4 +147,13 @@ class LogReasonTest {
                 .isEmpty();
         assertThat(LogReason.fatal(List.of(START, exit))).isEmpty();
     }
+
+    @Test
+    void theReasonOfAScriptIsNotItsTraceAndMayBeLoggedAfterItsExit() {
+        String exit = "etcd.service: Main process exited, code=exited, status=1/FAILURE";
+
+        assertThat(LogReason.fatal(List.of("no peer found", "+ exit 1", exit))).contains("no peer found");
+        assertThat(LogReason.fatal(List.of("Starting etcd.service...", exit, "no peer found")))
+                .contains("no peer found");
+    }
 }

@@ -241,4 +241,13 @@ class SettingComparisonTest {
                         .isPresent())
                 .isEqualTo(proxied);
     }
+
+    @Test
+    void namesAFeatureGateByTheOptionThatSetsIt() {
+        assertThat(member("etcd1", V3_6, "--experimental-enable-lease-checkpoint=true")
+                        .entries())
+                .singleElement()
+                .extracting(SettingEntry::text)
+                .isEqualTo("true (flag, as experimental-enable-lease-checkpoint)");
+    }
 }
