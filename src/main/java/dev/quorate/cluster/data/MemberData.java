@@ -25,6 +25,9 @@ public final class MemberData {
 
     private static final long ALWAYS_CHECKED_IF_DISTANT = 16L << 20;
 
+    /** What the only member of a new cluster logs by itself. */
+    private static final int FIRST_ENTRIES = 5;
+
     private MemberData() {}
 
     /** Empty if it has none. Of a running member only the database is checked, because etcd has read its log at the start. */
@@ -117,11 +120,14 @@ public final class MemberData {
      * @param directory the one that contains {@code snap}
      */
     public static boolean beganAlone(String name, Host host, Path directory, DataDirectory data) {
+        // A failed start leaves a database without members too, but next to the old log, or to none.
+        boolean justBegun = data.lastIndex() > 0 && data.lastIndex() <= FIRST_ENTRIES;
         try {
             return data.database()
                             .map(MemberDatabase::cluster)
                             .filter(cluster -> cluster.removed() == 0
-                                    && cluster.members().size() <= 1
+                                    && (cluster.members().size() == 1
+                                            || (cluster.members().isEmpty() && justBegun))
                                     && cluster.members().stream()
                                             .allMatch(only -> only.name().equals(name)))
                             .isPresent()

@@ -60,31 +60,50 @@ public record Assessments(
         }
         Optional<RestorableSnapshot> source = snapshot.map(endpoints::snapshot);
         // The search runs meanwhile, so that it does not add to the time that a healthy cluster takes.
-        FutureTask<List<Finding>> search = new FutureTask<>(blockers.in(cluster));
-        Daemons.start("search for blockers", search);
+        Future<List<Finding>> search = search(cluster);
         try {
             Instant start = auditor.clock().instant();
             Assessment found = assess(cluster, source);
-            return logged(found.diagnosis().healthy() ? withBlockers(found, search) : found, start);
+            return logged(found.diagnosis().healthy() ? withBlockers(cluster, found, search, true) : found, start);
         } finally {
             search.cancel(true);
         }
     }
 
-    private static Assessment withBlockers(Assessment found, Future<List<Finding>> search) throws InterruptedException {
+    private Future<List<Finding>> search(AssessedCluster cluster) {
+        FutureTask<List<Finding>> search = new FutureTask<>(blockers.in(cluster));
+        Daemons.start("search for blockers", search);
+        return search;
+    }
+
+    /** @param early whether the search began before the cluster was known to be healthy, so that it deserves another try */
+    private Assessment withBlockers(
+            AssessedCluster cluster, Assessment found, Future<List<Finding>> search, boolean early)
+            throws InterruptedException {
+        if (cluster.client().isEmpty()) {
+            return found.observing(List.of(Observation.skipped(
+                    Observation.Subject.BLOCKERS, "", "Quorate has no client connection to the cluster")));
+        }
         try {
-            List<Finding> blockers = search.get(BLOCKER_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+            List<Finding> blockers = search.get(
+                    BLOCKER_TIMEOUT
+                            .plus(cluster.settings().timeouts().command())
+                            .toSeconds(),
+                    TimeUnit.SECONDS);
             return DiagnosisRules.assess(found.evidence(), blockers)
                     .observing(List.of(Observation.of(Observation.Subject.BLOCKERS, "", blockers.isEmpty())));
         } catch (TimeoutException _) {
-            return found.observing(
-                    List.of(Observation.unknown(Observation.Subject.BLOCKERS, "", "the checks took too long")));
+            return DiagnosisRules.unverified(found.evidence(), "the checks took too long");
         } catch (ExecutionException e) {
             if (e.getCause() instanceof OperatorException failed) {
-                return found.observing(List.of(Observation.unknown(
-                        Observation.Subject.BLOCKERS, "", failed.failure().what())));
+                return early
+                        ? withBlockers(cluster, found, search(cluster), false)
+                        : DiagnosisRules.unverified(
+                                found.evidence(), failed.failure().what());
             }
             throw new IllegalStateException(e);
+        } finally {
+            search.cancel(true);
         }
     }
 

@@ -97,8 +97,10 @@ public record LoadProbe(EtcdClient client, EtcdSettings settings, List<NodeLayou
     /** The metrics need no login and no quorum, so a member that is too busy for a request may still serve them. */
     private static boolean isStrained(Target target, Reading reading) {
         Metrics metrics = reading.metrics();
+        var traffic = new Traffic(new MetricsPeriod(metrics, metrics, PERIOD));
         return (target.silent() && metrics.value("etcd_server_has_leader").orElse(0.0) > 0)
-                || new Traffic(new MetricsPeriod(metrics, metrics, PERIOD)).slowDisk();
+                || traffic.slowDisk()
+                || traffic.sendsDatabase();
     }
 
     private List<Target> targets(Optional<ClusterState> state) {

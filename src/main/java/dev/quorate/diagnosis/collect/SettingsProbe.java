@@ -124,6 +124,9 @@ public final class SettingsProbe {
             }
         }
         entries.addAll(tokenKeys(node, pid, entries));
+        after("blocked ", lines)
+                .forEach(output -> entries.add(
+                        new SettingEntry("log-outputs", "process", output, SettingEntry.Status.BLOCKED, "")));
         return Optional.of(new ObservedSettings(
                 node.name(), node.version(), entries, complete ? Coverage.OPTIONS_AND_ENVIRONMENT : Coverage.NONE, ""));
     }

@@ -1,6 +1,8 @@
 package dev.quorate.diagnosis.detect;
 
+import dev.quorate.cluster.advice.Action;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
+import dev.quorate.diagnosis.repair.Repair;
 import dev.quorate.kernel.finding.Finding;
 import dev.quorate.session.health.ClusterState;
 import java.util.List;
@@ -59,6 +61,7 @@ public final class Detectors {
             always(RecordDetectors::snapshotGiven),
             RecoveryDetectors::unfinished,
             always(RiskDetectors::clocks),
+            withQuorum(RiskDetectors::incompleteLearner),
             withQuorum(RiskDetectors::quota),
             withQuorum(RiskDetectors::votesDiffer),
             always(RiskDetectors::unverified),
@@ -73,9 +76,13 @@ public final class Detectors {
             withQuorum(ServingDetectors::partlyHidden),
             withQuorum(ServingDetectors::slowLeader),
             withQuorum(ServingDetectors::writesHang),
+            always(SettingDetectors::blockedLog),
             always(SettingDetectors::disagreements),
+            always(SettingDetectors::onlyLocalhost),
+            always(SettingDetectors::otherDirectory),
             always(SettingDetectors::proxy),
             withQuorum(SettingDetectors::smallQuota),
+            withQuorum(SettingDetectors::tokens),
             always(SplitDetectors::foreignEndpoints),
             always(SplitDetectors::oldCluster),
             always(SplitDetectors::restoredSeparately),
@@ -95,6 +102,15 @@ public final class Detectors {
         return Stream.concat(
                         ALL.stream().flatMap(detector -> detector.apply(evidence)),
                         RiskDetectors.blockers(blockers).stream())
+                .toList();
+    }
+
+    /** For a cluster on which the checks of {@code doctor} have failed. */
+    public static List<Problem> runUnverified(ClusterEvidence evidence) {
+        return Stream.concat(
+                        run(evidence, List.of()).stream(),
+                        Stream.of(Problem.of(
+                                ProblemKind.UNVERIFIED, Repair.of(Action.DIAGNOSE_SLOWLY, List.of(), "30s"))))
                 .toList();
     }
 

@@ -1,5 +1,6 @@
 package dev.quorate.diagnosis.detect;
 
+import dev.quorate.adapter.etcd.KnownLogLine;
 import dev.quorate.cluster.node.LogReason;
 import dev.quorate.cluster.node.RecentErrors;
 import dev.quorate.cluster.node.RecentErrors.Repeated;
@@ -45,6 +46,13 @@ final class LogCauses {
                 .map(each -> Cause.fact(
                         Cause.Kind.LOG_ENTRY, member.name(), lead + each.line().text()))
                 .forEach(causes::add);
+        if (evidence.members().stream().allMatch(each -> each.obstacles().isEmpty())) {
+            errors.stream()
+                    .limit(unexplained ? 0 : MAX_QUOTES)
+                    .flatMap(each -> KnownLogLine.in(each.line().error()).stream())
+                    .findFirst()
+                    .ifPresent(known -> causes.add(Cause.guess(Cause.Kind.LOG_ENTRY, member.name(), known.cause())));
+        }
         return causes;
     }
 

@@ -42,6 +42,8 @@ public enum ProblemKind {
 
     VOTES_DIFFER(RISK, ClusterCondition.VOTES_DIFFER, precedes(MIXED_VERSIONS)),
 
+    LEARNER_INCOMPLETE(RISK, ClusterCondition.AT_RISK, precedes(VOTES_DIFFER)),
+
     CUT_OFF(MEMBERS, ClusterCondition.NETWORK_SPLIT),
     MEMBER_DOWN(MEMBERS, ClusterCondition.DEGRADED, precedes(CUT_OFF)),
     MEMBER_DAMAGED(MEMBERS, ClusterCondition.DAMAGED_MEMBER, precedes(CUT_OFF)),
@@ -159,6 +161,10 @@ public enum ProblemKind {
     PEERS_USE_PROXY(OBSTACLE, explains(CONNECTIONS_STALLED)),
     CLOCK_WRONG(OBSTACLE, ClusterCondition.CLOCK_WRONG, precedes(PEER_NAME_UNRESOLVED)),
 
+    LOG_BLOCKED(OBSTACLE),
+    ONLY_LOCALHOST(OBSTACLE, explains(CLIENT_PORT_CLOSED)),
+    TOKENS_REJECTED(OBSTACLE, ClusterCondition.AT_RISK, onlyWith(AVAILABLE)),
+    OTHER_DIRECTORY(OBSTACLE, precedes(CLOCK_WRONG)),
     UNVERIFIED(FAILED_CHECK, ClusterCondition.UNVERIFIED);
 
     /** By role. Within a role, a problem comes before all that it precedes or explains, also through others. */

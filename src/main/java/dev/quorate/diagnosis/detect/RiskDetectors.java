@@ -90,4 +90,30 @@ final class RiskDetectors {
                             Repair.of(member.votes() ? Action.PROMOTE_LEARNER : replace, List.of(member.name())));
                 });
     }
+
+    /** A learner reports no hash, but at the same index of the log it must have the leader's revision. */
+    static Optional<Problem> incompleteLearner(ClusterEvidence evidence, ClusterState state) {
+        return state.leader()
+                .flatMap(MemberState::status)
+                .flatMap(leader -> state.members().stream()
+                        .filter(member -> member.status()
+                                .filter(own -> own.learner()
+                                        && own.raftAppliedIndex() == leader.raftIndex()
+                                        && own.header().revision()
+                                                < leader.header().revision())
+                                .isPresent())
+                        .findFirst())
+                .map(
+                        learner -> Problem.of(
+                                ProblemKind.LEARNER_INCOMPLETE,
+                                List.of(
+                                        Cause.fact(
+                                                Cause.Kind.DATA_DIFFERS,
+                                                learner.name(),
+                                                "it has applied the whole raft log, but lacks writes of the leader, so it must not be promoted")),
+                                Repair.of(
+                                        Action.REMOVE_MEMBER,
+                                        List.of(learner.name()),
+                                        "removes this learner; before a member can join, the cluster needs a new raft log: save a snapshot, and run recover restore FILE")));
+    }
 }

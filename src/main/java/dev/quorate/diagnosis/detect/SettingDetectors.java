@@ -7,14 +7,17 @@ import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.MemberCondition;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
+import dev.quorate.diagnosis.evidence.MemberFindings;
 import dev.quorate.diagnosis.repair.Repair;
 import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.diagnosis.result.ClusterCondition;
+import dev.quorate.diagnosis.result.Observation;
 import dev.quorate.diagnosis.settings.ObservedSettings;
 import dev.quorate.diagnosis.settings.PeerProxy;
 import dev.quorate.diagnosis.settings.SettingComparison;
 import dev.quorate.diagnosis.settings.SettingFinding;
 import dev.quorate.kernel.finding.Severity;
+import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.nodeconfig.SettingEntry;
 import dev.quorate.model.spec.ClusterSpec;
@@ -22,7 +25,9 @@ import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.QuotaUse;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -51,7 +56,25 @@ final class SettingDetectors {
                     "doctor also reports " + String.join(", ", settings.subList(MAX_SETTINGS, settings.size()))));
         }
         evidence.site().runs().cluster().ifPresent(cluster -> causes.addAll(unlikeClusterFile(evidence, cluster)));
+        evidence.members().forEach(member -> causes.addAll(quoted(evidence, member, settings)));
         return Problem.ifAny(ProblemKind.SETTINGS_DISAGREE, causes, Repair.NONE);
+    }
+
+    /** etcd's errors often have the value of a setting, but not its name. */
+    private static List<Cause> quoted(ClusterEvidence evidence, MemberEvidence member, List<String> reported) {
+        String error = member.findings()
+                .map(MemberFindings::reason)
+                .filter(reason -> !reason.contains("--"))
+                .orElse("");
+        return evidence.settings().of(member.name()).stream()
+                .flatMap(found -> found.entries().stream())
+                .filter(entry -> entry.status() == SettingEntry.Status.IN_EFFECT && !reported.contains(entry.setting()))
+                .filter(entry -> !entry.value().isEmpty() && error.contains('"' + entry.value() + '"'))
+                .map(entry -> Cause.fact(
+                        Cause.Kind.SETTING,
+                        member.name(),
+                        "its error quotes the value of %s: %s".formatted(entry.setting(), entry.text())))
+                .toList();
     }
 
     /** Addresses and paths cannot be compared between members. For one that does not serve, the cluster file is the other source. */
@@ -73,6 +96,109 @@ final class SettingDetectors {
         return causes;
     }
 
+    /**
+     * A member that is restarted automatically starts as soon as an obstacle is gone, and then creates an empty store in a directory
+     * without data. Where nothing else is wrong, {@code cluster up} corrects the directory itself.
+     */
+    static Optional<Problem> otherDirectory(ClusterEvidence evidence) {
+        Map<String, String> remedies = new LinkedHashMap<>();
+        boolean lost = evidence.fallenFrom().isPresent();
+        for (MemberEvidence member : evidence.members()) {
+            if (lost
+                    || (member.data().isPresent()
+                            && (member.diskFull() || !member.obstacles().isEmpty()))) {
+                wanted(evidence, member)
+                        .flatMap(wanted -> evidence.settings()
+                                .of(member.name())
+                                .flatMap(found -> found.unusedDirectory(wanted, member.misconfigured())))
+                        .ifPresent(setting -> remedies.put(
+                                member.name(),
+                                "set %s again, %s (if you have moved the data, correct the cluster file instead)"
+                                        .formatted(
+                                                setting,
+                                                lost
+                                                        ? "where the missing data probably is, and restart etcd; later writes remain only in the other directory"
+                                                        : "or etcd will start without its data")));
+            }
+        }
+        return Problem.when(
+                !remedies.isEmpty(), ProblemKind.OTHER_DIRECTORY, Repair.each(Action.CHANGE_SETTING, remedies));
+    }
+
+    private static Optional<NodeSettings> wanted(ClusterEvidence evidence, MemberEvidence member) {
+        return evidence.site()
+                .runs()
+                .cluster()
+                .flatMap(cluster -> cluster.member(member.name())
+                        .flatMap(own -> MemberRuntime.of(cluster).isolation().settingsOfProcess(cluster, own)));
+    }
+
+    /** {@code cluster up} restarts a silent member only if the others have a quorum, or if both its ports are closed to other hosts. */
+    static Optional<Problem> onlyLocalhost(ClusterEvidence evidence) {
+        List<Cause> causes = new ArrayList<>();
+        Map<String, String> remedies = new LinkedHashMap<>();
+        for (MemberEvidence member : evidence.members(MemberCondition.RUNS::equals)) {
+            Map<String, String> local = wanted(evidence, member)
+                    .flatMap(_ -> evidence.site().runs().cluster())
+                    .flatMap(cluster ->
+                            evidence.settings().of(member.name()).map(found -> found.onlyAtLocalhost(cluster)))
+                    .orElse(Map.of());
+            if (!local.isEmpty() && !(member.misconfigured() && (evidence.quorum() || local.size() > 1))) {
+                local.keySet().forEach(option -> causes.add(onlyLocal(member.name(), option)));
+                remedies.put(
+                        member.name(),
+                        local.entrySet().stream()
+                                .map(each -> "the address of " + each.getValue() + " to " + each.getKey())
+                                .collect(
+                                        Collectors.joining(" and ", "add ", ", advertise that URL, and restart etcd")));
+            }
+        }
+        return Problem.ifAny(ProblemKind.ONLY_LOCALHOST, causes, Repair.each(Action.CHANGE_SETTING, remedies));
+    }
+
+    private static Cause onlyLocal(String member, String option) {
+        return Cause.fact(
+                Cause.Kind.SETTING,
+                member,
+                "etcd runs with only localhost in %s, so other hosts cannot connect".formatted(option));
+    }
+
+    /** Quorate's own requests succeed, because it logs in again whenever a member rejects its token. */
+    static Optional<Problem> tokens(ClusterEvidence evidence, ClusterState state) {
+        boolean logins =
+                evidence.client().load().paths().stream().anyMatch(path -> path.path() == Observation.Subject.LOGIN);
+        return Problem.ifAny(
+                ProblemKind.TOKENS_REJECTED,
+                evidence.settings().findings().stream()
+                        .filter(finding -> logins && finding.setting().equals(ObservedSettings.TOKEN_KEY))
+                        .map(SettingDetectors::cause)
+                        .toList(),
+                Repair.of(
+                        Action.REPAIR_CONNECTION,
+                        List.of(),
+                        "give all members the same auth-token keys and restart them one at a time, because they reject each other's login tokens"));
+    }
+
+    static Optional<Problem> blockedLog(ClusterEvidence evidence) {
+        List<Cause> causes = evidence.settings().members().stream()
+                .flatMap(member -> member.entries().stream()
+                        .filter(entry -> entry.status() == SettingEntry.Status.BLOCKED)
+                        .map(entry -> Cause.fact(
+                                Cause.Kind.HOST_OBSTACLE,
+                                member.member(),
+                                "etcd is blocked writing its log (its standard error is %s), so every request that logs a line hangs"
+                                        .formatted(entry.value()))))
+                .toList();
+        return Problem.ifAny(
+                        ProblemKind.LOG_BLOCKED,
+                        causes,
+                        Repair.of(
+                                Action.REMOVE_OBSTACLE,
+                                causes.stream().map(Cause::member).toList(),
+                                "resume or restart the program that reads etcd's log, such as journald or the container engine"))
+                .map(problem -> evidence.quorum() ? problem.named(ClusterCondition.AT_RISK) : problem);
+    }
+
     private static Cause cause(SettingFinding finding) {
         return finding.member().isEmpty()
                 ? Cause.fact(Cause.Kind.SETTING, finding.text())
@@ -87,10 +213,7 @@ final class SettingDetectors {
                 .filter(member -> member.effective(Setting.LISTEN_CLIENT_URLS.flag())
                         .filter(member::isDefault)
                         .isPresent())
-                .map(member -> Cause.fact(
-                        Cause.Kind.SETTING,
-                        member.member(),
-                        "etcd was started without listen-client-urls, so it listens only at localhost"))
+                .map(member -> onlyLocal(member.member(), Setting.LISTEN_CLIENT_URLS.flag()))
                 .toList();
     }
 

@@ -102,11 +102,7 @@ final class SplitDetectors {
         if (alone.isEmpty() || joined.size() < 2) {
             return Optional.empty();
         }
-        // A start that fails leaves an empty database too.
         List<Cause> causes = alone.stream()
-                .filter(member -> member.data()
-                        .filter(data -> !data.startable() && data.voters() == 0)
-                        .isEmpty())
                 .map(member -> Cause.fact(
                         Cause.Kind.STARTED_ALONE,
                         member.name(),

@@ -120,7 +120,7 @@ final class StartDetectors {
     private static List<Advice> removeObstacles(Repairs repairs) {
         ClusterEvidence evidence = repairs.evidence();
         Map<String, List<String>> byCommand = new LinkedHashMap<>();
-        List<Advice> steps = new ArrayList<>();
+        Map<String, String> byHand = new LinkedHashMap<>();
         for (MemberEvidence member : evidence.members()) {
             List<StartObstacle> found = obstacles(evidence, member);
             String manual = found.stream()
@@ -131,7 +131,7 @@ final class StartDetectors {
             List<ShellCommand> commands =
                     found.stream().flatMap(each -> each.commands().stream()).toList();
             if (!manual.isEmpty()) {
-                steps.add(repairs.step(Action.REMOVE_OBSTACLE, List.of(member.name()), manual));
+                byHand.put(member.name(), manual);
             }
             if (!commands.isEmpty()) {
                 byCommand
@@ -139,6 +139,8 @@ final class StartDetectors {
                         .add(member.name());
             }
         }
+        List<Advice> steps = new ArrayList<>(
+                Repair.each(Action.REMOVE_OBSTACLE, byHand).plan(repairs).steps());
         List<String> rejecting = rejecting(evidence);
         if (!rejecting.isEmpty()) {
             steps.add(repairs.step(Action.CORRECT_SETTING, rejecting));

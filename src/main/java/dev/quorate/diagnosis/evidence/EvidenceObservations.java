@@ -99,7 +99,9 @@ public record EvidenceObservations(ClusterEvidence evidence) {
             return Observation.skipped(Subject.DATA_HASHES, "", evidence.examined() ? reason : ENDPOINTS_ONLY);
         }
         boolean impossible = member.reason() == UncomparedMember.Reason.LEARNER
-                || evidence.state().filter(ClusterState::behindProxy).isPresent();
+                || evidence.state()
+                        .filter(state -> state.behindProxy() || state.votes().voters() == 1)
+                        .isPresent();
         return impossible
                 ? Observation.skipped(Subject.DATA_HASHES, member.name(), member.why())
                 : Observation.unknown(Subject.DATA_HASHES, member.name(), member.why());

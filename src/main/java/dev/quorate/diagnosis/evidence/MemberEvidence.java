@@ -2,6 +2,7 @@ package dev.quorate.diagnosis.evidence;
 
 import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.KnownLogLine;
+import dev.quorate.adapter.remote.ProcessExit;
 import dev.quorate.adapter.remote.ServiceStatus.State;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.Refusal;
@@ -151,6 +152,14 @@ public record MemberEvidence(
         return findings.flatMap(found -> found.installation().lastExit())
                 .filter(exit -> exit.retrying() && (exit.isBeforeProgram() || (logged && exit.restarts() > 0)))
                 .isPresent();
+    }
+
+    /** How often it has been restarted automatically, if that goes on and it has again exited by itself. */
+    public int failedRestarts() {
+        return findings.flatMap(found -> found.installation().lastExit())
+                .filter(exit -> exit.retrying() && exit.kind() == ProcessExit.Kind.STATUS && !exit.isBeforeProgram())
+                .map(ProcessExit::restarts)
+                .orElse(0);
     }
 
     public boolean hasCopiedData() {

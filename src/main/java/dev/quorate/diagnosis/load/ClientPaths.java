@@ -51,16 +51,17 @@ public record ClientPaths(EtcdClient client, EtcdSettings settings, ClusterState
         }
     }
 
-    /** A first try also pays for loading classes and for connecting, so a path is slow only if a second try is slow too. */
+    /** A first try also pays for loading classes and for connecting, so a path is slow or fails only if a second try confirms that. */
     public List<PathTrial> confirm(List<PathTrial> first) throws InterruptedException {
-        if (first.stream().noneMatch(PathTrial::slow)) {
+        if (first.stream().noneMatch(path -> path.slow() || path.observation().preventsHealthy())) {
             return first;
         }
         List<PathTrial> kept = new ArrayList<>();
         for (PathTrial again : tryAll()) {
             kept.add(first.stream()
                     .filter(each -> each.path() == again.path() && each.member().equals(again.member()))
-                    .filter(each -> each.answer() == Answer.YES && each.took().compareTo(again.took()) < 0)
+                    .filter(each -> each.answer() == Answer.YES
+                            && (again.answer() != Answer.YES || each.took().compareTo(again.took()) < 0))
                     .findFirst()
                     .orElse(again));
         }
@@ -125,7 +126,11 @@ public record ClientPaths(EtcdClient client, EtcdSettings settings, ClusterState
         Reply<GatewayAnswer> reply =
                 ask(member, at -> at.gateway(member.endpoint().orElseThrow()));
         if (reply.failedWith(Refusal.ONLY_GRPC)) {
-            return PathTrial.untimed(Subject.GATEWAY, "", Answer.SKIPPED, "the client port serves only gRPC");
+            return PathTrial.untimed(
+                    Subject.GATEWAY,
+                    member.name(),
+                    Answer.NO,
+                    "its client URL serves only gRPC, so HTTP clients that use the member list, such as Patroni, fail unless listen-client-http-urls is removed");
         }
         if (reply.value().isEmpty()) {
             return PathTrial.untimed(Subject.GATEWAY, member.name(), Answer.UNKNOWN, "it did not respond");

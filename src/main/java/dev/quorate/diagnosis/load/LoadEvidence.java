@@ -2,6 +2,7 @@ package dev.quorate.diagnosis.load;
 
 import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.diagnosis.result.Observation;
+import dev.quorate.kernel.output.ByteSize;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -99,9 +100,17 @@ public record LoadEvidence(List<PathTrial> paths, List<MemberLoad> members) {
         return Stream.concat(slowest, doing).toList();
     }
 
-    /** The findings, then the activity. */
+    /** The transfers, the findings, then the activity. */
     public List<Cause> causes() {
-        return Stream.concat(findings().stream().flatMap(found -> found.causes().stream()), activity().stream())
+        Stream<Cause> transfers = members.stream()
+                .filter(member -> member.traffic().sendsDatabase())
+                .map(member -> Cause.fact(
+                        Cause.Kind.ACTIVITY,
+                        member.name(),
+                        "it is sending its database (%s) to a member, which cannot serve until it has arrived; on a slow link, the transfer also delays heartbeats and new connections"
+                                .formatted(ByteSize.text(member.traffic().gauge("etcd_mvcc_db_total_size_in_bytes")))));
+        return Stream.of(transfers, findings().stream().flatMap(found -> found.causes().stream()), activity().stream())
+                .flatMap(each -> each)
                 .toList();
     }
 

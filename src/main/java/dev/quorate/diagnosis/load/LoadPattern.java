@@ -84,7 +84,7 @@ enum LoadPattern {
         double responses = traffic.rate(Traffic.MESSAGES_OUT, "Watch");
         long open = traffic.gauge(Traffic.WATCHERS);
         return when(
-                requests >= 200 || (slow && (open >= 5000 || responses >= 5000)),
+                requests >= 200 || traffic.watchersLag() || (slow && (open >= 5000 || responses >= 5000)),
                 "too many watches: %d are open%s, and etcd sends them responses at %s"
                         .formatted(open, more(traffic.growth(Traffic.WATCHERS)), Figures.rate(responses)));
     }

@@ -35,7 +35,7 @@ public record MemberLoad(
 
     /** Whether clients notice the load. */
     boolean suffers() {
-        return slow || traffic.saturated() || traffic.slowApplies() >= 2;
+        return slow || traffic.saturated() || traffic.slowApplies() >= 2 || traffic.watchersLag();
     }
 
     /** Whether it works hard. Otherwise it is slow because it waits, and the number of its clients explains nothing. */

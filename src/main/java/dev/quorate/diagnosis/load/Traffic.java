@@ -26,11 +26,22 @@ public record Traffic(MetricsPeriod period) {
     static final String MESSAGES_IN = "grpc_server_msg_received_total";
     static final String MESSAGES_OUT = "grpc_server_msg_sent_total";
     static final String WATCHERS = "etcd_debugging_mvcc_watcher_total";
+    private static final String SLOW_WATCHERS = "etcd_debugging_mvcc_slow_watcher_total";
     static final String FILES = "process_open_fds";
 
     /** The beginnings of the lines from which {@link #strained} decides. */
-    public static final List<String> SIGNS =
-            List.of(STARTED, CPU, THREADS, SLOW_APPLIES, SYNC, SENT, RECEIVED, "grpc_server_msg_", WATCHERS, FILES);
+    public static final List<String> SIGNS = List.of(
+            STARTED,
+            CPU,
+            THREADS,
+            SLOW_APPLIES,
+            SYNC,
+            SENT,
+            RECEIVED,
+            "grpc_server_msg_",
+            WATCHERS,
+            SLOW_WATCHERS,
+            FILES);
 
     /** Seconds for a sync of the log: as long as etcd's default interval between heartbeats. */
     public static final double SLOW_SYNC = 0.1;
@@ -95,6 +106,19 @@ public record Traffic(MetricsPeriod period) {
         return (gauge(name) - period.before().value(name).orElse(0.0))
                 * 1e3
                 / period.length().toMillis();
+    }
+
+    /** Whether a member is too far behind for the log, and gets the whole database. */
+    public boolean sendsDatabase() {
+        return period.after().sum("etcd_network_snapshot_send_inflights_total", _ -> true) > 0;
+    }
+
+    /** A few watchers are always catching up. */
+    boolean watchersLag() {
+        return Math.max(
+                        gauge(SLOW_WATCHERS),
+                        period.before().value(SLOW_WATCHERS).orElse(0.0))
+                >= 1000;
     }
 
     double slowApplies() {

@@ -20,10 +20,16 @@ public interface Repair {
         return repairs -> RepairOptions.of(repairs.step(action, members, arguments));
     }
 
-    /** A step for each member that is a key of {@code arguments}, with its value as the argument. */
+    /** A step for each value of {@code arguments}, about the members that are its keys. */
     static Repair each(Action action, Map<String, String> arguments) {
-        return of(repairs -> arguments.entrySet().stream()
-                .map(each -> repairs.step(action, List.of(each.getKey()), each.getValue()))
+        return of(repairs -> arguments.values().stream()
+                .distinct()
+                .map(argument -> repairs.step(
+                        action,
+                        arguments.keySet().stream()
+                                .filter(member -> argument.equals(arguments.get(member)))
+                                .toList(),
+                        argument))
                 .toList());
     }
 

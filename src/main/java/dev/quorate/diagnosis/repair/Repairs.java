@@ -9,6 +9,7 @@ import dev.quorate.cluster.advice.RepairOptions;
 import dev.quorate.cluster.node.MachineAdvice;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.EvidenceObservations;
+import dev.quorate.diagnosis.load.PathTrial;
 import dev.quorate.diagnosis.result.Observation;
 import dev.quorate.session.health.UncomparedMember;
 import java.time.Duration;
@@ -59,6 +60,15 @@ public record Repairs(ClusterEvidence evidence, Repair ofQuorum) {
 
     /** The steps that let the failed checks succeed. */
     public List<Advice> checkAgain() {
+        List<PathTrial> failed = evidence.client().load().paths().stream()
+                .filter(path -> path.observation().preventsHealthy())
+                .toList();
+        if (!failed.isEmpty()) {
+            return List.of(
+                    failed.stream().allMatch(PathTrial::slow)
+                            ? step(Action.DIAGNOSE)
+                            : members().readLogs(List.of(), "the logs may show why these requests fail"));
+        }
         List<String> hosts = new EvidenceObservations(evidence)
                 .unchecked().stream()
                         .filter(each -> each.preventsHealthy() && each.subject() != Observation.Subject.DATA_HASHES)

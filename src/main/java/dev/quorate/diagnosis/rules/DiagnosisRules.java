@@ -11,6 +11,7 @@ import dev.quorate.diagnosis.evidence.ServingEvidence;
 import dev.quorate.diagnosis.plan.Planner;
 import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.diagnosis.result.Diagnosis;
+import dev.quorate.diagnosis.result.Observation;
 import dev.quorate.diagnosis.vet.DryRunCheck;
 import dev.quorate.diagnosis.vet.Vetting;
 import dev.quorate.kernel.finding.Finding;
@@ -33,6 +34,12 @@ public final class DiagnosisRules {
     /** @param blockers what the checks of {@code doctor} have found in a cluster that is healthy without them */
     public static Assessment assess(ClusterEvidence evidence, List<Finding> blockers) {
         return of(new Problems(Detectors.run(evidence, blockers)), evidence);
+    }
+
+    /** @param why the checks of {@code doctor} have failed, on a cluster that is healthy without them */
+    public static Assessment unverified(ClusterEvidence evidence, String why) {
+        return of(new Problems(Detectors.runUnverified(evidence)), evidence)
+                .observing(List.of(Observation.unknown(Observation.Subject.BLOCKERS, "", why)));
     }
 
     static Assessment of(Problems problems, ClusterEvidence evidence) {

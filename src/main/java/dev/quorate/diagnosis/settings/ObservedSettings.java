@@ -5,11 +5,16 @@ import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.nodeconfig.SettingDefaults;
 import dev.quorate.model.nodeconfig.SettingEntry;
+import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.DerivedOptions;
+import dev.quorate.model.spec.MemberUrls;
+import dev.quorate.model.spec.NodeSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -20,6 +25,9 @@ import java.util.stream.Stream;
  */
 public record ObservedSettings(
         String member, EtcdVersion version, List<SettingEntry> entries, Coverage complete, String problem) {
+
+    /** No URL at all is the default, which is localhost too. */
+    private static final String LOCAL_URLS = "(https?://(localhost|127[.\\d]+|\\[::1]):\\d+,?)*";
 
     static final String DEFAULT = "default";
     public static final String METRICS = "metrics";
@@ -90,9 +98,45 @@ public record ObservedSettings(
                 .toList();
     }
 
+    /**
+     * The directory of {@code wanted} for the data or the WAL, as {@code setting=path}, if the member has another.
+     *
+     * @param edited whether its configuration has changed; otherwise a missing setting is a default that {@code wanted} spells out
+     */
+    public Optional<String> unusedDirectory(NodeSettings wanted, boolean edited) {
+        return Stream.of(Setting.DATA_DIR, Setting.WAL_DIR)
+                .filter(option -> unlike(wanted).stream().anyMatch(text -> text.startsWith(option.flag() + "="))
+                        || (edited
+                                && wanted.get(option).isPresent()
+                                && effective(option.flag())
+                                        .filter(this::isDefault)
+                                        .isPresent()))
+                .map(option -> option.flag() + "=" + wanted.get(option).orElse("''"))
+                .findFirst();
+    }
+
+    /** The settings with which it listens only at localhost, each with the URL at which {@code cluster} expects it. */
+    public Map<String, String> onlyAtLocalhost(ClusterSpec cluster) {
+        var urls = new MemberUrls(cluster);
+        NodeSpec own = cluster.member(member).orElseThrow();
+        Map<String, String> expected = new TreeMap<>(Map.of(
+                Setting.LISTEN_CLIENT_URLS.flag(),
+                urls.advertiseClients(own),
+                Setting.LISTEN_PEER_URLS.flag(),
+                urls.advertisePeers(own)));
+        expected.values().removeIf(url -> url.matches(LOCAL_URLS));
+        expected.keySet()
+                .removeIf(option -> effective(option)
+                        .filter(entry -> entry.value().matches(LOCAL_URLS))
+                        .isEmpty());
+        return expected;
+    }
+
     /** A path can be relative, or below the directory that stands for the host of a process. */
     private static boolean maybeSamePath(String wanted, String found) {
-        return wanted.endsWith("/" + found) || (wanted.startsWith("/") && found.endsWith(wanted));
+        return found.equals(wanted + "/")
+                || wanted.endsWith("/" + found)
+                || (wanted.startsWith("/") && found.endsWith(wanted));
     }
 
     static boolean isVariable(String setting) {

@@ -71,13 +71,15 @@ record GoalCheck(Planner planner) {
                 .filter(found -> found.installation().version().isPresent()
                         && found.newerCluster().isEmpty())
                 .isPresent();
+        int logged = evidence()
+                .site()
+                .runs()
+                .log(member)
+                .map(RecentErrors::sameExits)
+                .orElse(0);
+        // Long stack traces push the earlier exits out of the lines that were read.
         return unchanged && !member.misconfigured() && member.obstacles().isEmpty()
-                ? evidence()
-                        .site()
-                        .runs()
-                        .log(member)
-                        .map(RecentErrors::sameExits)
-                        .orElse(0)
+                ? Math.max(logged, member.failedRestarts())
                 : 0;
     }
 }

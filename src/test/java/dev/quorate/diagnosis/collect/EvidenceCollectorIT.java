@@ -5,28 +5,38 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.grpc.GrpcClients;
 import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.cluster.node.Node;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.evidence.UnknownCluster;
 import dev.quorate.diagnosis.result.ClusterCondition;
+import dev.quorate.diagnosis.result.Diagnosis;
 import dev.quorate.diagnosis.rules.Assessment;
 import dev.quorate.diagnosis.rules.DiagnosisRules;
 import dev.quorate.kernel.command.DryRunResult;
 import dev.quorate.kernel.command.DryRuns;
+import dev.quorate.session.EndpointQuery;
 import dev.quorate.session.StateDirectory;
 import dev.quorate.session.audit.AuditFile;
+import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.SizeLog;
 import dev.quorate.testing.Auditors;
 import dev.quorate.testing.LocalCluster;
 import dev.quorate.testing.StartedCluster;
+import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.EtcdCluster;
 import dev.quorate.testing.etcd.TestCertificates;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -182,5 +192,66 @@ class EvidenceCollectorIT {
     private static void loseData(String member) throws Exception {
         Path data = cluster.host(member).root().resolve("var/lib/etcd/member");
         Files.move(data, directory.resolve(member + "-lost"));
+    }
+
+    @Test
+    void aSearchForBlockersThatKeepsFailingIsNotHealthy(@TempDir Path home) throws Exception {
+        try (LocalCluster other = LocalCluster.of(home, 1)) {
+            other.up();
+            var failures = new AtomicInteger(3);
+            var state = new StateDirectory(home);
+            var assessments = new Assessments(
+                    collector(home),
+                    new EndpointRecords(state, null, _ -> Optional.empty()),
+                    new AuditFile(state.audit()),
+                    Auditors.in(home),
+                    null,
+                    (_, _) -> Map.of(),
+                    _ -> () -> {
+                        if (failures.getAndDecrement() > 0) {
+                            throw OperatorException.of(ExitCode.ERROR, "no member list");
+                        }
+                        return List.of();
+                    });
+
+            try (EtcdClient client = other.connect()) {
+                assertThat(assessments.of(assessed(other, client)).condition()).isEqualTo(ClusterCondition.UNVERIFIED);
+                assertThat(assessments.of(assessed(other, client)).condition())
+                        .as("after one failure")
+                        .isEqualTo(ClusterCondition.HEALTHY);
+            }
+        }
+    }
+
+    @Test
+    void aLogThatNobodyReadsIsNotHealthy(@TempDir Path home) throws Exception {
+
+        try (LocalCluster other = LocalCluster.of(home, 1)) {
+            other.up();
+            Node node = other.layout("etcd1").node();
+            Path pipe = node.dataDirectory().resolveSibling("log");
+            Path real = Files.move(node.program().etcd(), home.resolve("etcd"));
+            node.run(ShellCommand.changes("mkfifo", pipe)).orThrow();
+            Files.writeString(node.program().etcd(), "#!/bin/sh\nexec '%s' \"$@\" 2<>'%s'\n".formatted(real, pipe));
+            Files.setPosixFilePermissions(node.program().etcd(), Files.getPosixFilePermissions(real));
+            node.services().stop(node.service());
+            node.services().start(node.service());
+            Waits.await("etcd1 serves")
+                    .until(() ->
+                            other.etcd().tryProbe().filter(ClusterState::quorum).isPresent());
+
+            node.run(ShellCommand.changes(
+                    "dd", "if=/dev/zero", "of=" + pipe, "oflag=nonblock", "bs=1", "count=2000000"));
+            try (EtcdClient client = other.connect()) {
+                EndpointQuery.ask(
+                        client.endpoints(),
+                        Duration.ofSeconds(2),
+                        endpoint -> client.maintenance().defragment(endpoint));
+            }
+
+            Diagnosis found = assess(other, home).diagnosis();
+            assertThat(found.healthy()).isFalse();
+            assertThat(found.next()).contains("the program that reads etcd's log");
+        }
     }
 }

@@ -2,8 +2,18 @@ package dev.quorate.diagnosis.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.adapter.etcd.EndpointStatus;
+import dev.quorate.adapter.etcd.ResponseHeader;
+import dev.quorate.adapter.remote.ServiceStatus;
+import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
+import dev.quorate.diagnosis.result.Diagnosis;
+import dev.quorate.session.health.MemberHashes;
+import dev.quorate.session.health.RevisionGap;
+import dev.quorate.session.health.UncomparedMember;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** etcd accepts one learner at a time, and a member rejoins as a learner. */
@@ -59,5 +69,27 @@ class LearnerAdviceTest {
 
     private static BrokenCluster twoServing() {
         return new BrokenCluster().serving().serving();
+    }
+
+    @Test
+    void aLearnerThatHasTheLogButNotTheWritesIsRemoved() {
+        assertThat(withLearnerAt(10).steps()).extracting(Advice::action).containsExactly(Action.REMOVE_MEMBER);
+        assertThat(withLearnerAt(9).healthy()).as("while it is catching up").isTrue();
+    }
+
+    private static Diagnosis withLearnerAt(long index) {
+        var status = new EndpointStatus(
+                new ResponseHeader(MemberFixtures.CLUSTER, 2, 99, 2), "3.5.30", 1, 1, 1, 10, 2, index, true, List.of());
+        var alone = new UncomparedMember("etcd1", UncomparedMember.Reason.ALONE, "no other member");
+        return new BrokenCluster()
+                .serving()
+                .add(
+                        Optional.of(status),
+                        Optional.of(MemberFixtures.host(ServiceStatus.State.RUNNING, 1L << 40)),
+                        "",
+                        Optional.empty())
+                .asLearner()
+                .with(new MemberHashes(0, Map.of(), RevisionGap.NONE, List.of(alone)))
+                .diagnosis();
     }
 }

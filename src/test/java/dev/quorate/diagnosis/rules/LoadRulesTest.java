@@ -188,4 +188,35 @@ class LoadRulesTest {
 
         assertThat(old.strained()).isFalse();
     }
+
+    @Test
+    void aPathThatFailsIsNotHealthy() {
+        var failed = new PathTrial(
+                Subject.WATCH, "etcd1", Answer.UNKNOWN, "invalid auth token", Duration.ZERO, Duration.ZERO);
+
+        Diagnosis found = diagnose(serving(), member(false, QUIET), failed);
+
+        assertThat(found.condition()).isEqualTo(ClusterCondition.UNVERIFIED);
+        assertThat(found.next()).startsWith("host logs --explain");
+    }
+
+    @Test
+    void saysThatAMemberWaitsForTheDatabase() {
+        Traffic sending = SampleTraffic.of(
+                "etcd_network_snapshot_send_inflights_total{To=\"3\"} 1", "etcd_mvcc_db_total_size_in_bytes 2e9");
+
+        assertThat(diagnose(new BrokenCluster().serving().serving().unanswering(), member(false, sending))
+                        .reasons())
+                .anyMatch(reason -> reason.startsWith("etcd1: it is sending its database (2.0 GB) to a member"));
+    }
+
+    @Test
+    void watchersThatLagAreClientsThatSuffer() {
+        Traffic lagging = SampleTraffic.of(
+                "etcd_debugging_mvcc_watcher_total 15000", "etcd_debugging_mvcc_slow_watcher_total 3000");
+
+        assertThat(diagnose(serving(), member(false, lagging)).steps())
+                .extracting(Advice::action)
+                .containsExactly(Action.REDUCE_LOAD);
+    }
 }

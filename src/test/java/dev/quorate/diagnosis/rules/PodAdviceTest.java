@@ -166,17 +166,4 @@ class PodAdviceTest {
         assertThat(cluster.assessment().condition()).isEqualTo(ClusterCondition.SPLIT);
         assertThat(advice(cluster)).first().isEqualTo("recover force-new-cluster prod --from etcd1");
     }
-
-    @Test
-    void aMemberThatCannotStartHasNotStartedACluster() {
-        assertThat(new BrokenCluster()
-                        .damaged()
-                        .in(ALONE)
-                        .withoutData()
-                        .stopped(2, 10)
-                        .diagnosis()
-                        .reasons())
-                .isNotEmpty()
-                .noneMatch(reason -> reason.contains("separate new cluster"));
-    }
 }

@@ -118,4 +118,24 @@ class QuotedLogsTest {
         assertThat(new BrokenCluster().serving().servingUnreached().assessment().passed())
                 .doesNotContain("clock");
     }
+
+    @Test
+    void aStartIsNoRemedyWhileSystemdKeepsTryingIt() {
+        Diagnosis found = diagnose(
+                new BrokenCluster().stopped(MemberFixtures.restarting("fatal error: out of memory")), Map.of());
+
+        assertThat(found.steps()).extracting(Advice::action).containsExactly(Action.FIX_EXIT);
+    }
+
+    @Test
+    void explainsAKnownErrorAfterQuotingIt() {
+        RecentErrors log = log("tls: 10.0.0.2 does not match any of DNSNames");
+
+        assertThat(diagnose(new BrokenCluster().unanswering(), Map.of("etcd1", log))
+                        .reasons())
+                .hasSize(2)
+                .last()
+                .asString()
+                .contains("probably", "reverse DNS");
+    }
 }

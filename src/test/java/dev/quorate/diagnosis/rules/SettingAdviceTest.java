@@ -4,16 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
 import dev.quorate.cluster.node.RunReports;
+import dev.quorate.cluster.node.StartObstacle;
 import dev.quorate.diagnosis.evidence.ClientEvidence;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
+import dev.quorate.diagnosis.evidence.EvidenceSubject;
 import dev.quorate.diagnosis.evidence.MassDeletion;
+import dev.quorate.diagnosis.evidence.MemberFindings;
 import dev.quorate.diagnosis.evidence.RunEvidence;
 import dev.quorate.diagnosis.evidence.ServingEvidence;
+import dev.quorate.diagnosis.evidence.UnknownCluster;
+import dev.quorate.diagnosis.load.LoadEvidence;
+import dev.quorate.diagnosis.load.PathTrial;
 import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.diagnosis.result.Diagnosis;
+import dev.quorate.diagnosis.result.Observation;
 import dev.quorate.diagnosis.settings.ObservedSettings;
 import dev.quorate.diagnosis.settings.SettingComparison;
 import dev.quorate.model.nodeconfig.SettingEntry;
@@ -21,6 +29,7 @@ import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberHashes;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -132,5 +141,101 @@ class SettingAdviceTest {
                         .diagnosis()
                         .reasons())
                 .contains("etcd1: not as in the cluster file: data-dir=/srv/new (flag)");
+    }
+
+    @Test
+    void theDataDirectoryIsCorrectedBeforeAnythingLetsTheMemberStart() {
+        var owner =
+                new StartObstacle(StartObstacle.Kind.OWNER, "root owns it", "", List.of(ShellCommand.changes("chown")));
+        MemberFindings blocked = StartRulesTest.blocked(MemberFixtures.data(2, 9, Optional.empty()), owner);
+
+        assertThat(withData("/srv/new", new BrokenCluster().stopped(blocked)))
+                .startsWith(Action.CHANGE_SETTING, Action.REPAIR_OWNER);
+        assertThat(withData("/srv/new", new BrokenCluster().withFullDisk())).startsWith(Action.CHANGE_SETTING);
+        assertThat(withData("/srv/new", new BrokenCluster().serving().had(5000, true)))
+                .startsWith(Action.CHANGE_SETTING);
+        assertThat(withData("/var/lib/etcd/", new BrokenCluster().stopped(blocked)))
+                .startsWith(Action.REPAIR_OWNER);
+    }
+
+    private static List<Action> withData(String directory, BrokenCluster cluster) {
+        cluster.runs = new RunEvidence(
+                RunReports.NONE, Optional.of(ClusterSpec.of("prod", List.of(NodeSpec.of("etcd1", "10.0.0.1")))));
+        var settings = new SettingComparison(List.of(member("etcd1", "data-dir", directory)), Map.of());
+        return DiagnosisRules.assess(cluster.evidence().with(settings)).diagnosis().steps().stream()
+                .map(Advice::action)
+                .toList();
+    }
+
+    @Test
+    void differentKeysForTokensAreAFaultIfClientsLogIn() {
+        ClusterEvidence evidence = new BrokenCluster()
+                .serving()
+                .serving()
+                .evidence()
+                .with(new SettingComparison(
+                        List.of(
+                                member("etcd1", ObservedSettings.TOKEN_KEY, "a"),
+                                member("etcd2", ObservedSettings.TOKEN_KEY, "b")),
+                        Map.of()));
+        var login =
+                new PathTrial(Observation.Subject.LOGIN, "", Observation.Answer.YES, "", Duration.ZERO, Duration.ZERO);
+
+        Diagnosis found = DiagnosisRules.assess(evidence.with(new LoadEvidence(List.of(login), List.of())))
+                .diagnosis();
+
+        assertThat(found.condition()).isEqualTo(ClusterCondition.AT_RISK);
+        assertThat(found.next()).contains("the same auth-token");
+        assertThat(DiagnosisRules.assess(evidence).condition()).isEqualTo(ClusterCondition.HEALTHY);
+    }
+
+    @Test
+    void namesTheSettingWhoseValueAnErrorQuotes() {
+        var settings = new SettingComparison(List.of(member("etcd1", "initial-cluster-state", "old")), Map.of());
+        BrokenCluster cluster = new BrokenCluster().ended("failed to verify flags: unexpected clusterState \"old\"");
+
+        assertThat(DiagnosisRules.assess(cluster.evidence().with(settings))
+                        .diagnosis()
+                        .reasons())
+                .contains("etcd1: its error quotes the value of initial-cluster-state: old (flag)");
+    }
+
+    @Test
+    void namesAPortThatIsOpenOnlyAtLocalhost() {
+        BrokenCluster cluster = new BrokenCluster().unanswering().unanswering();
+        cluster.runs = new RunEvidence(
+                RunReports.NONE,
+                Optional.of(ClusterSpec.of(
+                        "prod", List.of(NodeSpec.of("etcd1", "10.0.0.1"), NodeSpec.of("etcd2", "10.0.0.2")))));
+        var settings = new SettingComparison(
+                List.of(
+                        member("etcd1", "listen-client-urls", "https://10.0.0.1:2379"),
+                        member("etcd2", "listen-peer-urls", "https://0.0.0.0:2380")),
+                Map.of());
+
+        Diagnosis found =
+                DiagnosisRules.assess(cluster.evidence().with(settings)).diagnosis();
+
+        assertThat(found.advice()).extracting(Advice::action).containsOnly(Action.CHANGE_SETTING);
+        assertThat(found.next())
+                .contains("https://10.0.0.1:2380 to listen-peer-urls", "https://10.0.0.2:2379 to listen-client-urls");
+    }
+
+    @Test
+    void membersThatHaveNeverStartedNeedNoSnapshot() {
+        MemberFindings failed = MemberFixtures.findings(
+                Optional.empty(), "--initial-cluster has a but missing from --initial-advertise-peer-urls", List.of());
+
+        ClusterEvidence known = new BrokenCluster().stopped(failed).evidence();
+        var subject = new EvidenceSubject(
+                "etcd",
+                "",
+                EvidenceSubject.Known.HOSTS,
+                Optional.of(new UnknownCluster("etcd", List.of("10.0.0.1"), "", "")));
+        var unknown = new ClusterEvidence(
+                subject, known.client(), known.members(), known.site(), known.past(), known.records(), known.inquiry());
+
+        assertThat(DiagnosisRules.assess(unknown).diagnosis().next()).contains("if this cluster has never run");
+        assertThat(DiagnosisRules.assess(known).condition()).isEqualTo(ClusterCondition.DATA_LOST);
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
+import dev.quorate.cluster.data.MemberData;
 import dev.quorate.cluster.node.StartObstacle;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.ExternalManagement;
@@ -17,6 +18,8 @@ import dev.quorate.diagnosis.result.Diagnosis;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.format.datadir.MemberDatabase;
 import dev.quorate.format.store.StoredCluster;
+import dev.quorate.testing.FakeHost;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -236,7 +239,7 @@ class StartRulesTest {
         return blocked(data, READ_ONLY);
     }
 
-    private static MemberFindings blocked(Optional<DataDirectory> data, StartObstacle obstacle) {
+    static MemberFindings blocked(Optional<DataDirectory> data, StartObstacle obstacle) {
         MemberFindings standard = MemberFixtures.findings(data, "", List.of());
         return new MemberFindings(
                 data,
@@ -246,5 +249,33 @@ class StartRulesTest {
                 new MemberInstallation(standard.installation().version(), 0, List.of(obstacle)),
                 Optional.empty(),
                 ExternalManagement.OWN);
+    }
+
+    @Test
+    void theEmptyDatabaseOfAFailedStartIsNoNewCluster() {
+        assertThat(beganAlone(0, 0)).as("without a log").isFalse();
+        assertThat(beganAlone(0, 900)).as("next to the old log").isFalse();
+        assertThat(beganAlone(0, 4)).as("killed before the first commit").isTrue();
+        assertThat(beganAlone(1, 900)).isTrue();
+    }
+
+    private static boolean beganAlone(int members, long lastIndex) {
+        var data = new DataDirectory(
+                MemberFixtures.log(1, 2, lastIndex),
+                Optional.of(MemberFixtures.database(members, false)),
+                Optional.empty());
+        return MemberData.beganAlone("etcd1", new FakeHost("etcd1"), Path.of("/member"), data);
+    }
+
+    @Test
+    void theSameRemedyForSeveralMembersIsOneStep() {
+        MemberFindings blocked = blocked(MemberFixtures.data(2, 9, Optional.empty()));
+
+        assertThat(new BrokenCluster()
+                        .stopped(blocked)
+                        .stopped(blocked)
+                        .diagnosis()
+                        .next())
+                .startsWith("for etcd1, etcd2: mount");
     }
 }

@@ -14,6 +14,7 @@ import dev.quorate.feature.observe.doctor.check.DoctorChecks;
 import dev.quorate.feature.observe.doctor.reading.DataReadings;
 import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
 import dev.quorate.feature.observe.doctor.reading.HostReadings;
+import dev.quorate.feature.observe.doctor.reading.MemberReadings;
 import dev.quorate.kernel.finding.Finding;
 import dev.quorate.session.Session;
 import dev.quorate.session.health.ClusterProbe;
@@ -43,9 +44,7 @@ record DoctorBlockers(SharedServices shared) implements BlockerSearch {
     }
 
     private List<Finding> search(AssessedCluster cluster) throws InterruptedException {
-        EtcdClient client = cluster.client()
-                .orElseThrow(
-                        () -> OperatorException.of(ExitCode.ERROR, "Quorate has no client connection to the cluster"));
+        EtcdClient client = cluster.client().orElseThrow();
         EtcdSettings.Timeouts timeouts = cluster.settings().timeouts();
         if (!(ClusterProbe.afterElection(client, ProbeTimeouts.within(timeouts), Sleeper.real())
                         instanceof ClusterState state)
@@ -63,13 +62,13 @@ record DoctorBlockers(SharedServices shared) implements BlockerSearch {
             Optional<KnownCluster> onHosts = cluster.known().filter(DoctorBlockers::hasHosts);
             HostReadings hosts =
                     onHosts.isPresent() ? DoctorFeature.hosts(shared).readSecrets(onHosts.get()) : HostReadings.NONE;
+            List<MemberReadings> readings = members.end(PERIOD, Sleeper.real());
+            if (readings.stream()
+                    .anyMatch(each -> each.state().votes() && each.memberList().isEmpty())) {
+                throw OperatorException.of(ExitCode.ERROR, "not all members reported their member list");
+            }
             return DoctorChecks.blockers(new ExaminedCluster(
-                    state,
-                    members.end(PERIOD, Sleeper.real()),
-                    Optional.empty(),
-                    shared.clock().instant(),
-                    data,
-                    hosts));
+                    state, readings, Optional.empty(), shared.clock().instant(), data, hosts));
         }
     }
 

@@ -19,6 +19,13 @@ if [ $# -gt 1 ]; then
 fi
 variables=$(tr '\n\0' ' \n' <"/proc/$etcd/environ") || exit
 echo process
+# Only the log is written with blocking calls. A thread that merely logs a lot is switched in between.
+waiting() {
+    grep -lsE 'pipe_w|sock_alloc_send|unix_wait_for_peer' "/proc/$etcd/task/"*/wchan |
+        while read -r thread; do grep -s ctxt_switches "${thread%/*}/status"; done
+}
+before=$(waiting)
+if [ -n "$before" ] && sleep 2 && [ "$before" = "$(waiting)" ]; then echo "blocked $(readlink "/proc/$etcd/fd/2")"; fi
 {
     tr '\n\0' ' \n' <"/proc/$etcd/cmdline" | sed '1d; s/^/argument /'
     printf '%s\n' "$variables" | grep -E '^(ETCD_|GO|GRPC_|(HTTPS?|NO)_PROXY=|(https?|no)_proxy=)' |
