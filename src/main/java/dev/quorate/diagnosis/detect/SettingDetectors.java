@@ -68,7 +68,7 @@ final class SettingDetectors {
                 .orElse("");
         return evidence.settings().of(member.name()).stream()
                 .flatMap(found -> found.entries().stream())
-                .filter(entry -> entry.status() == SettingEntry.Status.IN_EFFECT && !reported.contains(entry.setting()))
+                .filter(entry -> !reported.contains(entry.setting()))
                 .filter(entry -> !entry.value().isEmpty() && error.contains('"' + entry.value() + '"'))
                 .map(entry -> Cause.fact(
                         Cause.Kind.SETTING,
