@@ -256,7 +256,7 @@ final class Reconstruction {
                 filled = true;
                 guessed = mayFail ? Math.min(guessed, next.index()) : guessed;
                 contradicted |= !stored.isEmpty() && !isAbout(effect, stored.getFirst());
-                accept(effect.changes());
+                accept(isPrecise() ? effect.changes() : withUnknownRevision(effect.changes()));
             } else if (!effect.changes().isEmpty()) {
                 contradicted |= !mayFail;
                 skippedAfterGuess |= guessed != NEVER;
@@ -265,6 +265,14 @@ final class Reconstruction {
                     effect.changes().forEach(change -> state.apply(change.with(Doubt.GUESSED_REQUEST)));
                 }
             }
+        }
+
+        /** The deletion of a lost key makes a revision that is not counted here. So a client may know these by any after {@link #start}. */
+        private List<FoundChange> withUnknownRevision(List<FoundChange> changes) {
+            changes.forEach(change -> guesses.merge(change.key(), start, Math::max));
+            return changes.stream()
+                    .map(change -> change.with(Doubt.GUESSED_REQUEST))
+                    .toList();
         }
 
         /** A damaged entry still has its key or its value. */

@@ -89,6 +89,21 @@ class DatabaseSalvageTest {
     }
 
     @Test
+    void followsUpdatesAfterTheDeletionOfALostKeyHasShiftedTheRevisions() throws Exception {
+        byte[] damaged = zeroPageOf(member.commit(), "old4");
+        member.log(Requests.delete("old4")).database.change("-old4");
+        long outdated = member.database.modRevision("new3");
+        member.update("new3", "first").log(Requests.update("new3", outdated, value("conflict")));
+        member.update("new5", "first").update("new5", "second");
+
+        RebuiltDatabase partial = member.salvage(damaged).partial().orElseThrow();
+
+        assertThat(member.keysOf(partial).get("new5")).startsWith("<second>");
+        assertThat(member.keysOf(partial).get("new3")).startsWith("<first>");
+        assertThat(uncertain(partial)).contains("new3", "new5");
+    }
+
+    @Test
     void statesTheWholeTransactionThatADamagedSeparatorSplits(@TempDir Path directory) throws Exception {
         try (var split = new CraftedMember(directory)) {
             split.database.change(Stream.of("a", "b", "c", "d", "e")
