@@ -120,7 +120,7 @@ class GeneratedDamageIT {
                 .isEmpty();
         assertThat(right)
                 .as(outcome)
-                .isGreaterThanOrEqualTo(Math.max(inFiles, damage.varies() ? 0 : damage.possible) - 1);
+                .isGreaterThanOrEqualTo(Math.max(inFiles - 1, damage.varies() ? 0 : damage.required(inFiles)));
     }
 
     @Tag("long")

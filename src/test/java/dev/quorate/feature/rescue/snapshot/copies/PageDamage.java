@@ -49,6 +49,11 @@ enum PageDamage {
         this.possible = possible;
     }
 
+    /** One point less than {@link #possible}. If even the damaged files have less, it is all that they have, within a tenth of a point. */
+    double required(double inFiles) {
+        return inFiles < possible - 1 ? inFiles - 0.1 : possible - 1;
+    }
+
     /** Whether the loss depends on the pages that a seed or a restart hits, so that only the mean of many can be compared with {@link #possible}. */
     boolean varies() {
         return this == ROOT_OF_KEYS_STALE || this == HALF_OF_SIXTEEN_COMMITS_STALE || compareTo(SHORT_RUN_ZEROED) >= 0;

@@ -42,7 +42,7 @@ final class SalvageRates {
                             mean(all, Outcome::inFiles),
                             damage.possible);
             System.out.println(line);
-            if (all.size() >= FEWEST_SEEDS && right < damage.possible - 1) {
+            if (all.size() >= FEWEST_SEEDS && right < damage.required(mean(all, Outcome::inFiles))) {
                 missed.add(line);
             }
         });
