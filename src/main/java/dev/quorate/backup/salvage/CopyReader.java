@@ -87,7 +87,7 @@ public record CopyReader(Host here, Consumer<String> notes) {
                 .filter(_ -> Files.isRegularFile(file))
                 .map(damage -> new DataDirectory(
                         none, Optional.empty(), Optional.of(damage + ", and there is no write-ahead log")))
-                .map(data -> new SalvageSource(copy.name(), here, copy.member(), copy.logDirectory(), data));
+                .map(data -> new SalvageSource(copy.name(), here, true, copy.member(), copy.logDirectory(), data));
     }
 
     /** What is wrong with a database, without a look at its log. */
@@ -103,7 +103,7 @@ public record CopyReader(Host here, Consumer<String> notes) {
     private Optional<SalvageSource> files(DataCopy copy) throws InterruptedException {
         return DataDirectories.local()
                 .examineCopy(copy.member(), copy.logDirectory())
-                .map(data -> new SalvageSource(copy.name(), here, copy.member(), copy.logDirectory(), data));
+                .map(data -> new SalvageSource(copy.name(), here, true, copy.member(), copy.logDirectory(), data));
     }
 
     private static boolean belongTogether(SalvageSource member) throws InterruptedException {

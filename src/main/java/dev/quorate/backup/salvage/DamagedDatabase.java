@@ -4,6 +4,7 @@ import dev.quorate.adapter.remote.Host;
 import dev.quorate.backup.destination.SnapshotLocations;
 import dev.quorate.backup.snapshot.HostDownload;
 import dev.quorate.backup.snapshot.OpenedSnapshot;
+import dev.quorate.base.concurrent.Pending;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
@@ -15,6 +16,7 @@ import dev.quorate.format.datadir.MemberDatabase;
 import dev.quorate.format.datadir.UsablePart;
 import dev.quorate.format.salvage.DatabaseSalvage;
 import dev.quorate.format.salvage.RebuiltDatabase;
+import dev.quorate.format.salvage.ScannedFile;
 import dev.quorate.format.salvage.WriteLog;
 import dev.quorate.format.snapshot.SnapshotFaults;
 import dev.quorate.format.store.DatabaseCheck;
@@ -145,9 +147,12 @@ final class DamagedDatabase implements AutoCloseable {
         if (salvage == null) {
             DataDirectory data = member.data();
             var log = new WriteLog(temporary());
-            member.reader().requests(member.logDirectory(), data.entries(), log::add);
-            boolean whole = data.log().exists() && data.log().damage().isEmpty() && log.lastIndex() == data.lastIndex();
-            salvage = new DatabaseSalvage(databaseOf(member), log, whole);
+            try (Pending<Boolean> whole = Pending.of(true, () -> {
+                member.reader().requests(member.logDirectory(), data.entries(), log::add);
+                return data.log().exists() && data.log().damage().isEmpty() && log.lastIndex() == data.lastIndex();
+            })) {
+                salvage = new DatabaseSalvage(new ScannedFile(databaseOf(member)), log, whole.get());
+            }
         }
         return salvage;
     }

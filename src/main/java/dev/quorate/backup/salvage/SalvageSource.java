@@ -16,11 +16,13 @@ import java.util.Optional;
  *
  * @param name of the member, or of the copy of its data directory
  * @param directory the one that contains {@code snap}
+ * @param local whether this process can open the files, which is much faster than commands on {@code host}
  */
-public record SalvageSource(String name, Host host, Path directory, Path logDirectory, DataDirectory data)
+public record SalvageSource(
+        String name, Host host, boolean local, Path directory, Path logDirectory, DataDirectory data)
         implements MemberCopy {
     public static SalvageSource of(Node node, DataDirectory data) {
-        return new SalvageSource(node.name(), node.host(), node.data(), node.logDirectory(), data);
+        return new SalvageSource(node.name(), node.host(), false, node.data(), node.logDirectory(), data);
     }
 
     /** The name of a copy need not be that of its member. */
@@ -40,7 +42,7 @@ public record SalvageSource(String name, Host host, Path directory, Path logDire
     }
 
     SalvageSource with(DataDirectory other) {
-        return new SalvageSource(name, host, directory, logDirectory, other);
+        return new SalvageSource(name, host, local, directory, logDirectory, other);
     }
 
     public Path database() {
@@ -57,6 +59,6 @@ public record SalvageSource(String name, Host host, Path directory, Path logDire
     }
 
     DataDirectories reader() {
-        return DataDirectories.on(host);
+        return local ? DataDirectories.local() : DataDirectories.on(host);
     }
 }

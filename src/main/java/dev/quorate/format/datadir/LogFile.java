@@ -74,8 +74,8 @@ final class LogFile {
         if (length + padding > size - position - FRAME) {
             return unfinished();
         }
-        byte[] record = file.readNBytes((int) length + padding);
-        if (record.length < length + padding) {
+        byte[] record = new byte[(int) length + padding];
+        if (file.readNBytes(record, 0, record.length) < record.length) {
             return unfinished();
         }
         return entry(record, (int) length);

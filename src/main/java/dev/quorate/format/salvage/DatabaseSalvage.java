@@ -31,15 +31,16 @@ public final class DatabaseSalvage {
     private final boolean logIsWhole;
 
     /**
-     * Reads {@code database} once. All files must stay open until the result is written.
+     * All files must stay open until the result is written.
      *
      * @param logIsWhole false if damage may hide entries at the end of {@code log}
      */
-    public DatabaseSalvage(FileChannel database, WriteLog log, boolean logIsWhole)
+    public DatabaseSalvage(ScannedFile database, WriteLog log, boolean logIsWhole)
             throws IOException, DamagedException {
+        log.flush();
         this.log = log;
         this.logIsWhole = logIsWhole;
-        files.add(new ScannedFile(database));
+        files.add(database);
         List<BucketDirectory> found = BucketDirectory.allIn(files.getFirst(), MAX_DIRECTORIES);
         found.stream()
                 .filter(directory -> found.stream().noneMatch(other -> hasLostAccess(directory, other)))

@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** What one sequential pass finds on the pages of a database, whether they are in use or not. Values are not kept. */
-final class ScannedFile {
+public final class ScannedFile {
     /**
      * A gap in a leaf that spans more surviving keys than this is not taken for the work of a compaction. An etcd that was started
      * on a stale root writes such a leaf.
@@ -36,7 +36,7 @@ final class ScannedFile {
     /** The readable entries of a leaf of the bucket {@code key}, and whether it has no others. */
     record Leaf(List<FoundChange> changes, boolean whole) {}
 
-    ScannedFile(FileChannel file) throws IOException, DamagedException {
+    public ScannedFile(FileChannel file) throws IOException, DamagedException {
         this.file = file;
         this.scan = new PageScan(file);
         for (long id = 2; id < scan.pages(); id++) {

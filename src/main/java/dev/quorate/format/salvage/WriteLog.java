@@ -5,8 +5,10 @@ import dev.quorate.adapter.etcd.KeyRange;
 import dev.quorate.format.bolt.DamagedException;
 import dev.quorate.format.bolt.Slice;
 import dev.quorate.format.store.StoredMessage;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.nio.ByteBuffer;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,6 +32,7 @@ public final class WriteLog {
     private static final long MAX_TTL = 9_000_000_000L;
 
     private final FileChannel values;
+    private final OutputStream appended;
     private final List<IndexedWrite> writes = new ArrayList<>();
     private final Map<KeyAndValue, Integer> puts = new HashMap<>();
     private final Set<Bytes> keptValues = new HashSet<>();
@@ -48,6 +51,7 @@ public final class WriteLog {
     /** @param values an empty file, in which the values are kept */
     public WriteLog(FileChannel values) {
         this.values = values;
+        this.appended = new BufferedOutputStream(Channels.newOutputStream(values), 1 << 18);
     }
 
     /** Takes the entries in order. After a gap, those before it are of no use. */
@@ -115,7 +119,7 @@ public final class WriteLog {
             case 1 -> new LoggedWrite.ReadAtRevision();
             case 2 ->
                 new LoggedWrite.PutKey(
-                        body.bytes(1), keep(body.bytes(2)), body.number(3), body.number(5) != 0, body.number(6) != 0);
+                        body.bytes(1), keep(body.slice(2)), body.number(3), body.number(5) != 0, body.number(6) != 0);
             case 3 -> new LoggedWrite.DeleteKeys(KeyRange.between(body.bytes(1), body.bytes(2)));
             default ->
                 new LoggedWrite.Branches(tests(body.all(1)), branch(body.all(2), depth), branch(body.all(3), depth));
@@ -153,12 +157,16 @@ public final class WriteLog {
         return List.copyOf(tests);
     }
 
-    private ValueLocation keep(Bytes value) throws IOException {
-        var location = ValueLocation.of(values, valuesEnd, new Slice(value.unsafeArray(), 0, value.length()));
-        for (ByteBuffer bytes = ByteBuffer.wrap(value.unsafeArray()); bytes.hasRemaining(); ) {
-            valuesEnd += values.write(bytes, valuesEnd);
-        }
+    private ValueLocation keep(Slice value) throws IOException {
+        var location = ValueLocation.of(values, valuesEnd, value);
+        appended.write(value.page(), value.offset(), value.length());
+        valuesEnd += value.length();
         return location;
+    }
+
+    /** Makes the values readable, after the last entry. */
+    void flush() throws IOException {
+        appended.flush();
     }
 
     List<IndexedWrite> writes() {

@@ -10,16 +10,15 @@ import dev.quorate.format.bolt.DamagedException;
 import dev.quorate.format.store.HistoryHash;
 import dev.quorate.format.store.StoredRevisions;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * A snapshot file on this machine.
@@ -127,9 +126,7 @@ public record SnapshotFile(Path path, Path shown) {
     public String sha256() {
         return SnapshotFaults.reading(shown, () -> {
             MessageDigest digest = Sha256.digest();
-            try (OutputStream out = new DigestOutputStream(OutputStream.nullOutputStream(), digest)) {
-                Files.copy(path, out);
-            }
+            readAll("computing the checksum", digest::update);
             return HexFormat.of().formatHex(digest.digest());
         });
     }
@@ -165,15 +162,19 @@ public record SnapshotFile(Path path, Path shown) {
 
     private TrailingDigest.Result digest() throws IOException {
         TrailingDigest digest = new TrailingDigest();
+        readAll("verifying the checksum", digest::update);
+        return digest.end();
+    }
+
+    private void readAll(String activity, Consumer<ByteBuffer> parts) throws IOException {
         ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
         try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ);
-                ByteProgress progress = ByteProgress.begin("verifying the checksum", channel.size())) {
+                ByteProgress progress = ByteProgress.begin(activity, channel.size())) {
             while (channel.read(buffer) >= 0) {
                 progress.add(buffer.position());
-                digest.update(buffer.flip());
+                parts.accept(buffer.flip());
                 buffer.clear();
             }
         }
-        return digest.end();
     }
 }

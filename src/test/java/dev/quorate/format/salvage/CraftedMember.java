@@ -91,7 +91,7 @@ final class CraftedMember implements AutoCloseable {
             byte[] request = requests.get(index);
             log.add(1001 + index, Optional.of(StoredMessage.of(new Slice(request, 0, request.length))));
         }
-        return new DatabaseSalvage(channel(file), log, logIsWhole);
+        return new DatabaseSalvage(new ScannedFile(channel(file)), log, logIsWhole);
     }
 
     FileChannel channel(byte[] content) throws IOException {
