@@ -101,6 +101,13 @@ record Survivors(DataRanking<Survivor> ranking, int voters, Optional<SalvageRepo
         return found().stream()
                 .filter(survivor ->
                         survivor.data().startable() && !survivor.data().isLearner())
+                .filter(survivor -> !isBlank(survivor.data()))
                 .count();
+    }
+
+    /** A member without data creates a log with its first ID if it starts while no other member responds, as during our own stop. */
+    private boolean isBlank(DataDirectory data) {
+        DataDirectory best = found().getFirst().data();
+        return data.revision() <= 1 && data.logEndsBefore(best) && (best.revision() > 1 || data.lastTerm() <= 1);
     }
 }

@@ -111,6 +111,22 @@ class SurvivorsTest {
         assertThat(refusal(3, 7, 7)).contains("the cluster is not lost: 2 of 3 members have their data");
     }
 
+    /** While the survivor is being stopped, nobody tells an empty member that the cluster exists already. */
+    @Test
+    void doNotCountAMemberThatHasOnlyStartedWithAnEmptyDirectory() {
+        Survivor best = survivor(7, 22, Optional.empty());
+        var stored = new StoredCluster(Optional.empty(), 22, 2, List.of(), false, List.of(), Map.of(), List.of(), 0, 1);
+        var data = new DataDirectory(
+                best.data().log(), Optional.of(new MemberDatabase(9, Optional.empty(), 1, stored)), Optional.empty());
+        var kept = new Survivor(best.node(), data);
+
+        assertThat(Survivors.of(List.of(kept, survivor(7, 3, Optional.empty())), KnownMembership.of(3))
+                        .haveQuorum())
+                .isFalse();
+        assertThat(Survivors.of(List.of(kept, best), KnownMembership.of(3)).haveQuorum())
+                .isTrue();
+    }
+
     /** After an interrupted recovery, some members can have new data, whose log is shorter but has more. */
     @Test
     void areRefusedIfTheyAreFromDifferentClusters() {
