@@ -13,6 +13,7 @@ readiness: true
 readinessFailures: 30
 publishNotReadyAddresses: true
 antiAffinity: false
+topologySpread: false
 storageClass: local
 # With tls: a Secret for the user root, which no pod mounts.
 rootCertificate: false

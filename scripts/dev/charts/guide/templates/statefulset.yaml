@@ -25,6 +25,10 @@ spec:
           requiredDuringSchedulingIgnoredDuringExecution:
             - {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: {{ $name }}}}}
       {{- end }}
+      {{- if .Values.topologySpread }}
+      topologySpreadConstraints:
+        - {topologyKey: kubernetes.io/hostname, maxSkew: 1, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {app: {{ $name }}}}}
+      {{- end }}
       containers:
         - name: etcd
           image: {{ .Values.image }}

@@ -193,6 +193,16 @@ record TemporaryPods(PodTemplate source, JsonNode template, PodResources resourc
             return;
         }
         copy(template.path("spec"), List.of("nodeSelector", "affinity", "schedulerName"), spec);
+        // A constraint does not count a pod without the members' labels, so it would admit this one next to another
+        // member.
+        for (JsonNode constraint : template.at("/spec/topologySpreadConstraints")) {
+            ObjectNode term = spec.withArray(
+                            "/affinity/podAntiAffinity/preferredDuringSchedulingIgnoredDuringExecution")
+                    .addObject()
+                    .put("weight", 100)
+                    .putObject("podAffinityTerm");
+            copy(constraint, List.of("topologyKey", "labelSelector"), term);
+        }
         for (JsonNode terms : spec.at("/affinity/podAntiAffinity")) {
             List<String> others = definition().pods().stream()
                     .filter(other -> !other.equals(source.pod()))

@@ -115,6 +115,18 @@ class TemporaryPodsTest {
                 .containsExactly("NotIn[\"etcd-1\"]", "In[\"etcd-0\",\"etcd-2\"]");
     }
 
+    @Test
+    void bindsAClaimAwayFromTheOtherMembersIfTheyMustBeSpread() throws IOException {
+        String spread =
+                "'topologySpreadConstraints':[{'topologyKey':'zone','labelSelector':{'matchLabels':{'app':'etcd'}}}],";
+
+        JsonNode terms =
+                helper(pods(spread, Templates.PLAIN).on(Optional.empty())).at("/spec/affinity/podAntiAffinity");
+
+        assertThat(terms.findValuesAsText("topologyKey")).containsExactly("zone", "zone");
+        assertThat(terms.findValuesAsText("operator")).containsExactly("NotIn", "In");
+    }
+
     /** The member has a limit of 1Gi, and a quota is divided by four. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """

@@ -109,9 +109,10 @@ class StatefulSetNodesIT {
         assertThat(viewed.json().toString()).contains("its pod as ready", "create pods/portforward");
     }
 
-    @Test
-    void recoversOrderedPodsThatHaveLostTheirClaims() throws Exception {
-        prepare("ordered", Chart.GUIDE, 3, "antiAffinity=true");
+    @ParameterizedTest
+    @ValueSource(strings = {"antiAffinity", "topologySpread"})
+    void recoversOrderedPodsThatHaveLostTheirClaims(String rule) throws Exception {
+        prepare("ordered-" + rule, Chart.GUIDE, 3, rule + "=true");
         restrict();
         site.useOrderedReady();
         start();
@@ -150,19 +151,52 @@ class StatefulSetNodesIT {
         site.useRole("edit");
         start();
         String pod = podOnAWorker();
-        String node = nodeOf(pod);
-        Program.Running repair = Lab.console(home).start("member", "replace", pod, "--yes");
-        repair.await("a stopped pod")
-                .atMost(Duration.ofMinutes(5))
-                .pollInterval(Duration.ofSeconds(1))
-                .until(() -> release.field("pod/" + pod, "{.metadata.deletionGracePeriodSeconds}"), "0"::equals);
-        powerOff(node);
-        repair.interrupt();
-        Waits.await("the end of the repair").atMost(Duration.ofMinutes(3)).until(repair::done);
+
+        loseNodeDuring(pod, "member", "replace", pod, "--yes");
 
         assertThat(rescue()).isNotEmpty();
 
         requireRepaired(writtenKeys());
+    }
+
+    @Test
+    void rebuildsAMemberWhoseLocalVolumeIsOnADeadNode() throws Exception {
+        prepare("dead-local", Chart.GUIDE, 3, "storageClass=local");
+        site.useRole("edit");
+        start();
+        String pod = podOnAWorker();
+        powerOff(nodeOf(pod));
+
+        assertThat(rescue()).containsExactly("member replace " + pod);
+        requireRepaired(writtenKeys());
+    }
+
+    @Test
+    void completesARestoreDuringWhichANodeDies() throws Exception {
+        prepare("dies-restore", Chart.GUIDE, 3, "storageClass=local");
+        site.useRole("edit");
+        start();
+        List<String> kept = writtenKeys();
+        String snapshot = home.resolve("before.db").toString();
+        succeeds("snapshot save " + snapshot);
+
+        loseNodeDuring(podOnAWorker(), "recover", "restore", snapshot, "--yes");
+
+        assertThat(rescue()).isNotEmpty();
+        requireRepaired(kept);
+    }
+
+    /** Powers off the node of {@code pod} when {@code command} has stopped that pod, and interrupts the command. */
+    private void loseNodeDuring(String pod, String... command) {
+        String node = nodeOf(pod);
+        Program.Running repair = Lab.console(home).start(command);
+        repair.await("a stopped pod")
+                .atMost(Duration.ofMinutes(5))
+                .pollInterval(Duration.ofMillis(200))
+                .until(() -> release.field("pod/" + pod, "{.metadata.deletionGracePeriodSeconds}"), "0"::equals);
+        powerOff(node);
+        repair.interrupt();
+        Waits.await("the end of the repair").atMost(Duration.ofMinutes(3)).until(repair::done);
     }
 
     @Test
