@@ -36,6 +36,7 @@ final class PodHost implements OnDemandHost {
     private final PodAccess access;
     private final int members;
     private final PodServices services;
+    private final SuccessorCheck successor;
     private final ProgramHost shell;
     private final ReentrantLock starting = new ReentrantLock();
     private final AtomicInteger users = new AtomicInteger();
@@ -54,7 +55,8 @@ final class PodHost implements OnDemandHost {
 
     /** @param members how many the cluster file has */
     PodHost(PodAccess access, int members) {
-        this.services = new PodServices(access, members, this, new SuccessorCheck(access, true));
+        this.successor = new SuccessorCheck(access, true);
+        this.services = new PodServices(access, members, this, successor);
         this.members = members;
         this.access = access;
         this.shell = new ProgramHost(access.name(), this::exec);
@@ -219,6 +221,7 @@ final class PodHost implements OnDemandHost {
         usedLately.set(true);
         if (users.decrementAndGet() == 0) {
             failure = null;
+            successor.forget();
             inspected.close();
             inspected = inspection();
         }

@@ -82,10 +82,14 @@ final class PodServices implements Services {
         if (new PodConditions(access, definition, members).waitsForEarlierPod()) {
             PodTemplate template = PodTemplate.read(access, definition);
             new PodClaims(access, definition).createMissing(template);
-            access.tryCreate(
-                    "the pod " + access.name(),
-                    PodTemplate.bytes(manifest.apply(template)),
-                    Set.of(KubectlProblem.ALREADY_EXISTS, KubectlProblem.QUOTA));
+            String what = "the pod " + access.name();
+            byte[] pod = PodTemplate.bytes(manifest.apply(template));
+            Set<KubectlProblem> passing = Set.of(KubectlProblem.ALREADY_EXISTS, KubectlProblem.QUOTA);
+            if (!access.await(
+                    TIMEOUT,
+                    () -> access.tryCreate(what, pod, passing) || access.get().isPresent())) {
+                access.create(what, pod); // for the reason
+            }
         }
     }
 

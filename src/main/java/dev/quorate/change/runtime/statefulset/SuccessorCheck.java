@@ -21,13 +21,18 @@ final class SuccessorCheck {
 
     private final PodAccess access;
     private final boolean probes;
-    private String passed = "";
+    private volatile String passed = "";
     private long passedAt;
 
     /** @param probes false for a dry run, which creates no pod for this and reports only what is certain without one */
     SuccessorCheck(PodAccess access, boolean probes) {
         this.access = access;
         this.probes = probes;
+    }
+
+    /** The next command checks again. */
+    void forget() {
+        passed = "";
     }
 
     /** A pod that has no node, or is deleted already, has nothing to lose. */
