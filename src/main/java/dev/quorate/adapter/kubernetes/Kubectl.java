@@ -83,15 +83,31 @@ public record Kubectl(String program, Optional<Path> kubeconfig, String context,
 
     /** The object; empty only if the API server says that it does not exist. */
     public Optional<PlainValue> get(String kind, String name) throws InterruptedException {
-        return json(require(
-                "read %s %s".formatted(kind, name), "get", kind, "--ignore-not-found", "--output=json", "--", name));
+        return json(text(kind, name));
+    }
+
+    /** Like {@link #get}, as JSON or the empty string. */
+    public String text(String kind, String name) throws InterruptedException {
+        Optional<String> quick = ApiProxy.get(this, kind, name);
+        return quick.isPresent()
+                ? quick.get()
+                : read(
+                        "read %s %s".formatted(kind, name),
+                        List.of("get", kind, "--ignore-not-found", "--output=json", "--", name));
+    }
+
+    private String read(String purpose, List<String> arguments) throws InterruptedException {
+        String text = require(purpose, arguments, new byte[0], TIMEOUT).text();
+        ApiProxy.start(this);
+        return text;
     }
 
     /** @param options such as {@code --selector=app=etcd} */
     public List<PlainValue> list(String kinds, String... options) throws InterruptedException {
         List<String> arguments = new ArrayList<>(List.of("get", kinds, "--output=json"));
         arguments.addAll(List.of(options));
-        return json(require("list " + kinds, arguments, new byte[0], TIMEOUT))
+        Optional<String> quick = ApiProxy.list(this, kinds, options);
+        return json(quick.isPresent() ? quick.get() : read("list " + kinds, arguments))
                 .map(list -> list.get("items").items())
                 .orElse(List.of());
     }
@@ -114,9 +130,9 @@ public record Kubectl(String program, Optional<Path> kubeconfig, String context,
                 .findFirst();
     }
 
-    private Optional<PlainValue> json(CommandResult result) {
+    private Optional<PlainValue> json(String text) {
         return JsonReader.values(
-                        result.text(),
+                        text,
                         fault -> failure(
                                 "read the output of kubectl",
                                 KubectlProblem.OTHER,

@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 public final class PortForward implements AutoCloseable {
 
     /** Ends kubectl when the input is closed, which also happens if this process is killed. Ctrl-C must not reach kubectl. */
-    private static final String SUPERVISOR = """
+    static final String SUPERVISOR = """
             trap '' HUP INT QUIT TSTP
             exec 3<&0 2>&1
             if command -v setsid >/dev/null; then set -- setsid "$@"; fi

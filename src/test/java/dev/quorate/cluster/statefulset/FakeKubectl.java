@@ -42,6 +42,7 @@ public record FakeKubectl(Path directory) {
         write(directory, "kubectl", """
                 #!/bin/sh
                 cd "$(dirname "$0")" || exit 1
+                [ "$3" != proxy ] || exit
                 echo "$*" >>calls
                 shift 2
                 for last; do :; done

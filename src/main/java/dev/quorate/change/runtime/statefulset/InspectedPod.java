@@ -1,5 +1,7 @@
 package dev.quorate.change.runtime.statefulset;
 
+import dev.quorate.adapter.etcd.Quorum;
+import dev.quorate.adapter.kubernetes.KubectlProblem;
 import dev.quorate.adapter.remote.CommandOutput;
 import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.adapter.remote.Host;
@@ -24,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,12 +71,9 @@ final class InspectedPod implements Host {
     /** For an etcd that does not answer this machine. Without a probe, a pod that keeps crashing is ready for moments, and one that waits for a quorum always. */
     private boolean mayServeOthers() throws InterruptedException {
         List<String> names = access.definition().pods();
-        List<String> asked = Stream.concat(names.stream(), Stream.of(name(), access.joiningName()))
-                .distinct()
-                .toList();
         return !access.await(
                 SETTLING_TIME,
-                () -> !isInReadyMajority(name(), access.get(asked).values(), names.size()));
+                () -> !isInReadyMajority(name(), access.get(names).values(), names.size()));
     }
 
     static boolean isInReadyMajority(String name, Collection<MemberPod> pods, int members) {
@@ -83,7 +81,7 @@ final class InspectedPod implements Host {
                 .filter(pod -> pod.isReady() && pod.process().isPresent())
                 .map(MemberPod::name)
                 .toList();
-        return ready.contains(name) && 2 * ready.size() > members;
+        return ready.contains(name) && ready.size() >= Quorum.majorityOf(members);
     }
 
     void close() {
@@ -114,11 +112,14 @@ final class InspectedPod implements Host {
 
     private Way inContainer() throws InterruptedException {
         StatefulSetDefinition definition = access.definition();
-        String etcd =
-                access.output(FIND_ETCD.reads(definition.program()).words()).strip();
+        CommandResult found = access.run(FIND_ETCD.reads(definition.program()).words());
+        String etcd = found.text().strip();
         if (!etcd.matches("/[\\w./-]+")) {
+            String obstacle = KubectlProblem.of(found.errorText()) == KubectlProblem.FORBIDDEN
+                    ? "you lack the permission to create pods/exec"
+                    : "its container offers no shell";
             throw new OperatorException(new Failure(
-                    "the volume of a serving member is not mounted for an inspection, and its container offers no shell",
+                    "the volume of a serving member is not mounted for an inspection, and " + obstacle,
                     Hint.repeat("run the command without --dry-run; it shows its plan and asks first"),
                     ExitCode.BAD_CONNECTION,
                     Refusal.VOLUME_IN_USE));

@@ -18,12 +18,12 @@ import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.StatefulSetSpec;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -38,8 +38,10 @@ record PodAccess(StatefulSetSpec spec, String name, Sleeper pause) {
     /** A quota counts a pod for some seconds after it has exited. */
     static final Duration QUOTA_DELAY = Duration.ofSeconds(20);
 
-    /** Each poll starts kubectl, which takes a tenth of a second of CPU time. */
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+
+    /** Most waits end within this time, during which they poll five times as often. */
+    private static final Duration USUAL_WAIT = Duration.ofSeconds(3);
 
     /** The host of such a member has the name of its pod. */
     static PodAccess of(Node node) {
@@ -80,13 +82,13 @@ record PodAccess(StatefulSetSpec spec, String name, Sleeper pause) {
         return kubectl().get("pod", pod).map(this::pod);
     }
 
-    /** Those of {@code pods} that exist, by name. There must be at least two names, or kubectl prints no list. */
+    /** Those of {@code pods} that exist, by name. */
     Map<String, MemberPod> get(List<String> pods) throws InterruptedException {
-        String[] options =
-                Stream.concat(Stream.of("--ignore-not-found"), pods.stream()).toArray(String[]::new);
-        return kubectl().list("pods", options).stream()
-                .map(this::pod)
-                .collect(Collectors.toMap(MemberPod::name, pod -> pod));
+        Map<String, MemberPod> found = new HashMap<>();
+        for (String each : pods) {
+            get(each).ifPresent(pod -> found.put(each, pod));
+        }
+        return found;
     }
 
     MemberPod pod(PlainValue json) {
@@ -199,14 +201,20 @@ record PodAccess(StatefulSetSpec spec, String name, Sleeper pause) {
 
     /** The output of {@code command} in the member's own container; empty if it cannot be run. */
     String output(List<String> command) throws InterruptedException {
+        return run(command).text();
+    }
+
+    CommandResult run(List<String> command) throws InterruptedException {
         List<String> arguments = Stream.concat(
                         Stream.of("exec", name, "--container=" + spec.container(), "--"), command.stream())
                 .toList();
-        return kubectl().run(arguments, new byte[0], Kubectl.TIMEOUT).text();
+        return kubectl().run(arguments, new byte[0], Kubectl.TIMEOUT);
     }
 
     boolean await(Duration timeout, Polling.Condition condition) throws InterruptedException {
-        return new Polling(pause, timeout, POLL_INTERVAL).until(condition);
+        Duration rest = timeout.minus(USUAL_WAIT);
+        return new Polling(pause, rest.isPositive() ? USUAL_WAIT : timeout, POLL_INTERVAL.dividedBy(5)).until(condition)
+                || (rest.isPositive() && new Polling(pause, rest, POLL_INTERVAL).until(condition));
     }
 
     /** The failure of a wait for {@code pod}, with what Kubernetes says about it now. */

@@ -50,7 +50,8 @@ record PodResources(List<PlainValue> policies, int shares, List<JsonNode> awaite
      */
     static PodResources read(PodAccess access, PodTemplate template, Predicate<MemberPod> counted)
             throws InterruptedException {
-        List<PlainValue> policies = access.kubectl().listIfPermitted("limitranges,resourcequotas");
+        List<PlainValue> policies = new ArrayList<>(access.kubectl().listIfPermitted("limitranges"));
+        policies.addAll(access.kubectl().listIfPermitted("resourcequotas"));
         List<String> members = template.definition().pods();
         List<JsonNode> awaited = new ArrayList<>();
         for (String member : policies.isEmpty() ? List.<String>of() : members) {

@@ -9,7 +9,6 @@ import dev.quorate.cluster.statefulset.MemberPod;
 import dev.quorate.cluster.statefulset.StatefulSetDefinition;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,19 +25,13 @@ record PodTemplate(StatefulSetDefinition definition, JsonNode statefulSet, JsonN
     static final String POD_NAME = "statefulset.kubernetes.io/pod-name";
 
     static PodTemplate read(PodAccess access, StatefulSetDefinition definition) throws InterruptedException {
-        List<String> words = new ArrayList<>(List.of(
-                "get",
-                "--ignore-not-found",
-                "--output=json",
-                "statefulset/" + access.spec().name(),
-                "pod/" + access.name()));
-        definition.pods().forEach(other -> words.add("pod/" + other));
+        String admitted = access.kubectl().text("pod", access.name());
+        for (String other : definition.pods()) {
+            admitted = admitted.isBlank() ? access.kubectl().text("pod", other) : admitted;
+        }
+        String statefulSet = access.kubectl().text("statefulset", access.spec().name());
         try {
-            JsonNode items = JSON.readTree(access.kubectl()
-                            .require("read the StatefulSet", words.toArray(String[]::new))
-                            .output())
-                    .path("items");
-            return new PodTemplate(definition, items.path(0), items.path(1), access.name());
+            return new PodTemplate(definition, JSON.readTree(statefulSet), JSON.readTree(admitted), access.name());
         } catch (IOException e) {
             throw OperatorException.of(
                     ExitCode.ERROR,
