@@ -50,7 +50,9 @@ public record AddMember(MemberIdentity newcomer, RunningCluster cluster, boolean
         List<Member> members = state.listed();
         Optional<Member> known = newcomer.among(members);
         if (known.isPresent()) {
-            return judge(known.get());
+            return parked && MoveFormerDataAside.hasLostJoin(newcomer, members)
+                    ? StepState.unknownUntil(MoveFormerDataAside.TITLE, List.of(command()))
+                    : judge(known.get());
         }
         if (hasData() && parked) {
             return StepState.unknownUntil(MoveFormerDataAside.TITLE);

@@ -3,16 +3,20 @@ package dev.quorate.change.step.member;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.cluster.node.JoiningMember;
+import dev.quorate.cluster.node.MemberIdentity;
 import dev.quorate.cluster.node.RunningCluster;
+import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.ForwardingStep;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Moves aside the data that a former member left on the host of a joining one: with it, etcd would start as the member that
- * was removed. Data of a current member is never touched.
+ * was removed. Data of a current member is never touched. A learner that has lost its data since an interrupted
+ * join is removed, so that it can be added again.
  */
 public record MoveFormerDataAside(JoiningMember newcomer, RunningCluster cluster, MoveDataAside wrapped)
         implements ForwardingStep {
@@ -33,6 +37,14 @@ public record MoveFormerDataAside(JoiningMember newcomer, RunningCluster cluster
     public StepState inspect() throws InterruptedException {
         try (EtcdClient client = cluster.connect()) {
             List<Member> members = RunningCluster.probe(client).listed();
+            if (hasLostJoin(newcomer, members)) {
+                return StepState.needed(
+                        "its join was interrupted, and it no longer has that data",
+                        Stream.concat(
+                                        Stream.of("member remove " + newcomer.name()),
+                                        wrapped.plannedChanges().stream().map(Change::text))
+                                .toList());
+            }
             if (newcomer.among(members).isPresent()) {
                 return StepState.done("already a member");
             }
@@ -47,8 +59,30 @@ public record MoveFormerDataAside(JoiningMember newcomer, RunningCluster cluster
                 : state;
     }
 
+    /** On a new disk, settings that say that the cluster is new give it the data of its first ID, which has been removed. */
+    static boolean hasLostJoin(MemberIdentity newcomer, List<Member> members) throws InterruptedException {
+        Optional<Member> learner =
+                newcomer.among(members).filter(Member::learner).filter(newcomer::hasUrlsOf);
+        if (learner.isEmpty() || newcomer.managed().isEmpty()) {
+            return false;
+        }
+        return newcomer.managed()
+                .orElseThrow()
+                .readData()
+                .map(data ->
+                        data.memberId() != 0 && data.memberId() != learner.get().id())
+                .orElse(learner.get().started());
+    }
+
     @Override
     public void apply() throws InterruptedException {
+        try (EtcdClient client = cluster.connect()) {
+            if (hasLostJoin(newcomer, RunningCluster.members(client))) {
+                StopMember.regardlessOfQuorum(newcomer.node()).apply();
+                new RemoveMember(newcomer, cluster).apply();
+                cluster.awaitKnown(client, members -> newcomer.among(members).isEmpty());
+            }
+        }
         StopMember.afterRemoval(newcomer.node(), cluster).apply();
         wrapped.apply();
     }

@@ -284,7 +284,10 @@ class StatefulSetNodesIT {
                 awaitCrash(step.at("/members/0").asText());
             } else {
                 typed.add(step.path("command").asText());
-                succeeds(typed.getLast() + " --yes");
+                Program.Result result = lab.type(typed.getLast() + " --yes");
+                assertThat(result.status() != 0)
+                        .as(result.text())
+                        .isEqualTo(step.path("effect").asText().contains("reports an error"));
             }
         }
         throw new AssertionError("the advice does not end: " + typed);
