@@ -1,6 +1,7 @@
 package dev.quorate.change.runtime.statefulset;
 
 import dev.quorate.adapter.remote.PodLogLine;
+import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
@@ -15,6 +16,7 @@ import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.nodeconfig.Setting;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +36,11 @@ record JoinInTemporaryPod(Node node) implements Step {
 
     /** etcd can start before DNS has the address of its pod. Peers then reject its certificate, and it exits. */
     private static final int MAX_RESTARTS = 3;
+
+    /** CoreDNS remembers for up to 30 s that a name does not exist. */
+    private static final Duration DNS_DELAY = Duration.ofSeconds(35);
+
+    private static final ShellScript LOCK = ShellScript.file("lock-database", "lock the database");
 
     @Override
     public StepLabel label() {
@@ -56,8 +63,12 @@ record JoinInTemporaryPod(Node node) implements Step {
     public void apply() throws InterruptedException {
         StopMember.regardlessOfQuorum(node).apply(); // without data it has no vote
         PodAccess access = PodAccess.of(node);
-        access.createWithinQuota("the temporary pod " + access.joiningName(), manifest());
-        awaitStart(access);
+        var name = new PeerName(access, access.definition());
+        if (name.isChecked() && name.needsReadyPod()) {
+            startWhenNamed(access);
+        } else {
+            start(access);
+        }
         boolean joined = access.await(TIMEOUT, () -> hasCaughtUp(access));
         deletePod(access);
         if (!joined) {
@@ -92,7 +103,18 @@ record JoinInTemporaryPod(Node node) implements Step {
         return FirstStart.variables(local, String.join(",", node.settings().list(Setting.INITIAL_CLUSTER)));
     }
 
-    private static void awaitStart(PodAccess access) throws InterruptedException {
+    /** The pod has its name only while etcd runs, and etcd exits at once without the name. But it waits for a database that is locked. */
+    private void startWhenNamed(PodAccess access) throws InterruptedException {
+        Path locked = TemporaryPods.WORK.resolve("locked");
+        node.files().delete(locked); // of an interrupted attempt
+        node.host().run(LOCK.changes(node.database(), locked)).orThrow();
+        start(access);
+        access.pause().sleep(DNS_DELAY);
+        node.files().delete(locked);
+    }
+
+    private void start(PodAccess access) throws InterruptedException {
+        access.createWithinQuota("the temporary pod " + access.joiningName(), manifest());
         boolean started = access.await(HelperPod.START_TIMEOUT, () -> {
             MemberPod pod = runnablePod(access);
             return pod.process().isPresent() || pod.hasExited();

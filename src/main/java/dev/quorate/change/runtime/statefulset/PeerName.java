@@ -20,16 +20,18 @@ record PeerName(PodAccess access, StatefulSetDefinition definition) {
                         .isPresent();
     }
 
+    /** Whether the other members reject its certificate as long as the name does not exist. */
+    boolean isChecked() {
+        return url().startsWith("https:")
+                && definition
+                        .settings(access.name())
+                        .get(Setting.PEER_TRUSTED_CA_FILE)
+                        .isPresent();
+    }
+
     /** Why the member's own pod would never take part again. */
     Optional<StepState.Blocked> refusalOfNewPod() throws InterruptedException {
-        return definition.replicas() > 1
-                        && url().startsWith("https:")
-                        && definition
-                                .settings(access.name())
-                                .get(Setting.PEER_TRUSTED_CA_FILE)
-                                .isPresent()
-                        && readinessNeedsPeers()
-                        && needsReadyPod()
+        return definition.replicas() > 1 && isChecked() && readinessNeedsPeers() && needsReadyPod()
                 ? Optional.of(refusal("the other members would reject the certificate of its next pod"))
                 : Optional.empty();
     }
