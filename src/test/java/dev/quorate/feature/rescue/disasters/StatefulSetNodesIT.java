@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.Program;
+import dev.quorate.cluster.statefulset.MemberPod;
 import dev.quorate.testing.Transcript;
 import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.Shell;
@@ -19,6 +20,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -144,18 +146,29 @@ class StatefulSetNodesIT {
         assertThat(release.field(release.claim(pod), "{.spec.volumeName}")).isEqualTo(volume);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"local", "network"})
-    void completesARepairDuringWhichItsNodeDies(String storage) throws Exception {
-        prepare("dies-" + storage, Chart.GUIDE, 3, "storageClass=" + storage);
+    @Test
+    void completesARepairWhoseNodeDiesAfterTheStop() throws Exception {
+        prepare("dies-stopped", Chart.GUIDE, 3, "storageClass=network");
         site.useRole("edit");
         start();
         String pod = podOnAWorker();
 
-        loseNodeDuring(pod, "member", "replace", pod, "--yes");
+        loseNodeDuring(pod, () -> isStopped(pod), "member", "replace", pod, "--yes");
 
         assertThat(rescue()).isNotEmpty();
+        requireRepaired(writtenKeys());
+    }
 
+    @Test
+    void completesARepairWhoseNodeDiesDuringTheJoin() throws Exception {
+        prepare("dies-joining", Chart.GUIDE, 3, "storageClass=local");
+        site.useRole("edit");
+        start();
+        String pod = podOnAWorker();
+
+        loseNodeDuring(pod, () -> temporaryPods().contains(pod + MemberPod.JOINING), "member", "replace", pod, "--yes");
+
+        assertThat(rescue()).isNotEmpty();
         requireRepaired(writtenKeys());
     }
 
@@ -180,23 +193,11 @@ class StatefulSetNodesIT {
         String snapshot = home.resolve("before.db").toString();
         succeeds("snapshot save " + snapshot);
 
-        loseNodeDuring(podOnAWorker(), "recover", "restore", snapshot, "--yes");
+        String pod = podOnAWorker();
+        loseNodeDuring(pod, () -> isStopped(pod), "recover", "restore", snapshot, "--yes");
 
         assertThat(rescue()).isNotEmpty();
         requireRepaired(kept);
-    }
-
-    /** Powers off the node of {@code pod} when {@code command} has stopped that pod, and interrupts the command. */
-    private void loseNodeDuring(String pod, String... command) {
-        String node = nodeOf(pod);
-        Program.Running repair = Lab.console(home).start(command);
-        repair.await("a stopped pod")
-                .atMost(Duration.ofMinutes(5))
-                .pollInterval(Duration.ofMillis(200))
-                .until(() -> release.field("pod/" + pod, "{.metadata.deletionGracePeriodSeconds}"), "0"::equals);
-        powerOff(node);
-        repair.interrupt();
-        Waits.await("the end of the repair").atMost(Duration.ofMinutes(3)).until(repair::done);
     }
 
     @Test
@@ -281,7 +282,12 @@ class StatefulSetNodesIT {
                     .orElseThrow(() -> new AssertionError("no advice: " + said));
             if (step.has("shell")) {
                 shell(step.path("shell").asText());
-                awaitCrash(step.at("/members/0").asText());
+                String pod = "pod/" + step.at("/members/0").asText();
+                Waits.await("a new " + pod)
+                        .atMost(Duration.ofMinutes(3))
+                        .pollInterval(Duration.ofSeconds(2))
+                        .until(() -> !release.field(pod, "{.status.containerStatuses[0].containerID}")
+                                .isEmpty());
             } else {
                 typed.add(step.path("command").asText());
                 Program.Result result = lab.type(typed.getLast() + " --yes");
@@ -339,6 +345,24 @@ class StatefulSetNodesIT {
                         .filter(node -> !node.equals("etcd1") && Collections.frequency(nodes, node) == 1)
                         .findFirst()
                         .orElseThrow()));
+    }
+
+    private boolean isStopped(String pod) {
+        return release.field("pod/" + pod, "{.metadata.deletionGracePeriodSeconds}")
+                .equals("0");
+    }
+
+    /** Powers off the node of {@code pod} at a {@code moment} of {@code command}, and interrupts the command. */
+    private void loseNodeDuring(String pod, Callable<Boolean> moment, String... command) {
+        String node = nodeOf(pod);
+        Program.Running repair = Lab.console(home).start(command);
+        repair.await("the moment to power off")
+                .atMost(Duration.ofMinutes(5))
+                .pollInterval(Duration.ofMillis(200))
+                .until(moment);
+        powerOff(node);
+        repair.interrupt();
+        Waits.await("the end of the repair").atMost(Duration.ofMinutes(3)).until(repair::done);
     }
 
     private void powerOff(String node) {
