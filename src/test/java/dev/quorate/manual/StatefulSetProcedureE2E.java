@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 class StatefulSetProcedureE2E {
     /** Lines that depend on the moment in a crash loop, or on the speed of the machine. */
     private static final Pattern PASSING = Pattern.compile(
-            "(?m)^  (etcd-\\d: (?!its container)|not checked: whether|etcdserver: ).*\\n(  (?!etcd-|not checked).*\\n)*");
+            "(?m)^  (etcd-\\d[:,] (?!its container)|not checked: whether|etcdserver: ).*\\n(  (?!etcd-|not checked).*\\n)*");
 
     @Test
     void rebuildsTheClusterFromTheLastVolume(@TempDir Path home) throws Exception {
