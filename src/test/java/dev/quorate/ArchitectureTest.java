@@ -252,7 +252,7 @@ class ArchitectureTest {
         "Services, restart, RestartMember|RestartUnresponsiveMember",
         "Membership, remove, RemoveMember|MemberCommands",
         "Membership, add, AddMember|MemberCommands",
-        "RemoveMember, <init>, LeaveStages",
+        "RemoveMember, <init>, LeaveStages|MoveFormerDataAside",
         "StartMember, withNewData, JoinStages|RestoreStages",
         "StopMember, regardlessOfQuorum, JoinInTemporaryContainer|JoinInTemporaryPod|StartPrecautions|RemovalStages|MoveData|MoveLeftoversAside|StopOldMember|FenceMember|PutBackData|ForceInPlace|PurgeSandbox|SandboxCommands|DataDamage|DatabaseDamage",
     })

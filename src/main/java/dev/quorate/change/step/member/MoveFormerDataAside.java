@@ -78,7 +78,7 @@ public record MoveFormerDataAside(JoiningMember newcomer, RunningCluster cluster
     public void apply() throws InterruptedException {
         try (EtcdClient client = cluster.connect()) {
             if (hasLostJoin(newcomer, RunningCluster.members(client))) {
-                StopMember.regardlessOfQuorum(newcomer.node()).apply();
+                StopMember.keepingQuorum(newcomer.node(), cluster).apply();
                 new RemoveMember(newcomer, cluster).apply();
                 cluster.awaitKnown(client, members -> newcomer.among(members).isEmpty());
             }
