@@ -116,7 +116,7 @@ public record Traffic(MetricsPeriod period) {
     /** A few watchers are always catching up. */
     boolean watchersLag() {
         return Math.max(
-                        gauge(SLOW_WATCHERS),
+                        (double) gauge(SLOW_WATCHERS),
                         period.before().value(SLOW_WATCHERS).orElse(0.0))
                 >= 1000;
     }
