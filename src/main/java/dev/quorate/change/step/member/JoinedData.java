@@ -108,7 +108,7 @@ final class JoinedData {
         return StepState.done(
                 found,
                 List.of(
-                        "it is not known whether %s has the same data as the other members (%s); to compare them, run recover"
+                        "it is not known whether %s has the same data as the other members (%s); doctor can compare them"
                                 .formatted(name, why)));
     }
 
