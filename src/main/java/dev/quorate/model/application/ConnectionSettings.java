@@ -1,0 +1,25 @@
+package dev.quorate.model.application;
+
+/**
+ * The names of the settings with which an application connects to etcd. A name is empty if the application has no such setting, or
+ * if it is not known.
+ *
+ * @param scheme the setting for {@code http} or {@code https}; if there is one, the endpoints are written without a scheme
+ */
+public record ConnectionSettings(
+        String endpoints,
+        String scheme,
+        String authority,
+        String certificate,
+        String key,
+        String user,
+        String password) {
+
+    static ConnectionSettings of(String endpoints, String authority, String certificate, String key) {
+        return new ConnectionSettings(endpoints, "", authority, certificate, key, "", "");
+    }
+
+    ConnectionSettings withLogin(String newUser, String newPassword) {
+        return new ConnectionSettings(endpoints, scheme, authority, certificate, key, newUser, newPassword);
+    }
+}

@@ -1,0 +1,29 @@
+package dev.quorate.model.application;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The keys by which an application is recognized.
+ *
+ * @param usualPrefix where it keeps its keys by default
+ * @param markers names below its prefix that identify it under any prefix; one that ends in a slash is a directory. The first is
+ *     required, and so is one of the others, if there are any. Without markers, every key with the usual prefix counts
+ */
+public record KeyShape(String usualPrefix, List<String> markers) {
+
+    static KeyShape of(String usualPrefix, String... markers) {
+        return new KeyShape(usualPrefix, List.of(markers));
+    }
+
+    /** The prefix below which {@code key} is {@code marker}, including its last slash. */
+    static Optional<String> prefixOf(String key, String marker) {
+        int start;
+        if (marker.endsWith("/")) {
+            start = key.lastIndexOf(marker);
+        } else {
+            start = key.endsWith(marker) ? key.length() - marker.length() : -1;
+        }
+        return start > 0 && key.charAt(start - 1) == '/' ? Optional.of(key.substring(0, start)) : Optional.empty();
+    }
+}
