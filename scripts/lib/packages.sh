@@ -112,6 +112,19 @@ own_package_lists() {
     echo "$lists"
 }
 
+# Prints the first of the packages $2 that the lists in directory $1 have, and those of its dependencies that are not installed.
+with_dependencies() {
+    local lists=$1 package
+    for package in ${2//,/ }; do
+        if [[ -z $(package_versions "$lists" "$package") ]]; then continue; fi
+        echo "$package"
+        # A version in square brackets marks an upgrade. The installed version is good enough, and libc must not be replaced.
+        apt "$lists" apt-get -o Dir::State::status=/var/lib/dpkg/status --simulate --no-install-recommends install "$package" |
+            awk '$1 == "Inst" && $3 !~ /^\[/ { print $2 }'
+        return
+    done
+}
+
 # Prints the size of packages of the lists in folder $1, as of now in their newest versions.
 packages_size() {
     local lists=$1
