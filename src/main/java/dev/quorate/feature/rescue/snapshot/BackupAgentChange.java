@@ -6,6 +6,7 @@ import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.schedule.BackupAgentLayout;
 import dev.quorate.change.schedule.BackupAgentService;
+import dev.quorate.change.schedule.CheckBackupLogin;
 import dev.quorate.change.schedule.InstallBackupAgent;
 import dev.quorate.change.schedule.QuoratePackage;
 import dev.quorate.change.schedule.RemoveBackupAgent;
@@ -45,6 +46,7 @@ record BackupAgentChange(
                 new InstallBackupAgent(own, source, cluster.tools().here(), () -> WorkDirectory.in(stateDirectory));
         WriteBackupAgent files = new WriteBackupAgent(own, service);
         return List.of(
+                Stage.of(new CheckBackupLogin(cluster, own.member(), service.settings())),
                 Stage.of(program),
                 Stage.of(files),
                 Stage.parallel(Objects.requireNonNull(hosts.get(false)), RemoveBackupAgent::new),

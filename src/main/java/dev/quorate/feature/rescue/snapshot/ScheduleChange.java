@@ -5,6 +5,7 @@ import dev.quorate.base.time.DurationText;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.schedule.CheckBackupLogin;
 import dev.quorate.change.schedule.RemoveSchedule;
 import dev.quorate.change.schedule.SnapshotSchedule;
 import dev.quorate.change.schedule.StartTimer;
@@ -58,6 +59,7 @@ record ScheduleChange(Set<String> members, Optional<SnapshotSchedule> schedule) 
         }
         Function<ScheduleLayout, WriteSchedule> write = host -> new WriteSchedule(host, schedule.get());
         return List.of(
+                Stage.parallel(cluster.reached(), member -> new CheckBackupLogin(cluster, member, schedule.get())),
                 Stage.parallel(hosts, write),
                 Stage.oneByOne(hosts, write.andThen(TestSchedule::new)),
                 Stage.parallel(hosts, StartTimer::new));

@@ -211,7 +211,7 @@ class BackupsAndDoctorIT {
         Path login = Files.writeString(home.resolve("login"), "root:s3cr3t\n");
 
         assertThat(prod().fails("snapshot", "schedule", "--member=etcd2").errorText())
-                .contains("cannot read from etcd2", "--login-file");
+                .contains("cannot back up etcd2", "--login-file");
         String plan = prod().succeeds("snapshot", "schedule", "--member=etcd2", "--login-file=" + login, "--dry-run")
                 .output();
         String approve = "--approve=" + PlanHashes.in(plan);
