@@ -39,6 +39,13 @@ record RotationRun(SharedServices shared, Invocation invocation, KnownCluster cl
         for (RotateAuthority step : steps) {
             boolean last = step.equals(steps.getLast());
             pause.requireRestartedFor(step.phase(), invocation.dryRun());
+            if (invocation.dryRun()
+                    && !last
+                    && shared.operations().preview(cluster, step).settled()) {
+                invocation.note(
+                        "step %d of 3 is already done".formatted(step.phase().number()));
+                continue;
+            }
             boolean pauses = pause.mayFollow(step.phase());
             PlanReport report = change.run(invocation, cluster, step, last || pauses);
             if (invocation.dryRun() && !report.settled() && !last) {
