@@ -162,7 +162,8 @@ public record ClientPaths(EtcdClient client, EtcdSettings settings, ClusterState
             case FAILS ->
                 "the JSON gateway fails, which matters only to clients that use HTTP, such as Patroni and APISIX: "
                         + Visible.line(found.error());
-            case REFUSES_CERTIFICATE -> "with authentication enabled, it refuses a certificate that has a common name";
+            case REFUSES_CERTIFICATE ->
+                "with authentication enabled, it refuses a certificate that has a common name; 'pki issue NAME --gateway' issues one without";
         };
     }
 

@@ -16,17 +16,23 @@ import java.util.regex.Pattern;
  * A certificate that was exported with its key and CA. The store keeps a list of them, so that they can follow renewals.
  *
  * @param certificate its name in the store
- * @param target the absolute path of the file, or of the directory for kubeadm
+ * @param target the absolute path of the file, or of the directory if the format has several files
  */
 public record ClientBundle(Format format, String certificate, Path target) {
     private static final String LIST = ".exports";
-    private static final Pattern LINE = Pattern.compile("(PEM|PKCS12|KUBEADM)\t(\\P{Cntrl}+)\t(/\\P{Cntrl}+)");
+    private static final Pattern LINE = Pattern.compile("(PEM|PKCS12|KUBEADM|FILES)\t(\\P{Cntrl}+)\t(/\\P{Cntrl}+)");
 
     /** The format of an exported certificate. */
     public enum Format {
         PEM,
         PKCS12,
-        KUBEADM
+        KUBEADM,
+        /** The CA, the certificate and the key in three files. */
+        FILES;
+
+        public boolean isDirectory() {
+            return this == KUBEADM || this == FILES;
+        }
     }
 
     public ClientBundle {
@@ -45,11 +51,16 @@ public record ClientBundle(Format format, String certificate, Path target) {
                     .map(line -> new ClientBundle(Format.valueOf(line.group(1)), line.group(2), Path.of(line.group(3))))
                     .filter(bundle -> Files.exists(bundle.target)
                             && store.find(bundle.certificate).isPresent())
-                    .forEach(bundle -> bundles.put(bundle.target, bundle));
+                    .forEach(bundle -> bundles.put(bundle.identity(), bundle));
         } catch (IOException e) {
             throw DirectoryFailures.of("read", list, e);
         }
         return List.copyOf(bundles.values());
+    }
+
+    /** Several certificates can be exported to one directory as separate files. */
+    private Path identity() {
+        return format == Format.FILES ? ClientFiles.in(target, certificate).certificate() : target;
     }
 
     /** Adds this export to the list of {@code store}, unless the store is read-only: then it renews nothing either. */

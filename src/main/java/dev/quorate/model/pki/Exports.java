@@ -9,27 +9,21 @@ import dev.quorate.adapter.x509.PemFiles;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.base.files.Disk;
-import dev.quorate.base.files.PrivateFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.UserPrincipal;
+import java.nio.file.attribute.PosixFileAttributes;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 
-/** Exports certificates in other formats. Existing files of the same name are kept under a new name. */
+/** Exports certificates in other formats. Other files of the same name are kept under a new name. */
 public record Exports(PkiStore store) {
 
     /** Writes key, certificate and authority to one PEM file with mode 0600. */
@@ -50,58 +44,20 @@ public record Exports(PkiStore store) {
         return PemFiles.read(rotation.trustsFormer() ? rotation.trusted() : store.authorityFile());
     }
 
-    /**
-     * Whether {@code bundle} can be written again as it is: it needs no passphrase, nobody changed who may read it, and it still has a certificate
-     * of this store.
-     */
-    public boolean canUpdate(ClientBundle bundle) {
-        return bundle.format() != ClientBundle.Format.PKCS12
-                && all(bundle, file -> file.keepsAccess(Files.getOwner(store.directory())))
-                && isOwn(files(bundle).getLast().file());
-    }
-
-    private boolean isOwn(Path certificate) {
-        return Files.notExists(certificate)
-                || PemFiles.chain(bytes(PemFiles.read(certificate)))
-                        .map(chain -> chain.leaf().serialText())
-                        .filter(serial -> store.entries().stream()
-                                .anyMatch(entry -> serial.equals(entry.fields().get("serial"))))
-                        .isPresent();
-    }
-
-    /** Whether {@code bundle} has the present certificate and authorities. Requires {@link #canUpdate}. */
-    public boolean isCurrent(ClientBundle bundle) {
-        return all(bundle, ExportedFile::isThere);
-    }
-
-    /** Exports {@code bundle} again. Requires {@link #canUpdate}. */
-    public void update(ClientBundle bundle) {
-        write(files(bundle));
-    }
-
-    @FunctionalInterface
-    private interface FileCondition {
-        boolean holds(ExportedFile file) throws IOException;
-    }
-
-    private boolean all(ClientBundle bundle, FileCondition condition) {
-        try {
-            for (ExportedFile file : files(bundle)) {
-                if (!condition.holds(file)) {
-                    return false;
-                }
-            }
-            return true;
-        } catch (IOException e) {
-            throw DirectoryFailures.of("read", bundle.target(), e);
-        }
-    }
-
-    private List<ExportedFile> files(ClientBundle bundle) {
+    /** What the files of {@code bundle} should contain. If there are several, the CA comes first and the certificate last. */
+    List<ExportedFile> contents(ClientBundle bundle) {
         IssuedCertificate certificate = store.require(bundle.certificate());
-        return bundle.format() == ClientBundle.Format.KUBEADM
-                ? kubeadmFiles(certificate, bundle.target())
-                : pemFiles(certificate, bundle.target());
+        return switch (bundle.format()) {
+            case PEM -> pemFiles(certificate, bundle.target());
+            case FILES -> separateFiles(certificate, ClientFiles.in(bundle.target(), certificate.name()));
+            case KUBEADM -> kubeadmFiles(certificate, bundle.target());
+            case PKCS12 -> throw new IllegalArgumentException("a PKCS#12 file needs a passphrase");
+        };
+    }
+
+    /** Writes the CA, the certificate and its key to three files in {@code directory}. */
+    public void files(IssuedCertificate certificate, Path directory) {
+        write(separateFiles(certificate, ClientFiles.in(directory, certificate.name())));
     }
 
     /** Writes key, certificate and authority to one PKCS#12 file with mode 0600. */
@@ -133,14 +89,20 @@ public record Exports(PkiStore store) {
     }
 
     private List<ExportedFile> kubeadmFiles(IssuedCertificate client, Path directory) {
-        byte[] authority = bytes(trusted());
-        byte[] key = bytes(keyText(client));
+        return separateFiles(
+                client,
+                new ClientFiles(
+                        directory.resolve("etcd").resolve("ca.crt"),
+                        directory.resolve("apiserver-etcd-client.crt"),
+                        directory.resolve("apiserver-etcd-client.key")));
+    }
+
+    private List<ExportedFile> separateFiles(IssuedCertificate client, ClientFiles files) {
         byte[] certificate = bytes(PemFiles.read(client.certificateFile()));
         return List.of(
-                new ExportedFile(directory.resolve("etcd").resolve("ca.crt"), authority, DirectoryOperations.PUBLIC),
-                new ExportedFile(directory.resolve("apiserver-etcd-client.key"), key, DirectoryOperations.PRIVATE),
-                new ExportedFile(
-                        directory.resolve("apiserver-etcd-client.crt"), certificate, DirectoryOperations.PUBLIC));
+                new ExportedFile(files.authority(), bytes(trusted()), DirectoryOperations.PUBLIC),
+                new ExportedFile(files.key(), bytes(keyText(client)), DirectoryOperations.PRIVATE),
+                new ExportedFile(files.certificate(), certificate, DirectoryOperations.PUBLIC));
     }
 
     private static String keyText(IssuedCertificate certificate) {
@@ -160,94 +122,50 @@ public record Exports(PkiStore store) {
         }
     }
 
-    private void write(List<ExportedFile> files) {
+    /** Writes the files that differ. Those of an earlier export keep the owner and the mode that they have now. */
+    void write(List<ExportedFile> files) {
         try {
-            ExportedFile.writeAll(files, store.directoryPath().stamp());
+            ExportHistory history = new ExportHistory(store);
+            List<ExportedFile> replaced = new ArrayList<>();
+            List<ExportedFile> overwritten = new ArrayList<>();
+            for (ExportedFile each : files) {
+                sort(each, history.isOwn(each), replaced, overwritten);
+            }
+            history.record(files);
+            List<Path> names = replaced.stream().map(ExportedFile::file).toList();
+            boolean newPair = files.size() == 3
+                    && names.containsAll(
+                            List.of(files.get(1).file(), files.get(2).file()));
+            ExportedFile.replaceAll(replaced, newPair, store.directoryPath().stamp());
+            for (ExportedFile each : overwritten) {
+                each.overwrite(present -> history.isOwn(each, present));
+            }
         } catch (IOException e) {
             throw DirectoryFailures.of("write", files.getLast().file(), e);
         }
     }
 
-    private static byte[] bytes(String text) {
-        return text.getBytes(StandardCharsets.ISO_8859_1);
+    /** A rename is atomic, so it is used whenever the new file is accessible to the same users. */
+    private void sort(ExportedFile file, boolean own, List<ExportedFile> replaced, List<ExportedFile> overwritten)
+            throws IOException {
+        if (file.hasContent() && (own || file.hasPermissions())) {
+            return;
+        }
+        if (!own || (file.isReplaceableBy(writer()) && file.hasPermissions())) {
+            replaced.add(file);
+        } else if (!Files.isWritable(file.file()) && file.isReplaceableBy(writer())) {
+            replaced.add(file.withPresentPermissions());
+        } else {
+            overwritten.add(file);
+        }
     }
 
-    /** A file to write to a directory outside the store, as a plain file and not as a link. */
-    private record ExportedFile(Path file, byte[] content, Set<PosixFilePermission> permissions) {
+    /** The owner and the group that new files get. */
+    PosixFileAttributes writer() throws IOException {
+        return Files.readAttributes(store.directory(), PosixFileAttributes.class);
+    }
 
-        ExportedFile {
-            file = file.toAbsolutePath();
-        }
-
-        /**
-         * Writes the files that have changed. Files they replace are kept under a new name. If there are several, the last one, a
-         * certificate, is deleted before its key is replaced: other programs then find no certificate, rather than one that does
-         * not match the key, even after an interrupted run.
-         */
-        static void writeAll(List<ExportedFile> files, String stamp) throws IOException {
-            List<ExportedFile> changed = new ArrayList<>();
-            try {
-                for (ExportedFile each : files) {
-                    if (!each.isThere()) {
-                        changed.add(each);
-                        each.prepare();
-                    }
-                }
-                replace(changed, stamp);
-            } finally {
-                for (ExportedFile each : changed) {
-                    Files.deleteIfExists(each.prepared());
-                }
-            }
-        }
-
-        private static void replace(List<ExportedFile> changed, String stamp) throws IOException {
-            for (ExportedFile each : changed) {
-                each.park(stamp);
-            }
-            if (changed.size() > 1) {
-                Files.deleteIfExists(changed.getLast().file());
-            }
-            for (ExportedFile each : changed) {
-                Files.move(each.prepared(), each.file(), StandardCopyOption.ATOMIC_MOVE);
-                Disk.flush(each.directory());
-            }
-        }
-
-        /** Whether the same users can read the file after {@code writer} has written it again. */
-        boolean keepsAccess(UserPrincipal writer) throws IOException {
-            return Files.notExists(file)
-                    || (Files.isReadable(file)
-                            && Files.getOwner(file).equals(writer)
-                            && Files.getPosixFilePermissions(file).equals(permissions));
-        }
-
-        boolean isThere() throws IOException {
-            return Files.isRegularFile(file)
-                    && Arrays.equals(Files.readAllBytes(file), content)
-                    && Files.getPosixFilePermissions(file).equals(permissions);
-        }
-
-        private void prepare() throws IOException {
-            PrivateFiles.createDirectory(directory());
-            Files.deleteIfExists(prepared());
-            DirectoryOperations.draft(prepared(), content, permissions);
-            Disk.flush(prepared());
-        }
-
-        private void park(String stamp) throws IOException {
-            if (Files.exists(file)) {
-                DirectoryOperations.park(file, directory(), file.getFileName().toString(), stamp);
-            }
-        }
-
-        private Path prepared() {
-            return file.resolveSibling("." + file.getFileName() + ".new");
-        }
-
-        private Path directory() {
-            Path parent = file.getParent();
-            return parent == null ? file : parent;
-        }
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.ISO_8859_1);
     }
 }

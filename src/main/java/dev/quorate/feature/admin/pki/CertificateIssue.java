@@ -75,7 +75,9 @@ record CertificateIssue(PkiStore store, Clock clock) {
         String name = values.get(IssueCommands.NAME)
                 .orElseGet(() -> file.getFileName().toString().replaceFirst("\\.[^.]*$", ""));
         CertificateRequest terms = wanted.one(name);
-        return values.given(IssueFlags.SUBJECT) ? terms : terms.withSubject(Subject.EMPTY);
+        return values.given(IssueFlags.SUBJECT) || values.get(IssueFlags.GATEWAY)
+                ? terms
+                : terms.withSubject(Subject.EMPTY);
     }
 
     /** Notes to show to the operator before issuing. */

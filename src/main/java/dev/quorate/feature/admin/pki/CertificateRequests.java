@@ -72,7 +72,7 @@ final class CertificateRequests {
      * profile nor names.
      */
     CertificateRequest one(String name) {
-        CertificateRequest request = find(name);
+        CertificateRequest request = values.get(IssueFlags.GATEWAY) ? GatewayCertificate.of(find(name)) : find(name);
         if (!isSignedHere(request.profile())) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
@@ -109,6 +109,9 @@ final class CertificateRequests {
         if (policy.isPresent()) {
             boolean serves = policy.get().usages().extended().contains(ExtendedKeyUsage.SERVER_AUTH);
             return serves ? CertificateProfile.COMBINED : CertificateProfile.CLIENT;
+        }
+        if (values.get(IssueFlags.GATEWAY) && !values.given(IssueFlags.PROFILE)) {
+            return CertificateProfile.CLIENT;
         }
         throw OperatorException.of(
                 ExitCode.BAD_ARGUMENTS,

@@ -14,6 +14,8 @@ import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.Effect;
 import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Invocation;
+import dev.quorate.model.pki.BundleUpdate;
+import dev.quorate.model.pki.ClientBundle;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.pki.StoreRequests;
 import dev.quorate.session.passphrase.PassphraseFlags;
@@ -50,7 +52,10 @@ record IssueCommands(
         Without a name, --member or --client, issues every certificate that the cluster file requires. Flags override
         the cluster file.
         Server certificates also have the usage clientAuth, because etcd's gateway connects to its own client port.
+        With authentication enabled, etcd's JSON gateway refuses a client certificate that has a common name. Patroni and
+        APISIX use the gateway, so issue their certificates with --gateway. They log in with a password.
 
+          pki issue patroni --gateway
           pki issue root --profile client
           pki issue etcd1 --profile combined --san etcd1,etcd1.example.com,10.0.0.1,127.0.0.1
           pki issue --mode per-member --member etcd1=10.0.0.1 --member etcd2=10.0.0.2 --client healthcheck
@@ -63,7 +68,7 @@ record IssueCommands(
     private static final String RENEW_DETAILS = """
         The key is kept unless you specify --new-key. The old files stay in the directory. etcd reads the renewed files
         at the next connection and does not need a restart. --install copies the files to the hosts and checks that the
-        members serve them.
+        members serve them. The files that 'pki export' wrote on this machine are updated too.
         For kubeadm static pods, kubeadm renews the certificates on the nodes, always with new keys.
 
           pki renew etcd1-server etcd1-peer
@@ -89,6 +94,7 @@ record IssueCommands(
     }
 
     private void issue(Invocation invocation) {
+        GatewayCertificate.requireValid(invocation, invocation.get(NAME), stores.clusterSpec(invocation));
         PkiStore store = stores.withAuthority(invocation);
         Optional<Path> request = invocation.get(IssueFlags.FROM).filter(SigningRequest::isIn);
         if (request.isPresent()) {
@@ -113,6 +119,7 @@ record IssueCommands(
                         + requests.getFirst().files().key()
                 : "the certificates and keys";
         invocation.note(files + " are in " + issuing.store().directory());
+        GatewayCertificate.advice(invocation, requests).ifPresent(invocation::note);
     }
 
     private CertificateRequests wanted(Invocation invocation, PkiStore store) {
@@ -153,6 +160,8 @@ record IssueCommands(
     }
 
     private void request(Invocation invocation) {
+        GatewayCertificate.requireValid(
+                invocation, Optional.of(invocation.get(REQUESTED)), stores.clusterSpec(invocation));
         PkiStore store = stores.of(invocation);
         CertificateRequest request = wanted(invocation, store).one(invocation.get(REQUESTED));
         if (invocation.dryRun()) {
@@ -198,7 +207,18 @@ record IssueCommands(
             invocation.print(renewal.preview());
             return;
         }
+        List<ClientBundle> exported = renewal.exports();
         renewal.apply();
+        exported.forEach(bundle -> update(invocation, bundle));
+    }
+
+    private void update(Invocation invocation, ClientBundle bundle) {
+        BundleUpdate update = new BundleUpdate(stores.of(invocation), bundle);
+        update.apply();
+        update.warnings().forEach(warning -> invocation.note("warning: " + warning));
+        if (!update.outdated().isEmpty()) {
+            invocation.note("updated the exported files; " + update.advice());
+        }
     }
 
     private static void requireOwnCluster(Invocation invocation) {

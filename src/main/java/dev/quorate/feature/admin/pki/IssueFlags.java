@@ -22,6 +22,9 @@ final class IssueFlags {
 
     static final Flag<Optional<String>> PROFILE = Flag.optional(
             "profile", PkiValues.PROFILE, "server, peer, client, combined, or a profile of the signing policy");
+    static final Flag<Boolean> GATEWAY = Flag.bool(
+            "gateway",
+            "a client certificate without a common name, for clients of the JSON gateway such as Patroni and APISIX");
     static final Flag<Optional<Path>> POLICY = Flag.optional(
             "policy", PkiValues.FILE, "cfssl ca-config.json that defines the profiles (default: the imported policy)");
     static final Flag<Optional<Path>> FROM = Flag.optional(
@@ -83,6 +86,7 @@ final class IssueFlags {
             PkiFlags.DIRECTORY,
             PkiFlags.CLUSTER_FILE,
             PROFILE,
+            GATEWAY,
             POLICY,
             FROM,
             SECTION,

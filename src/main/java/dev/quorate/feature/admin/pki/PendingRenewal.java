@@ -5,6 +5,7 @@ import dev.quorate.change.certificate.StoreStep;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.output.View;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.model.pki.ClientBundle;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.session.passphrase.Passphrases;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ final class PendingRenewal {
 
     private final List<Part> parts = new ArrayList<>();
     private final Invocation invocation;
+    private final PkiStore pki;
     private final Passphrases passphrases;
     private final Clock clock;
     private volatile boolean done;
@@ -34,6 +36,7 @@ final class PendingRenewal {
             Passphrases passphrases,
             Clock clock) {
         this.invocation = invocation;
+        this.pki = pki;
         this.passphrases = passphrases;
         this.clock = clock;
         List<PkiStore> stores = Stores.withPeers(pki);
@@ -54,6 +57,15 @@ final class PendingRenewal {
                 : parts.stream()
                         .flatMap(part -> part.renewal().files(part.choice()).stream())
                         .toList();
+    }
+
+    /** The earlier exports that contain one of {@link #files}. */
+    List<ClientBundle> exports() {
+        List<Path> renewed = files();
+        return ClientBundle.of(pki).stream()
+                .filter(bundle -> renewed.contains(pki.authorityFile())
+                        || renewed.contains(pki.require(bundle.certificate()).certificateFile()))
+                .toList();
     }
 
     View preview() {

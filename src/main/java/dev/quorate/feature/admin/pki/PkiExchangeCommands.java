@@ -4,6 +4,8 @@ import dev.quorate.adapter.x509.CertificateProfile;
 import dev.quorate.adapter.x509.CertificateRequest;
 import dev.quorate.adapter.x509.IssuedCertificate;
 import dev.quorate.adapter.x509.Passphrase;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
@@ -45,9 +47,11 @@ record PkiExchangeCommands(Stores stores, Passphrases passphrases) implements Co
             "format",
             ValueTypes.choice(Format.class),
             Format.PEM,
-            "output format: one PEM file, one PKCS#12 file, or the files for kubeadm");
+            "output format: one PEM file, one PKCS#12 file, the files for kubeadm, or separate files for the CA, the certificate and the key");
     private static final Flag<Optional<Path>> TO = Flag.optional(
-            "to", PkiValues.FILE, "file to write, or directory for the format kubeadm (default: NAME.pem or NAME.p12)");
+            "to",
+            PkiValues.FILE,
+            "file to write, or directory for the formats files and kubeadm (default: NAME.pem, NAME.p12, NAME-tls or kubernetes-pki)");
 
     private static final String API_SERVER = "apiserver-etcd-client";
     private static final String IMPORT_DETAILS = """
@@ -61,10 +65,13 @@ record PkiExchangeCommands(Stores stores, Passphrases passphrases) implements Co
         """;
 
     private static final String EXPORT_DETAILS = """
+        --format files writes ca.crt, NAME.crt and NAME.key, which most applications need.
         --format kubeadm writes etcd/ca.crt, apiserver-etcd-client.crt and its key, which kubeadm needs for an external etcd.
         If the PKI has no certificate named apiserver-etcd-client yet, that certificate is issued first.
-        'pki renew --install' and 'pki rotate-ca' update the exported files, except PKCS#12 files.
+        'pki renew' and 'pki rotate-ca' update the exported files, except PKCS#12 files. You can change the owner and the
+        mode of the files; an update keeps both. A file whose content you have changed is not updated.
 
+          pki export patroni --format files --to /etc/patroni/etcd
           pki export root --format pkcs12 --to root.p12
           pki export apiserver-etcd-client --format kubeadm --to kubernetes-pki
         """;
@@ -111,6 +118,7 @@ record PkiExchangeCommands(Stores stores, Passphrases passphrases) implements Co
         String name = exported(invocation, store);
         Format format = invocation.get(FORMAT);
         Path target = target(invocation.get(TO), defaultTarget(name, format), format);
+        requireOutside(target, format);
         if (!invocation.dryRun()) {
             export(invocation, new Exports(store), store.require(name), target);
             new ClientBundle(format, name, target).recordIn(store);
@@ -118,6 +126,24 @@ record PkiExchangeCommands(Stores stores, Passphrases passphrases) implements Co
         invocation.print(PropertiesView.of(
                 new PropertiesView.Property("certificate", name),
                 new PropertiesView.Property(invocation.dryRun() ? "would write" : "written", target.toString())));
+        if (format == Format.FILES && !invocation.dryRun()) {
+            invocation.note(
+                    ("the files are ca.crt, %1$s.crt and %1$s.key. The user who runs the application must be able to"
+                                    + " read them and their directory; renewals keep their owner and mode")
+                            .formatted(name));
+        }
+    }
+
+    /** The exported files have the same names as the files of the PKI, which must not be replaced. */
+    private void requireOutside(Path target, Format format) {
+        if (format == Format.FILES
+                && Files.isDirectory(target)
+                && !PkiStore.at(target, stores.clock()).entries().isEmpty()) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS,
+                    "cannot export to " + target + ", because that directory contains a PKI",
+                    "specify another directory with --to");
+        }
     }
 
     /** The name of the certificate. That of the API server is issued if it is missing, since kubeadm leaves nothing to choose. */
@@ -139,6 +165,7 @@ record PkiExchangeCommands(Stores stores, Passphrases passphrases) implements Co
     private void export(Invocation invocation, Exports exports, IssuedCertificate certificate, Path target) {
         switch (invocation.get(FORMAT)) {
             case PEM -> exports.bundle(certificate, target);
+            case FILES -> exports.files(certificate, target);
             case KUBEADM -> exports.kubeadm(certificate, target);
             case PKCS12 -> {
                 try (Passphrase passphrase = passphrases.chosen(invocation, target.toString())) {
@@ -150,7 +177,7 @@ record PkiExchangeCommands(Stores stores, Passphrases passphrases) implements Co
 
     /** The path to write to. In an existing directory, a file gets its default name. */
     private static Path target(Optional<Path> given, Path standard, Format format) {
-        return given.map(to -> format != Format.KUBEADM && Files.isDirectory(to) ? to.resolve(standard) : to)
+        return given.map(to -> !format.isDirectory() && Files.isDirectory(to) ? to.resolve(standard) : to)
                 .orElse(standard);
     }
 
@@ -158,6 +185,7 @@ record PkiExchangeCommands(Stores stores, Passphrases passphrases) implements Co
         return switch (format) {
             case PEM -> Path.of(name + ".pem");
             case PKCS12 -> Path.of(name + ".p12");
+            case FILES -> Path.of(name + "-tls");
             case KUBEADM -> Path.of("kubernetes-pki");
         };
     }

@@ -1,21 +1,24 @@
 package dev.quorate.feature.admin.pki;
 
+import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.pki.BundleUpdate;
 import dev.quorate.model.pki.ClientBundle;
-import dev.quorate.model.pki.Exports;
 import dev.quorate.model.pki.PkiStore;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /** Exports a client's certificate and CA again, to where {@code pki export} wrote them on this machine. */
-record UpdateBundle(Exports exports, ClientBundle bundle, BooleanSupplier outdated) implements Step {
+record UpdateBundle(PkiStore store, ClientBundle bundle, BooleanSupplier outdated) implements Step {
 
     /** @param outdated whether an earlier stage has yet to change what bundles contain */
     static Stage all(PkiStore store, BooleanSupplier outdated) {
-        return Stage.oneByOne(ClientBundle.of(store), bundle -> new UpdateBundle(new Exports(store), bundle, outdated));
+        return Stage.oneByOne(ClientBundle.of(store), bundle -> new UpdateBundle(store, bundle, outdated));
     }
 
     @Override
@@ -25,25 +28,23 @@ record UpdateBundle(Exports exports, ClientBundle bundle, BooleanSupplier outdat
 
     @Override
     public StepState inspect() {
-        if (!exports.canUpdate(bundle)) {
-            return StepState.done(
-                    "",
-                    List.of(("%s is not updated because it has a passphrase or was changed after the export; export it"
-                                    + " again with 'pki export'")
-                            .formatted(bundle.target())));
+        BundleUpdate update = new BundleUpdate(store, bundle);
+        List<Path> files = outdated.getAsBoolean() ? update.followed() : update.outdated();
+        if (files.isEmpty()) {
+            return StepState.done("", update.warnings());
         }
-        return !outdated.getAsBoolean() && exports.isCurrent(bundle)
-                ? StepState.done()
-                : StepState.needed("the certificate or the CA has changed", List.of("write " + bundle.target()));
+        List<Change> changes = new ArrayList<>(List.of(Change.of("write " + bundle.target())));
+        update.warnings().forEach(warning -> changes.add(new Change.WarningChange(warning)));
+        return StepState.needed("the certificate or the CA has changed", changes);
     }
 
     @Override
     public void apply() {
-        exports.update(bundle);
+        new BundleUpdate(store, bundle).apply();
     }
 
     @Override
     public List<String> notes() {
-        return List.of("copy " + bundle.target() + " to the clients that use it, and make them reload it");
+        return List.of(new BundleUpdate(store, bundle).advice());
     }
 }
