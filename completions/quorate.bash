@@ -284,8 +284,8 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--as=:hcloud ansible table' '--group=' '--selector=' '--like=:distro-package shared-certs yaml-config six-members unit-flags 000 001 002 003 004' '--etcd-version=' '--ssh-user=' '--file=file' '1=' '2=file')
         ;;
     'cluster export')
-        flags=(--file)
-        kinds=('--file=file' '1=:kubeadm environment aliases ansible ssh-config' '2=live')
+        flags=(--file --certificate)
+        kinds=('--file=file' '--certificate=live' '1=:kubeadm environment aliases ansible ssh-config patroni vault' '2=live')
         ;;
     'cluster adopt')
         flags=(--host --hosts --copy-certificate --unit --ssh-user --accept-new --file --force --print --namespace --kube-context --kubeconfig --statefulset --helper-image --sudo-password-file --sudo-password-env)
@@ -576,11 +576,11 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--directory=directory' '--list-days=' '--passphrase-file=file' '--passphrase-env=')
         ;;
     'pki issue')
-        flags=(--directory --file --profile --policy --from --section --san --subject --key-type --key-encoding --days --certificate-file --key-file --key-usage --extended-key-usage --crl-url --issuer-url --ocsp-url --digest --passphrase-file --passphrase-env --mode --member --loopback --extra-san --client)
+        flags=(--directory --file --profile --gateway --policy --from --section --san --subject --key-type --key-encoding --days --certificate-file --key-file --key-usage --extended-key-usage --crl-url --issuer-url --ocsp-url --digest --passphrase-file --passphrase-env --mode --member --loopback --extra-san --client)
         kinds=('--directory=directory' '--file=file' '--profile=:server peer client combined' '--policy=file' '--from=file' '--section=' '--san=' '--subject=' '--key-type=:rsa-2048 rsa-3072 rsa-4096 ec-p256 ec-p384 ec-p521 ed25519' '--key-encoding=:pkcs8 pkcs1 sec1' '--days=' '--certificate-file=' '--key-file=' '--key-usage=:digitalSignature nonRepudiation keyEncipherment dataEncipherment keyAgreement keyCertSign cRLSign encipherOnly decipherOnly' '--extended-key-usage=:serverAuth clientAuth codeSigning emailProtection timeStamping OCSPSigning anyExtendedKeyUsage' '--crl-url=' '--issuer-url=' '--ocsp-url=' '--digest=:sha256 sha384 sha512' '--passphrase-file=file' '--passphrase-env=' '--mode=:per-member one-for-all shared-names combined cluster-server shared-pair' '--member=' '--loopback=' '--extra-san=' '--client=' '1=live')
         ;;
     'pki request')
-        flags=(--directory --file --profile --policy --from --section --san --subject --key-type --key-encoding --days --certificate-file --key-file --key-usage --extended-key-usage --crl-url --issuer-url --ocsp-url --digest --passphrase-file --passphrase-env)
+        flags=(--directory --file --profile --gateway --policy --from --section --san --subject --key-type --key-encoding --days --certificate-file --key-file --key-usage --extended-key-usage --crl-url --issuer-url --ocsp-url --digest --passphrase-file --passphrase-env)
         kinds=('--directory=directory' '--file=file' '--profile=:server peer client combined' '--policy=file' '--from=file' '--section=' '--san=' '--subject=' '--key-type=:rsa-2048 rsa-3072 rsa-4096 ec-p256 ec-p384 ec-p521 ed25519' '--key-encoding=:pkcs8 pkcs1 sec1' '--days=' '--certificate-file=' '--key-file=' '--key-usage=:digitalSignature nonRepudiation keyEncipherment dataEncipherment keyAgreement keyCertSign cRLSign encipherOnly decipherOnly' '--extended-key-usage=:serverAuth clientAuth codeSigning emailProtection timeStamping OCSPSigning anyExtendedKeyUsage' '--crl-url=' '--issuer-url=' '--ocsp-url=' '--digest=:sha256 sha384 sha512' '--passphrase-file=file' '--passphrase-env=' '1=live')
         ;;
     'pki renew')
@@ -593,7 +593,7 @@ _quorate_at() { # what may stand at a place among the command words
         ;;
     'pki export')
         flags=(--directory --format --to --passphrase-file --passphrase-env)
-        kinds=('--directory=directory' '--format=:pem pkcs12 kubeadm' '--to=file' '--passphrase-file=file' '--passphrase-env=' '1=live')
+        kinds=('--directory=directory' '--format=:pem pkcs12 kubeadm files' '--to=file' '--passphrase-file=file' '--passphrase-env=' '1=live')
         ;;
     'pki list')
         flags=(--directory --served)

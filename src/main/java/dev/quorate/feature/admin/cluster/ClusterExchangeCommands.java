@@ -49,6 +49,10 @@ public record ClusterExchangeCommands(
             "group",
             ValueTypes.TEXT.named("group"),
             "group in the Ansible inventory (default: etcd, if that group exists)");
+    private static final Flag<Optional<String>> CERTIFICATE = Flag.optional(
+            "certificate",
+            ValueTypes.TEXT.named("name").completing(CompletionKind.CERTIFICATE),
+            "for patroni and vault: the application's certificate in the PKI (default: patroni or vault)");
     private static final ValueType<Export> EXPORT = ValueTypes.choice(Export.class);
     private static final Argument<Export> WHAT = Argument.required("format", EXPORT, "format to export");
 
@@ -73,11 +77,13 @@ public record ClusterExchangeCommands(
                                 ClusterFlags.FORCE,
                                 ClusterFlags.PRINT)
                         .runs(this::importHosts),
-                CommandSpec.named("cluster export", "Exports a cluster's settings for kubeadm, Ansible, ssh or a shell")
+                CommandSpec.named(
+                                "cluster export",
+                                "Exports a cluster's settings for Patroni, Vault, kubeadm, Ansible, ssh or a shell")
                         .group(GROUP)
                         .details(ClusterHelp.EXPORT)
                         .arguments(WHAT, ClusterChoice.NAME)
-                        .flags(ClusterChoice.FILE)
+                        .flags(ClusterChoice.FILE, CERTIFICATE)
                         .runs(this::export));
     }
 
@@ -100,10 +106,15 @@ public record ClusterExchangeCommands(
         MemberOwner.require(OwnerTask.EXPORT, spec);
         ClusterDirectory kept = new ClusterDirectory(stateDirectory.cluster(spec.name()));
         PkiStore store = PkiStore.at(kept.pki(), Clock.systemUTC());
-        String text = invocation
+        Export.Result result = invocation
                 .get(WHAT)
-                .write(spec, ClientSettings.of(spec, kept, store, wayIn).tls());
-        invocation.output().write(text.getBytes(StandardCharsets.UTF_8));
+                .write(
+                        spec,
+                        () -> ClientSettings.of(spec, kept, store, wayIn).tls(),
+                        store,
+                        invocation.get(CERTIFICATE));
+        invocation.output().write(result.text().getBytes(StandardCharsets.UTF_8));
         invocation.output().flush();
+        result.notes().forEach(invocation::note);
     }
 }

@@ -91,10 +91,13 @@ final class ClusterHelp {
     static final String EXPORT = """
         The format kubeadm prints the etcd.external section of a kubeadm configuration. The format environment prints ETCDCTL_* variables. The format aliases prints a bash file that defines etcdctl_cluster, etcdctl_node1 and so on. The format ansible prints an inventory. The format ssh-config prints Host blocks for ~/.ssh/config. All paths are absolute.
 
+        The formats patroni and vault print the section of the application's configuration that connects it to the cluster. They contain the paths to which 'pki export --format files' has written the application's certificate, and no password or key.
+
         Examples:
           cluster export kubeadm prod
           cluster export aliases prod > ~/.bashrc.d/etcd-prod.sh
-          cluster export ssh-config prod >> ~/.ssh/config""";
+          cluster export ssh-config prod >> ~/.ssh/config
+          cluster export patroni prod""";
 
     static final String ADOPT = """
         Gets the member list from the cluster that you are connected to, then inspects each host over SSH: the running etcd, the unit or wrapper script that starts it, and its configuration files, programs or packages, user, certificates and firewall rules. Nothing is changed on the hosts, and private keys are not read. The connection is saved as a context with the cluster's name.

@@ -4,6 +4,8 @@ import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.model.application.Application;
+import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.MemberUrls;
 import dev.quorate.model.spec.NodeSpec;
@@ -12,7 +14,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BinaryOperator;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** The formats in which a cluster can be exported for other tools. */
@@ -26,17 +31,46 @@ enum Export {
     /** An Ansible inventory. */
     ANSIBLE,
     /** {@code Host} blocks for {@code ~/.ssh/config}. */
-    SSH_CONFIG;
+    SSH_CONFIG,
+    /** The section {@code etcd3} of Patroni's configuration. */
+    PATRONI,
+    /** The storage block of Vault's configuration. */
+    VAULT;
 
-    /** @param tls the files that an operator's client uses */
-    String write(ClusterSpec spec, EtcdSettings.Tls tls) {
+    /** @param notes what the operator must still do */
+    record Result(String text, List<String> notes) {
+        Result(String text) {
+            this(text, List.of());
+        }
+    }
+
+    /**
+     * @param tls the files that an operator's client uses
+     * @param certificate the name of an application's certificate, if that is not the name of the application
+     */
+    Result write(ClusterSpec spec, Supplier<EtcdSettings.Tls> tls, PkiStore store, Optional<String> certificate) {
+        if (certificate.isPresent() && this != PATRONI && this != VAULT) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS,
+                    "--certificate applies only to the formats patroni and vault",
+                    "omit --certificate");
+        }
+        certificate.ifPresent(store::require);
+        Function<Application, ApplicationSettings> settings =
+                application -> new ApplicationSettings(application, spec, store, certificate.orElse(application.id()));
         return switch (this) {
-            case KUBEADM -> KubeadmStanza.of(spec);
-            case ENVIRONMENT -> EtcdctlFiles.of(spec, tls).environment();
-            case ALIASES -> EtcdctlFiles.of(spec, tls).aliases();
-            case ANSIBLE -> HostLists.ansible(spec);
-            case SSH_CONFIG -> HostLists.sshConfig(spec);
+            case KUBEADM -> new Result(KubeadmStanza.of(spec));
+            case ENVIRONMENT -> new Result(EtcdctlFiles.of(spec, tls.get()).environment());
+            case ALIASES -> new Result(EtcdctlFiles.of(spec, tls.get()).aliases());
+            case ANSIBLE -> new Result(HostLists.ansible(spec));
+            case SSH_CONFIG -> new Result(HostLists.sshConfig(spec));
+            case PATRONI -> result(settings.apply(Application.PATRONI), ApplicationSettings::asPatroniSection);
+            case VAULT -> result(settings.apply(Application.VAULT), ApplicationSettings::asVaultBlock);
         };
+    }
+
+    private static Result result(ApplicationSettings settings, Function<ApplicationSettings, String> syntax) {
+        return new Result(syntax.apply(settings), settings.notes());
     }
 
     /**

@@ -55,12 +55,12 @@ record IssueCommands(
         With authentication enabled, etcd's JSON gateway refuses a client certificate that has a common name. Patroni and
         APISIX use the gateway, so issue their certificates with --gateway. They log in with a password.
 
-          pki issue patroni --gateway
           pki issue root --profile client
           pki issue etcd1 --profile combined --san etcd1,etcd1.example.com,10.0.0.1,127.0.0.1
           pki issue --mode per-member --member etcd1=10.0.0.1 --member etcd2=10.0.0.2 --client healthcheck
           pki issue server --profile server --from server.json --policy ca-config.json
           pki issue guest --profile client --from guest.csr
+          pki issue patroni --gateway
 
         Modes: per-member, one-for-all, shared-names, combined, cluster-server.
         """;

@@ -71,9 +71,9 @@ record PkiExchangeCommands(Stores stores, Passphrases passphrases) implements Co
         'pki renew' and 'pki rotate-ca' update the exported files, except PKCS#12 files. You can change the owner and the
         mode of the files; an update keeps both. A file whose content you have changed is not updated.
 
-          pki export patroni --format files --to /etc/patroni/etcd
           pki export root --format pkcs12 --to root.p12
           pki export apiserver-etcd-client --format kubeadm --to kubernetes-pki
+          pki export root --format files --to root-tls
         """;
 
     @Override

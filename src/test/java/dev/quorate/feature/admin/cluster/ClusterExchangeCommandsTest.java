@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.x509.AuthorityRequest;
+import dev.quorate.adapter.x509.CertificateProfile;
+import dev.quorate.adapter.x509.CertificateRequest;
 import dev.quorate.adapter.x509.Subject;
+import dev.quorate.model.pki.ClientBundle;
+import dev.quorate.model.pki.Exports;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.pki.StoreImports;
 import dev.quorate.model.spec.ClusterSpec;
@@ -186,13 +190,45 @@ class ClusterExchangeCommandsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"kubeadm", "environment", "aliases", "ansible", "ssh-config"})
+    @ValueSource(strings = {"kubeadm", "environment", "aliases", "ansible", "ssh-config", "patroni", "vault"})
     void exportsForOtherTools(String format) throws Exception {
         console.run("cluster", "init", "prod", "--like", "004");
 
         String written = console.run("cluster", "export", format, "prod").written();
 
         Golden.of(ClusterExchangeCommandsTest.class).check(format + ".txt", written.replace(home.toString(), "/HOME"));
+    }
+
+    @Test
+    void anApplicationGetsThePathsOfItsExportedCertificateButNoKey() throws Exception {
+        PkiStore store = clusterWithCertificate("db");
+        Path directory = home.resolve("a: b");
+        new Exports(store).files(store.require("db"), directory);
+        new ClientBundle(ClientBundle.Format.FILES, "db", directory).recordIn(store);
+
+        FakeInvocation export = console.run("cluster", "export", "vault", "prod", "--certificate", "db");
+
+        assertThat(export.written())
+                .contains("tls_key_file = \"" + directory.resolve("db.key") + "\"")
+                .doesNotContain("PRIVATE KEY");
+        assertThat(export.notes()).isEmpty();
+    }
+
+    @Test
+    void patroniIsWarnedOfACertificateThatTheGatewayRefuses() throws Exception {
+        clusterWithCertificate("patroni");
+
+        assertThat(console.run("cluster", "export", "patroni", "prod").notes())
+                .anyMatch(note -> note.contains("has a common name; run 'pki issue patroni --gateway'"));
+    }
+
+    private PkiStore clusterWithCertificate(String name) throws Exception {
+        console.run("cluster", "init", "prod", "--like", "004");
+        PkiStore store = PkiStore.at(console.file("prod").resolveSibling("pki"), Clock.systemUTC());
+        store.issue(
+                store.ensureAuthority(AuthorityRequest.of(Subject.ofCommonName("CA"))),
+                CertificateRequest.of(name, CertificateProfile.CLIENT, List.of()));
+        return store;
     }
 
     @Test
