@@ -8,7 +8,8 @@ import java.util.Set;
 public enum Application {
     PATRONI(
             "Patroni",
-            KeyShape.of("/service/", "initialize", "config", "leader", "members/", "status"),
+            KeyShape.of("/service/", "initialize", "config", "leader", "members/", "status")
+                    .withSessions("members/"),
             new ConnectionSettings("hosts", "protocol", "cacert", "cert", "key", "username", "password"),
             Set.of(Trait.USES_GATEWAY, Trait.DISCOVERS_MEMBERS, Trait.REREADS_CERTIFICATE, Trait.REREADS_AUTHORITY),
             "demotes its primary",
@@ -16,7 +17,7 @@ public enum Application {
             "check with 'patronictl list' that it has one leader"),
     KUBERNETES(
             "Kubernetes",
-            KeyShape.of("/registry/"),
+            KeyShape.of("/registry/").withSessions("masterleases/"),
             ConnectionSettings.of("--etcd-servers", "--etcd-cafile", "--etcd-certfile", "--etcd-keyfile"),
             Set.of(Trait.REREADS_CERTIFICATE),
             "stops serving its API",
@@ -24,7 +25,8 @@ public enum Application {
             "restart every kube-apiserver, then kube-controller-manager, kube-scheduler and the kubelets"),
     VAULT(
             "Vault",
-            KeyShape.of("/vault/", "core/keyring", "core/seal-config", "core/mounts", "core/lock/"),
+            KeyShape.of("/vault/", "core/keyring", "core/seal-config", "core/mounts", "core/lock/")
+                    .withSessions("core/lock/"),
             ConnectionSettings.of("address", "tls_ca_file", "tls_cert_file", "tls_key_file")
                     .withLogin("username", "password"),
             Set.of(Trait.REREADS_CERTIFICATE),
@@ -33,7 +35,7 @@ public enum Application {
             "restart and unseal every Vault server, because it caches the old data"),
     APISIX(
             "APISIX",
-            KeyShape.of("/apisix/"),
+            KeyShape.of("/apisix/").withSessions("data_plane/server_info/"),
             ConnectionSettings.of("deployment.etcd.host", "apisix.ssl.ssl_trusted_certificate", "tls.cert", "tls.key")
                     .withLogin("user", "password"),
             Set.of(Trait.USES_GATEWAY),
@@ -42,7 +44,7 @@ public enum Application {
             "restart each APISIX instance, so that it reads its configuration again"),
     MILVUS(
             "Milvus",
-            KeyShape.of("by-dev/", "meta/session/"),
+            KeyShape.of("by-dev/", "meta/session/").withSessions("meta/session/"),
             ConnectionSettings.of("etcd.endpoints", "", "", ""),
             Set.of(),
             "exits when its leases expire",

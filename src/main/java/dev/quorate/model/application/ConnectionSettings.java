@@ -1,5 +1,8 @@
 package dev.quorate.model.application;
 
+import java.util.List;
+import java.util.stream.Collectors;
+
 /**
  * The names of the settings with which an application connects to etcd. A name is empty if the application has no such setting, or
  * if it is not known.
@@ -21,5 +24,16 @@ public record ConnectionSettings(
 
     ConnectionSettings withLogin(String newUser, String newPassword) {
         return new ConnectionSettings(endpoints, scheme, authority, certificate, key, newUser, newPassword);
+    }
+
+    /** The settings that name {@code urls}, as a part of a sentence: {@code address to https://10.0.0.1:2379}. */
+    public String endpointsAs(List<String> urls) {
+        if (scheme.isEmpty() || urls.isEmpty()) {
+            return endpoints + " to " + String.join(",", urls);
+        }
+        String hosts =
+                urls.stream().map(url -> url.replaceFirst("^\\w+://", "")).collect(Collectors.joining(","));
+        return "%s to %s and %s to %s"
+                .formatted(endpoints, hosts, scheme, urls.getFirst().replaceFirst("://.*", ""));
     }
 }

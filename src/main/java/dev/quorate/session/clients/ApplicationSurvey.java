@@ -1,0 +1,63 @@
+package dev.quorate.session.clients;
+
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.model.application.Application;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The applications that were recognized in a running cluster. An empty list does not mean that nothing uses the cluster.
+ *
+ * @param failure why the keys could not be read
+ * @param complete whether every key was examined, and not a sample
+ */
+public record ApplicationSurvey(List<SeenApplication> applications, Optional<String> failure, boolean complete) {
+
+    public ApplicationSurvey {
+        applications = List.copyOf(applications);
+    }
+
+    /** Never fails: what cannot be read is reported in {@link #failure}. */
+    public static ApplicationSurvey of(EtcdClient client) {
+        KeySearch search = new KeySearch(client);
+        try {
+            search.run();
+            return new ApplicationSurvey(search.applications(), Optional.empty(), search.isComplete());
+        } catch (OperatorException e) {
+            return unknown(e.failure().what());
+        }
+    }
+
+    public static ApplicationSurvey unknown(String why) {
+        return new ApplicationSurvey(List.of(), Optional.of(why), false);
+    }
+
+    /** The longest time that a running application needs to learn of a new member. */
+    public Duration discovery() {
+        return applications.stream()
+                .map(SeenApplication::discovery)
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO);
+    }
+
+    /** The kinds of application, each once. */
+    public List<Application> kinds() {
+        return applications.stream()
+                .map(SeenApplication::application)
+                .distinct()
+                .toList();
+    }
+
+    /** What it could not see, as a statement. */
+    public Optional<String> gap() {
+        return failure.map(why -> "the keys could not be read, so no application was recognized: " + why)
+                .or(
+                        () -> complete
+                                ? Optional.empty()
+                                : Optional.of(
+                                        "only a sample of the keys was examined, so an application with an unusual prefix may be missing"));
+    }
+}
