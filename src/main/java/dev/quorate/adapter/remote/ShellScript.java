@@ -26,6 +26,11 @@ public record ShellScript(String purpose, String text) {
         return new ShellScript(purpose, file("processes", purpose).text + text);
     }
 
+    /** Like {@link #withProcessFunctions}, with those of {@code scripts/sockets.sh} too. */
+    public ShellScript withSocketFunctions() {
+        return new ShellScript(purpose, file("sockets", purpose).text + text).withProcessFunctions();
+    }
+
     /** The command for a script that only reads. */
     public ShellCommand reads(Object... arguments) {
         return ShellCommand.reads("sh", words(arguments)).called(purpose);

@@ -4,6 +4,7 @@ import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.runner.OperationRunner;
 import dev.quorate.change.view.PlanHash;
+import dev.quorate.cluster.clients.ClientChange;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.kernel.command.Invocation;
@@ -72,6 +73,26 @@ public interface ClusterOperation {
     /** What decides the result although the plan does not show it, without secrets. It is part of the {@link PlanHash}. */
     default String inputs() {
         return "";
+    }
+
+    /**
+     * What clients will notice, or must follow. The operator is told before the confirmation.
+     *
+     * @param cluster without access to the hosts
+     */
+    default Optional<ClientChange> clientChange(OperationContext cluster) {
+        return Optional.empty();
+    }
+
+    /** Whether its plan has a stop of {@code ClientStages}. If not, the confirmation of the plan is that stop. */
+    default boolean stopsForClients() {
+        return false;
+    }
+
+    /** How to undo the change on the members that have it, if they refuse clients; as an imperative. */
+    default String wayBackForClients(KnownCluster cluster) {
+        return "undo the change in %s, and run 'cluster up %s'"
+                .formatted(cluster.document().file(), cluster.name());
     }
 
     /** How far it reaches into members. */

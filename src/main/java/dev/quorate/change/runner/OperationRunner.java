@@ -8,6 +8,7 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.clients.RefusalGate;
 import dev.quorate.change.journal.ChangeRecords;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.MemberAccess;
@@ -28,8 +29,6 @@ import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.UsableHints;
 import dev.quorate.cluster.records.SeenRevision;
 import dev.quorate.kernel.command.Invocation;
-import dev.quorate.kernel.guard.Confirmation;
-import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanDetail;
 import dev.quorate.kernel.plan.PlanListener;
 import dev.quorate.kernel.plan.PlanLog;
@@ -159,6 +158,7 @@ public final class OperationRunner {
             } else {
                 invocation.print(PlanView.of(found, cluster.spec(), detail(invocation, operation)));
             }
+            briefing(invocation, cluster, operation).showWith(found);
             HostSurvey.requireClear(invocation, cluster, found);
             return found;
         }
@@ -191,21 +191,23 @@ public final class OperationRunner {
         }
         try (ProgressLine progress = new ProgressLine(invocation, tools.working())) {
             PlanConfirmation agreement = PlanConfirmation.of(invocation, cluster, operation);
+            ClientBriefing clients = briefing(invocation, cluster, operation);
             if (agreement.isNeeded()) {
-                PlanReport agreed = agreement.on(() -> preview(cluster, operation, timestamp, control));
+                PlanReport agreed = agreement.on(() -> preview(cluster, operation, timestamp, control), clients::show);
                 if (agreed.settled()) {
                     operation.begin(cluster);
                     progress.nothingToDo(agreed);
                     return agreed;
                 }
             }
+            clients.beforeChange();
             return change(
-                    cluster,
-                    operation,
-                    timestamp,
-                    new Dialogue(progress, question -> ask(invocation, question)),
-                    control);
+                    cluster, operation, timestamp, new Dialogue(progress, new OperatorQuestions(invocation)), control);
         }
+    }
+
+    private ClientBriefing briefing(Invocation invocation, KnownCluster cluster, ClusterOperation operation) {
+        return new ClientBriefing(invocation, offline(cluster), operation, hosts);
     }
 
     /**
@@ -221,6 +223,7 @@ public final class OperationRunner {
                 PlanConfirmation.of(invocation, cluster, operation).hash(found);
         PlanDetail detail = whole ? PlanDetail.FULL : detail(invocation, operation);
         invocation.print(PlanView.of(found, cluster.spec(), detail).with(hash));
+        briefing(invocation, cluster, operation).showWith(found);
         hash.ifPresent(_ -> invocation.note("Pass --approve to the command '" + operation.name() + "'."));
         HostSurvey.requireClear(invocation, cluster, found);
     }
@@ -238,17 +241,6 @@ public final class OperationRunner {
 
     private static PlanDetail detail(Invocation invocation, ClusterOperation operation) {
         return operation.detail().orDebug(invocation.debug());
-    }
-
-    private static void ask(Invocation invocation, String question) {
-        if (invocation.given(PlanHash.APPROVE)) {
-            invocation.note(question + ": continuing because of --approve");
-            return;
-        }
-        if (invocation.assumeYes()) {
-            invocation.note(question + ": continuing because of --yes");
-        }
-        new Confirmation(invocation).of(new Risk.Disruption(question), "not confirmed");
     }
 
     /** Returns what {@code operation} would do. Changes nothing. */
@@ -321,13 +313,17 @@ public final class OperationRunner {
             PlanListener listener,
             PlanQuestions questions,
             Control control) {
+        RefusalGate clients = RefusalGate.of(operation, context);
+        operation.clientChange(context).ifPresent(change -> change.begin(context.clusterDirectory()));
         try {
-            return new PlanRunner(tools.clock(), ParallelWork.HOSTS)
+            PlanReport report = new PlanRunner(tools.clock(), ParallelWork.HOSTS)
                     .run(
                             OperationPreview.plan(operation, context),
                             control.down().map(listener::and).orElse(listener),
                             questions,
-                            control.gate().apply(context));
+                            control.gate().apply(context).then(clients));
+            clients.finish(listener);
+            return report;
         } catch (FailureException e) {
             control.down().ifPresent(down -> down.inspect(context.reached()));
             throw e;

@@ -95,17 +95,22 @@ record PlanConfirmation(
      * @throws OperatorException if the operator does not agree, or an obstacle prevents the operation
      */
     PlanReport on(Supplier<PlanReport> dryRun) {
+        return on(dryRun, () -> {});
+    }
+
+    /** @param beforeQuestion shows what the operator must know besides the plan */
+    PlanReport on(Supplier<PlanReport> dryRun, Runnable beforeQuestion) {
         return invocation
                 .get(PlanHash.APPROVE)
                 .map(approved -> by(approved, view(dryRun.get())))
-                .orElseGet(() -> byAsking(dryRun));
+                .orElseGet(() -> byAsking(dryRun, beforeQuestion));
     }
 
     /**
      * Repeats the dry run and the question until nothing is found that was not shown before: a host may change while
      * the operator is reading.
      */
-    private PlanReport byAsking(Supplier<PlanReport> dryRun) {
+    private PlanReport byAsking(Supplier<PlanReport> dryRun, Runnable beforeQuestion) {
         PlanReport shown = PlanReport.NOTHING;
         PlanReport found = dryRun.get();
         while (!found.settled() && !found.isPartOf(shown)) {
@@ -118,6 +123,7 @@ record PlanConfirmation(
             PlanView steps = steps(found);
             invocation.preview(canRun(found) ? ShortPlan.toConfirm(steps, invocation) : steps);
             requireWay(found);
+            beforeQuestion.run();
             new Confirmation(invocation).offering(() -> invocation.preview(steps), risk.apply(found));
             shown = found;
             found = dryRun.get();

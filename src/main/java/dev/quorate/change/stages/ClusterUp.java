@@ -1,10 +1,13 @@
 package dev.quorate.change.stages;
 
+import dev.quorate.change.clients.ClientStages;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.step.host.KeepRecord;
+import dev.quorate.cluster.clients.AddressChange;
+import dev.quorate.cluster.clients.ClientChange;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.HostNeeds;
 import dev.quorate.cluster.node.MemberOwner;
@@ -77,7 +80,7 @@ public record ClusterUp(String name, PlanOptions options, Ending ending) impleme
                 List.of(
                         stages.restartSilent().onlyIf(!cluster.cluster().isNew()),
                         stages.startMembers(),
-                        stages.moveMembers()),
+                        moveMembers(cluster, stages)),
                 cluster.inspectedTogether(List.of(
                         stages.awaitHealthy(),
                         stages.rememberMembers(),
@@ -89,6 +92,23 @@ public record ClusterUp(String name, PlanOptions options, Ending ending) impleme
                 dropFormerAddresses(cluster),
                 stages.joinMembers(),
                 List.of(stages.restartOutdated(), stages.writeAndRead()));
+    }
+
+    private Stage moveMembers(OperationContext cluster, ClusterStages stages) {
+        return clientChange(cluster)
+                .filter(ClientChange::endsOldAccess)
+                .map(change -> ClientStages.beforeLastRemoval(cluster, change, stages.moveMembers()))
+                .orElseGet(stages::moveMembers);
+    }
+
+    @Override
+    public Optional<ClientChange> clientChange(OperationContext cluster) {
+        return AddressChange.sinceApplied(cluster.cluster());
+    }
+
+    @Override
+    public boolean stopsForClients() {
+        return true;
     }
 
     /** Starts the members that are down as their owner has defined them, and lets those join that a recovery has left out. */

@@ -13,6 +13,8 @@ import dev.quorate.change.step.member.MoveDataAside;
 import dev.quorate.change.step.member.PromoteMember;
 import dev.quorate.change.step.member.RemoveMember;
 import dev.quorate.change.step.member.ReportAlarms;
+import dev.quorate.cluster.clients.AddressChange;
+import dev.quorate.cluster.clients.ClientChange;
 import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.HostNeeds;
@@ -27,6 +29,7 @@ import dev.quorate.kernel.plan.Deferred;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.EtcdSpec;
 import dev.quorate.model.spec.MemberSettings.State;
 import dev.quorate.model.spec.NodeSpec;
@@ -44,9 +47,34 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * @param name the command that runs it: {@code member replace}
  * @param old the member as the cluster file had it before
  * @param member the member as it is to be
+ * @param planned the cluster when the command is complete, if that moves further members
  */
-public record ReplaceMember(String name, NodeSpec old, NodeSpec member, PlanOptions options, SnapshotTaker snapshots)
+public record ReplaceMember(
+        String name,
+        NodeSpec old,
+        NodeSpec member,
+        PlanOptions options,
+        SnapshotTaker snapshots,
+        Optional<ClusterSpec> planned)
         implements ClusterOperation {
+
+    public ReplaceMember(String name, NodeSpec old, NodeSpec member, PlanOptions options, SnapshotTaker snapshots) {
+        this(name, old, member, options, snapshots, Optional.empty());
+    }
+
+    @Override
+    public Optional<ClientChange> clientChange(OperationContext cluster) {
+        ClusterSpec spec = cluster.spec();
+        ClusterSpec last = planned.orElse(spec);
+        List<NodeSpec> before = spec.members().stream()
+                .map(each -> each.equals(member) ? old : each)
+                .toList();
+        return AddressChange.of(
+                cluster.clusterDirectory(),
+                AddressChange.urls(spec, before),
+                AddressChange.urls(spec, spec.members()),
+                AddressChange.urls(last, last.members()));
+    }
 
     /** The other hosts get the member's address in their firewall rules, profiles and certificates, if they answer. */
     @Override

@@ -111,4 +111,9 @@ public record ClusterDirectory(Path directory) {
     public Path revision() {
         return directory.resolve("journal").resolve("revision");
     }
+
+    /** The client URLs that were added to the cluster, as long as it still has one of its earlier ones. */
+    public Path addedEndpoints() {
+        return joined().resolveSibling("added-endpoints");
+    }
 }

@@ -2,8 +2,8 @@ package dev.quorate.diagnosis.load;
 
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.cluster.clients.ClientConnection;
 import dev.quorate.cluster.node.Node;
-import dev.quorate.model.nodeconfig.Setting;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 public record HostLoad(List<String> report) {
 
     private static final ShellScript SAMPLE =
-            ShellScript.file("sample-load", "sample the load on the host").withProcessFunctions();
+            ShellScript.file("sample-load", "sample the load on the host").withSocketFunctions();
 
     private static final Pattern SECONDS = Pattern.compile("seconds (\\d+) ?");
     private static final Pattern WAITED = Pattern.compile("waited (\\d+) ?");
@@ -42,11 +42,9 @@ public record HostLoad(List<String> report) {
     public static HostLoad of(Node node, Duration period) throws InterruptedException {
         node.runtime().site().requireObservableHost();
         long pid = node.status().process().map(ServiceStatus.Running::pid).orElse(0L);
-        String ports = node.settings().list(Setting.LISTEN_CLIENT_URLS).stream()
-                .map(url -> url.substring(url.lastIndexOf(':') + 1))
-                .collect(Collectors.joining(" "));
+
         return new HostLoad(
-                node.run(SAMPLE.reads(pid, node.logDirectory(), period.toSeconds(), ports.isEmpty() ? "2379" : ports))
+                node.run(SAMPLE.reads(pid, node.logDirectory(), period.toSeconds(), ClientConnection.ports(node)))
                         .orThrow()
                         .lines());
     }

@@ -8,9 +8,9 @@ import java.util.Optional;
  */
 final class Checkpoint {
 
-    static final Checkpoint NONE = new Checkpoint("", PlanQuestions.NONE, () -> false);
+    static final Checkpoint NONE = new Checkpoint(new Stage.Question("", false), PlanQuestions.NONE, () -> false);
 
-    private final String question;
+    private final Stage.Question question;
     private final PlanQuestions operator;
     private final Condition due;
     private volatile boolean passed;
@@ -22,7 +22,7 @@ final class Checkpoint {
         boolean holds() throws InterruptedException;
     }
 
-    Checkpoint(String question, PlanQuestions operator, Condition due) {
+    Checkpoint(Stage.Question question, PlanQuestions operator, Condition due) {
         this.question = question;
         this.operator = operator;
         this.due = due;
@@ -39,7 +39,8 @@ final class Checkpoint {
         }
         if (!passed && due.holds()) {
             try {
-                operator.ask(question);
+                question.briefing().giveTo(operator);
+                operator.ask(question.text());
             } catch (FailureException e) {
                 refusal = Optional.of(e);
                 throw e;

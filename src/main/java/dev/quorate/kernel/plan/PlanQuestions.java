@@ -13,4 +13,12 @@ public interface PlanQuestions {
      * @throws dev.quorate.base.failure.OperatorException if the operator does not agree, which ends the plan
      */
     void ask(String question);
+
+    /** Shows something that the operator needs in order to answer the next question. */
+    default void tell(String sentence) {}
+
+    /** Whether every question is answered with yes in advance, so that nobody acts on it. */
+    default boolean isUnattended() {
+        return true;
+    }
 }

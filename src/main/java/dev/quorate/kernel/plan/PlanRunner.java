@@ -178,11 +178,10 @@ public final class PlanRunner {
     }
 
     private static void stopAt(Stage.Question question, List<StepRun> runs, PlanQuestions operator) {
-        Checkpoint first = new Checkpoint(question.text(), operator, () -> true);
+        Checkpoint first = new Checkpoint(question, operator, () -> true);
         for (int index = 0; index < runs.size(); index++) {
             List<StepRun> later = runs.subList(index + 1, runs.size());
-            runs.get(index)
-                    .stopAt(question.last() ? new Checkpoint(question.text(), operator, () -> allDone(later)) : first);
+            runs.get(index).stopAt(question.last() ? new Checkpoint(question, operator, () -> allDone(later)) : first);
         }
     }
 

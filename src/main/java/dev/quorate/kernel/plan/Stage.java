@@ -46,8 +46,20 @@ public record Stage(
      *
      * @param text what the next change means, as a statement: {@code etcd3 is the last member that runs 3.5}
      * @param last whether to ask before the last step that has something to do, not before the first
+     * @param briefing runs right before it is asked
      */
-    public record Question(String text, boolean last) {}
+    public record Question(String text, boolean last, Briefing briefing) {
+
+        public Question(String text, boolean last) {
+            this(text, last, _ -> {});
+        }
+    }
+
+    /** Finds out and shows what the operator needs to know at the time of a question. */
+    @FunctionalInterface
+    public interface Briefing {
+        void giveTo(PlanQuestions operator) throws InterruptedException;
+    }
 
     public Stage {
         steps = List.copyOf(steps);
@@ -72,14 +84,18 @@ public record Stage(
      * there.
      */
     public Stage asking(String text) {
-        return new Stage(title, order, steps, branch, Optional.of(new Question(text, false)), false);
+        return asking(new Question(text, false));
+    }
+
+    public Stage asking(Question asked) {
+        return new Stage(title, order, steps, branch, Optional.of(asked), false);
     }
 
     /**
      * Like {@link #asking}, but before the last change of a stage whose steps run one by one: the point of no return.
      */
     public Stage askingBeforeLast(String text) {
-        return new Stage(title, order, steps, branch, Optional.of(new Question(text, true)), false);
+        return asking(new Question(text, true));
     }
 
     /** The same stage, which a plan leaves out unless {@code condition} holds. */

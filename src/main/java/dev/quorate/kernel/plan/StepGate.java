@@ -7,4 +7,12 @@ public interface StepGate {
 
     /** Called from several threads in a parallel stage. */
     void before(Step step) throws InterruptedException;
+
+    /** A gate that steps pass if they pass this one and then {@code next}. */
+    default StepGate then(StepGate next) {
+        return step -> {
+            before(step);
+            next.before(step);
+        };
+    }
 }

@@ -151,6 +151,11 @@ public final class AuthorityRotation {
         put(new CertificateChain(List.of(next.authorityCertificate())));
     }
 
+    /** Undoes {@link #dropFormer}. */
+    public void trustFormerAgain() {
+        put(new CertificateChain(PemFiles.certificates(trusted())));
+    }
+
     private void put(CertificateChain chain) {
         try {
             byte[] key = Files.readAllBytes(next.authorityKeyFile());

@@ -9,6 +9,9 @@ import dev.quorate.change.operation.SnapshotTaker;
 import dev.quorate.change.stages.LeaveStages;
 import dev.quorate.change.stages.RemovalStages;
 import dev.quorate.change.step.host.KeepRecord;
+import dev.quorate.cluster.clients.AddressChange;
+import dev.quorate.cluster.clients.ClientChange;
+import dev.quorate.cluster.clients.ServiceOutage;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.kernel.command.Invocation;
@@ -117,6 +120,13 @@ record ClusterDown(
     @Override
     public boolean needs(NodeSpec host, KnownCluster cluster) {
         return false;
+    }
+
+    @Override
+    public Optional<ClientChange> clientChange(OperationContext cluster) {
+        return member.isPresent() && spec.members().size() > 1
+                ? AddressChange.without(cluster.cluster(), member.get())
+                : Optional.of(ServiceOutage.PERMANENT);
     }
 
     @Override

@@ -65,4 +65,13 @@ record MemberMigration(Map<String, String> addresses) {
                 ? cluster
                 : cluster.with(text -> text.withAddress(member, address));
     }
+
+    /** The cluster with all members on their new hosts. */
+    KnownCluster complete(KnownCluster cluster) {
+        KnownCluster migrated = cluster;
+        for (String member : addresses.keySet()) {
+            migrated = to(migrated, member);
+        }
+        return migrated;
+    }
 }

@@ -94,8 +94,13 @@ record MigrateCommands(MemberChanges changes) implements CommandGroup {
         KnownCluster moved = migration.to(before, member);
         NodeSpec wanted = moved.member(member);
         invocation.note("%s will move to %s".formatted(member, wanted.address()));
-        ReplaceMember replacement =
-                new ReplaceMember("cluster migrate", before.member(member), wanted, options, changes.snapshots());
+        ReplaceMember replacement = new ReplaceMember(
+                "cluster migrate",
+                before.member(member),
+                wanted,
+                options,
+                changes.snapshots(),
+                Optional.of(migration.complete(before).spec()));
         changes.operations().get().run(invocation, moved, replacement);
         changes.updateConnection(invocation, moved);
         changes.backups().get().run(invocation, moved, member);

@@ -7,6 +7,8 @@ import dev.quorate.change.operation.SnapshotTaker;
 import dev.quorate.change.stages.ClusterStages;
 import dev.quorate.change.stages.LeaveStages;
 import dev.quorate.change.stages.ObsoleteRules;
+import dev.quorate.cluster.clients.AddressChange;
+import dev.quorate.cluster.clients.ClientChange;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.kernel.guard.Risk;
@@ -19,6 +21,7 @@ import dev.quorate.model.spec.MemberSettings.State;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.file.ClusterText;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
@@ -81,6 +84,11 @@ record ShrinkCluster(NodeSpec member, PlanOptions options, SnapshotTaker snapsho
                         ObsoleteRules.afterLeaving(member, staying),
                         stages.writeProfiles(),
                         cluster.updateFile(without)));
+    }
+
+    @Override
+    public Optional<ClientChange> clientChange(OperationContext cluster) {
+        return AddressChange.without(cluster.cluster(), member);
     }
 
     @Override

@@ -7,6 +7,8 @@ import dev.quorate.change.certificate.StoreStep;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.step.member.RestartRules;
+import dev.quorate.cluster.clients.ClientChange;
+import dev.quorate.cluster.clients.TrustChange;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
@@ -155,6 +157,27 @@ record RotateAuthority(Phase phase, RestartRules rules, PassphraseSource passphr
                 "delete " + rotation.trusted().getParent(),
                 () -> !rotation.isOpen(),
                 rotation::end);
+    }
+
+    @Override
+    public Optional<ClientChange> clientChange(OperationContext cluster) {
+        TrustChange.Kind kind = switch (phase) {
+            case TRUST_BOTH -> TrustChange.Kind.ADD_AUTHORITY;
+            case ISSUE -> TrustChange.Kind.NEW_SERVER_CERTIFICATES;
+            case DROP_OLD -> TrustChange.Kind.DROP_AUTHORITY;
+        };
+        Path both = new AuthorityRotation(cluster.pki(), cluster.tools().clock()).trusted();
+        return cluster.spec().tls().clients().needsCertificate()
+                ? Optional.of(new TrustChange(kind, both))
+                : Optional.empty();
+    }
+
+    @Override
+    public String wayBackForClients(KnownCluster cluster) {
+        return phase == Phase.DROP_OLD
+                ? "run 'pki rotate-ca %s --until-step 2', which makes the members trust the old CA again"
+                        .formatted(cluster.name())
+                : "leave the rotation as it is, because the members still trust the old CA";
     }
 
     @Override

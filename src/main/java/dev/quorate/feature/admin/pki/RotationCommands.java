@@ -35,7 +35,7 @@ record RotationCommands(SharedServices shared) implements CommandGroup {
         Before step 2, clients on other machines must trust both CAs. Before step 3, they need certificates from the new CA. Each step updates the bundles that 'pki export' wrote on this machine. Use --until-step to stop after a step, copy the bundles to the clients, and then run the command again.
         If the cluster contains Kubernetes keys, or if you exported files for kubeadm, the rotation stops after step 1. If API servers are running, it also stops after step 2. Copy the new files to the API servers, restart them, and run the command again.
 
-        If the command is interrupted, run it again. If the CA has already expired, all steps are done at once.
+        If a restarted member refuses a client that was served before, the rotation stops before the next member. To undo an incomplete step 3, use --until-step 2. If the command is interrupted, run it again. If the CA has already expired, all steps are done at once.
           pki rotate-ca prod
           pki rotate-ca prod --until-step 1
           pki rotate-ca prod --dry-run""";

@@ -26,6 +26,10 @@ record RotationRun(SharedServices shared, Invocation invocation, KnownCluster cl
             return;
         }
         int last = Character.digit(order.arguments().getFirst().charAt(0), 10);
+        if (last == Phase.ISSUE.number() && rotation.isAdopted() && !rotation.trustsFormer()) {
+            change.run(invocation, cluster, new TrustOldAuthority(order.rules(invocation)), true);
+            return;
+        }
         runPhases(
                 change,
                 Phase.left(rotation).stream()

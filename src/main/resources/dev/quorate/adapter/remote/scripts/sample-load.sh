@@ -12,18 +12,7 @@ given=$1 log=$2 seconds=$3
 shift 3
 ports=" $* "
 
-# A unit or a container may run a script that starts etcd, and the ID of a pod is not that of a process.
-etcd=
-for process in "$given" $(processes_named etcd); do
-    for file in "$log"/*.wal; do
-        # The numbers have no spaces.
-        # shellcheck disable=SC2044
-        for descriptor in $(find "/proc/$process/fd" -type l -lname "*/${file##*/}" 2>/dev/null); do
-            # shellcheck disable=SC3013 # dash, bash and busybox know -ef
-            if [ "$descriptor" -ef "$file" ]; then etcd=$process && break 3; fi
-        done
-    done
-done
+etcd=$(etcd_writing "$log" "$given")
 device=$(stat -c %d -- "$log") || exit 1
 statistics=/sys/dev/block/$(((device >> 8) & 4095)):$(((device & 255) | ((device >> 12) & 1048320)))/stat
 
@@ -41,14 +30,6 @@ cgroups() {
     done <"/proc/$etcd/cgroup"
 }
 
-sockets() {
-    if [ "$(readlink "/proc/$etcd/ns/net")" = "$(readlink /proc/self/ns/net)" ]; then
-        ss -Htinp state established
-    else
-        nsenter -t "$etcd" -n ss -Htinp state established
-    fi
-}
-
 reading() {
     echo "reading $(cut -d ' ' -f 1 /proc/uptime)"
     grep -s '^write_bytes: [1-9]' /proc/[0-9]*/io /dev/null | sed 's|^/proc/\([0-9]*\)/io:write_bytes:|wrote \1|'
@@ -57,7 +38,7 @@ reading() {
     cpu_times "$etcd" | sed 's/.* /waited /'
     cat /proc/[0-9]*/stat 2>/dev/null | awk '{ process = $1; sub(/.*\) /, ""); print "ran", process, $12 + $13 }'
     cgroups
-    ! sockets 2>/dev/null || echo clients
+    ! sockets_beside "$etcd" -i 2>/dev/null || echo clients
 }
 
 # ss prints two lines for each connection.

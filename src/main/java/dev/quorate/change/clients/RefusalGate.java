@@ -1,0 +1,168 @@
+package dev.quorate.change.clients;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Hint;
+import dev.quorate.base.failure.Interruption;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.time.Polling;
+import dev.quorate.change.operation.ClusterOperation;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.cluster.clients.ClientChange;
+import dev.quorate.cluster.clients.ClientConnection;
+import dev.quorate.cluster.clients.ClientSurvey;
+import dev.quorate.cluster.clients.RefusedClient;
+import dev.quorate.cluster.hosts.HostReply;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.kernel.plan.PlanListener;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepGate;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Halts a rolling change before the next member if a member that was changed refuses a client that the cluster served at the start.
+ * The other members then still serve that client.
+ *
+ * <p>A client that was already being refused for the same reason does not halt it. Its address may be shared with one that works, and
+ * this also lets an operator continue by repeating the command.
+ */
+public final class RefusalGate implements StepGate {
+
+    /** gRPC tries three times in this period. */
+    private static final Duration TO_RECONNECT = Duration.ofSeconds(6);
+
+    private final List<Node> members;
+    private final Polling toReconnect;
+    private final Hint wayBack;
+    private final Clock clock;
+    private final Map<Node, Set<String>> earlierLines = new LinkedHashMap<>();
+    private final Set<List<Object>> earlierRefusals = new HashSet<>();
+    private Optional<List<ClientConnection>> served = Optional.empty();
+
+    /** The gate of {@code operation}. Only a change that may lock clients out waits for them to try a restarted member again. */
+    public static RefusalGate of(ClusterOperation operation, OperationContext cluster) {
+        boolean watched = !operation.isRecovery() && !cluster.cluster().isNew();
+        boolean risky = watched
+                && operation
+                        .clientChange(cluster)
+                        .filter(ClientChange::endsOldAccess)
+                        .isPresent();
+        return new RefusalGate(
+                watched ? OperationContext.nodes(cluster.current()) : List.of(),
+                new Polling(cluster.tools().pause(), risky ? TO_RECONNECT : Duration.ZERO, Duration.ofSeconds(1)),
+                Hint.fix("to go back, " + operation.wayBackForClients(cluster.cluster()))
+                        .plus("; ", Hint.repeat("to continue, update the client and run the command again")),
+                cluster.tools().clock());
+    }
+
+    /** @param toReconnect how long to wait for the clients of a restarted member to try it again */
+    RefusalGate(List<Node> members, Polling toReconnect, Hint wayBack, Clock clock) {
+        this.members = List.copyOf(members);
+        this.toReconnect = toReconnect;
+        this.wayBack = wayBack;
+        this.clock = clock;
+    }
+
+    @Override
+    public synchronized void before(Step step) throws InterruptedException {
+        if (!step.isPausePoint()) {
+            return;
+        }
+        if (served.isEmpty()) {
+            begin();
+        }
+        if (served.orElseThrow().isEmpty()) {
+            return;
+        }
+        Optional<String> refusals = newRefusals();
+        if (refusals.isPresent()) {
+            throw OperatorException.of(ExitCode.ERROR, refusals.get(), wayBack);
+        }
+        // The clock of a host may be wrong, and etcd 3.4 logs no times, so new lines are told from old ones by their
+        // text.
+        for (Node node : members) {
+            if (node.name().equals(step.target())) {
+                earlierLines.remove(node);
+                earlierLines.put(node, Set.copyOf(log(node)));
+            }
+        }
+    }
+
+    private void begin() throws InterruptedException {
+        ClientSurvey survey = new ClientSurvey(ClientSurvey.connectionsOf(members), List.of());
+        served = Optional.of(survey.connected());
+        if (!survey.connected().isEmpty()) {
+            for (Node node : members) {
+                HostReply.of(node.name(), node, each -> ClientSurvey.refusedBy(each, clock.instant())).value().stream()
+                        .flatMap(List::stream)
+                        .filter(refusal -> !refusal.mayBeOwn())
+                        .forEach(refusal -> earlierRefusals.add(List.of(refusal.source(), refusal.reason())));
+            }
+        }
+    }
+
+    /** After the last member, it is too late for anything but a warning. */
+    public synchronized void finish(PlanListener listener) {
+        try {
+            newRefusals().ifPresent(listener::warned);
+        } catch (InterruptedException e) {
+            throw new Interruption(e);
+        }
+    }
+
+    /** What the changed members refuse now, as a statement. */
+    private Optional<String> newRefusals() throws InterruptedException {
+        if (earlierLines.isEmpty()) {
+            return Optional.empty();
+        }
+        if (toReconnect.limit().isPositive()) {
+            toReconnect.until(() -> !refused().isEmpty() || haveReturned());
+        }
+        List<RefusedClient> refused = refused();
+        return refused.isEmpty()
+                ? Optional.empty()
+                : Optional.of("a client that was served before this change is now refused: "
+                        + refused.stream().limit(3).map(RefusedClient::text).collect(Collectors.joining("; ")));
+    }
+
+    /** Whether each client of the member that was changed last is connected to it again. */
+    private boolean haveReturned() throws InterruptedException {
+        Node last = List.copyOf(earlierLines.keySet()).getLast();
+        Set<String> now =
+                addresses(HostReply.of(last.name(), last, ClientConnection::of).value().orElse(List.of()).stream());
+        return now.containsAll(addresses(
+                served.orElseThrow().stream().filter(each -> each.member().equals(last.name()))));
+    }
+
+    private List<RefusedClient> refused() throws InterruptedException {
+        Set<String> addresses = addresses(served.orElseThrow().stream());
+        List<RefusedClient> refused = new ArrayList<>();
+        for (Map.Entry<Node, Set<String>> changed : earlierLines.entrySet()) {
+            List<String> lines = log(changed.getKey()).stream()
+                    .filter(line -> !changed.getValue().contains(line))
+                    .toList();
+            RefusedClient.in(changed.getKey().name(), lines).stream()
+                    .filter(each -> addresses.contains(each.source()) && (each.times() > 1 || !each.mayBeOwn()))
+                    .filter(each -> !earlierRefusals.contains(List.of(each.source(), each.reason())))
+                    .forEach(refused::add);
+        }
+        return refused;
+    }
+
+    private static Set<String> addresses(Stream<ClientConnection> connections) {
+        return connections.map(ClientConnection::address).collect(Collectors.toSet());
+    }
+
+    private static List<String> log(Node node) throws InterruptedException {
+        return HostReply.of(node.name(), node, ClientSurvey::log).value().orElse(List.of());
+    }
+}

@@ -1,0 +1,60 @@
+package dev.quorate.cluster.clients;
+
+import dev.quorate.model.application.Application;
+import dev.quorate.model.application.ConnectionSettings;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Members stop serving clients without TLS.
+ *
+ * @param endpoints the URLs with {@code https}
+ * @param authority the CA file on this machine; empty if the members make their own certificates
+ * @param mutual whether clients need a certificate
+ */
+public record SchemeChange(List<String> endpoints, Optional<Path> authority, boolean mutual) implements ClientChange {
+
+    @Override
+    public boolean endsOldAccess() {
+        return true;
+    }
+
+    @Override
+    public List<String> effect() {
+        List<String> lines = new ArrayList<>();
+        lines.add(
+                "Clients that connect without TLS will be refused. Until then, members serve both schemes, so that clients can change.");
+        lines.add("Give clients these endpoints: " + String.join(",", endpoints));
+        authority.ifPresent(file -> lines.add("Give clients the CA file " + file + "."));
+        if (mutual) {
+            lines.add(
+                    "Each client also needs a certificate: create it with 'pki issue', and write its files with 'pki export'.");
+        }
+        return lines;
+    }
+
+    @Override
+    public Optional<String> advice(Application application) {
+        ConnectionSettings settings = application.settings();
+        String files = Stream.concat(
+                        authority.stream().map(_ -> settings.authority()),
+                        mutual ? Stream.of(settings.certificate(), settings.key()) : Stream.empty())
+                .filter(name -> !name.isEmpty())
+                .distinct()
+                .collect(Collectors.joining(", "));
+        String gateway = mutual && application.has(Application.Trait.USES_GATEWAY)
+                ? " With authentication, its certificate must have no common name."
+                : "";
+        return Optional.of("Set %s%s. Then %s.%s Without etcd, it %s."
+                .formatted(
+                        settings.endpointsAs(endpoints),
+                        files.isEmpty() ? "" : ", and name the files in " + files,
+                        application.toRestart(),
+                        gateway,
+                        application.withoutEtcd()));
+    }
+}

@@ -1,0 +1,28 @@
+#!/bin/sh
+# list-clients PID LOG_DIRECTORY PORTS: prints "client ADDRESS PORT [PROGRAM]" for each connection to one of the PORTS of a member.
+# The program is known only if it runs on this host. The exit status is 3 if etcd's process is not found, and 4 if ss fails.
+export LC_ALL=C
+etcd=$(etcd_writing "$2" "$1")
+[ -n "$etcd" ] || exit 3
+sockets=$(sockets_beside "$etcd") || exit 4
+
+# etcd's JSON gateway connects to etcd itself.
+printf '%s\n' "$sockets" | awk -v own="pid=$etcd," -v ports=" $3 " '
+    {
+        users = $0; gsub(/\[::ffff:|\[|\]/, ""); port = $3; sub(/.*:/, "", port)
+        if (index(users, own) && index(ports, " " port " ")) accepted[$4] = 1
+        else if (index(users, own)) gateway[$3] = 1
+        else if (split(users, quoted, "\"") > 2 && match(users, /pid=[0-9]+/)) owner[$3] = substr(users, RSTART + 4, RLENGTH - 4) " " quoted[2]
+    }
+    END {
+        for (peer in accepted) if (!(peer in gateway)) {
+            match(peer, /:[0-9]+$/)
+            print substr(peer, 1, RSTART - 1), substr(peer, RSTART + 1), owner[peer]
+        }
+    }' |
+    while read -r address port process program; do
+        # The backup agent is Quorate's own, and follows changes by itself.
+        if [ -z "$process" ] || ! grep -qs quorate-follow- "/proc/$process/cgroup"; then
+            printf 'client %s %s %s\n' "$address" "$port" "$program"
+        fi
+    done
