@@ -6,7 +6,7 @@ _quorate_at() { # what may stand at a place among the command words
     words=() also=() flags=() kinds=()
     case $1 in
     '')
-        words=(connect use context whoami protect unprotect unlock set unset get put del txn compaction edit kv watch lease lock elect kube member move-leader auth user role access cluster quorum status doctor top endpoint alarm downgrade check make-mirror snapshot recover runbook tree defrag space pki host on audit sandbox drill history help options version clear jobs fg stop completion wait assert record every explain export-as run exit)
+        words=(connect use context whoami protect unprotect unlock set unset get put del txn compaction edit kv watch lease lock elect kube member move-leader auth user role access cluster quorum status doctor top clients endpoint alarm downgrade check make-mirror snapshot recover runbook tree defrag space pki host on audit sandbox drill history help options version clear jobs fg stop completion wait assert record every explain export-as run exit)
         also=(compact)
         flags=(--command --set --keep-going --echo --syntax --version)
         kinds=('--command=' '-c=' '--set=' '--syntax=')
@@ -363,11 +363,15 @@ _quorate_at() { # what may stand at a place among the command words
         ;;
     doctor)
         flags=(--period --no-hosts --measure-disk --mute --sudo-password-file --sudo-password-env)
-        kinds=('--period=' '--mute=:degraded damaged-member partly-hidden member-tls-failed serves-on-full-disk writes-hang no-space disk-full corrupt locked-out certificates-expired certificates-rejected network-split mixed-versions slow-disk overloaded misconfigured cannot-start moved leaderless stopped rolled-back no-quorum login-needs-quorum quorum-lost all-damaged data-lost older-data replaced-data split recovering not-created never-formed not-adopted unreadable not-permitted unanswered tls-failed unknown almost-full clock-wrong force-new-cluster-flag votes-differ at-risk peer-unreachable client-port-closed unverified load client-paths measured-disk quorum-margin cluster-id member-list unstarted-member wildcard-client-url learner even-voters not-ready raft-lag settings quota database-growth fragmentation history no-backup backup-age continuous-backup v2-keys snapshot-schedule unused-leases certificate-expiry client-no-tls peer-no-tls known-bug downgrade metrics-unreadable slow-fsync slow-commit slow-peer slow-requests failed-proposals failed-requests peer-send-failures leader-changes auth-revision open-files host-unreachable disk-space host-clock stray-files container-volume empty-start repair drift' '--sudo-password-file=file' '--sudo-password-env=')
+        kinds=('--period=' '--mute=:degraded damaged-member partly-hidden member-tls-failed serves-on-full-disk writes-hang no-space disk-full corrupt locked-out certificates-expired certificates-rejected network-split mixed-versions slow-disk overloaded misconfigured cannot-start moved leaderless stopped rolled-back no-quorum login-needs-quorum quorum-lost all-damaged data-lost older-data replaced-data split recovering not-created never-formed not-adopted unreadable not-permitted unanswered tls-failed unknown almost-full clock-wrong force-new-cluster-flag votes-differ at-risk peer-unreachable client-port-closed unverified load client-paths measured-disk quorum-margin cluster-id member-list unstarted-member wildcard-client-url learner even-voters not-ready raft-lag settings quota database-growth fragmentation history no-backup backup-age continuous-backup v2-keys snapshot-schedule unused-leases certificate-expiry refused-clients patroni-paused client-no-tls peer-no-tls known-bug downgrade metrics-unreadable slow-fsync slow-commit slow-peer slow-requests failed-proposals failed-requests peer-send-failures leader-changes auth-revision open-files host-unreachable disk-space host-clock stray-files container-volume empty-start repair drift' '--sudo-password-file=file' '--sudo-password-env=')
         ;;
     top)
         flags=(--batch --count --interval)
         kinds=('--count=' '-n=' '--interval=')
+        ;;
+    clients)
+        flags=(--no-hosts --sudo-password-file --sudo-password-env)
+        kinds=('--sudo-password-file=file' '--sudo-password-env=')
         ;;
     endpoint)
         words=(status health hashkv)

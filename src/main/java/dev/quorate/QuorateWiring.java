@@ -25,6 +25,7 @@ import dev.quorate.feature.data.mirror.MirrorFeature;
 import dev.quorate.feature.data.watch.WatchFeature;
 import dev.quorate.feature.observe.audit.AuditFeature;
 import dev.quorate.feature.observe.check.CheckFeature;
+import dev.quorate.feature.observe.clients.ClientsFeature;
 import dev.quorate.feature.observe.doctor.DoctorFeature;
 import dev.quorate.feature.observe.status.StatusFeature;
 import dev.quorate.feature.observe.top.TopFeature;
@@ -95,6 +96,7 @@ record QuorateWiring(SharedServices shared, ConsoleWiring console) implements Au
                 new TopFeature(
                         shared,
                         () -> jobs.running().stream().map(JobStatus::summary).toList()),
+                new ClientsFeature(shared),
                 new MaintenanceFeature(shared),
                 new CheckFeature(shared),
                 new MirrorFeature(shared),
