@@ -5,14 +5,18 @@ import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.base.concurrent.Pending;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.Sleeper;
+import dev.quorate.cluster.clients.RefusedClient;
+import dev.quorate.cluster.hosts.HostReply;
 import dev.quorate.diagnosis.collect.SettingsProbe;
 import dev.quorate.diagnosis.rules.Assessment;
 import dev.quorate.diagnosis.settings.SettingComparison;
+import dev.quorate.feature.observe.doctor.reading.ClientReadings;
 import dev.quorate.feature.observe.doctor.reading.DataReadings;
 import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
 import dev.quorate.feature.observe.doctor.reading.HostReadings;
 import dev.quorate.session.Connections;
 import dev.quorate.session.Sessions;
+import dev.quorate.session.clients.ApplicationSurvey;
 import dev.quorate.session.health.ClusterState;
 import java.time.Clock;
 import java.time.Duration;
@@ -35,6 +39,8 @@ record Examination(
         ClusterState state =
                 FirstDiagnosis.answered(diagnosed).orElseGet(() -> new ClusterState(0, List.of(), Optional.empty()));
         try (var ofHosts = Pending.of(true, () -> withHosts ? hosts.read(diagnosed.evidence()) : HostReadings.NONE);
+                var refusals = Pending.of(
+                        true, () -> withHosts ? hosts.refusals() : List.<HostReply<List<RefusedClient>>>of());
                 var members =
                         new MemberExamination(client, sessions.current().etcd().timeouts(), state);
                 var authentication = Pending.of(
@@ -47,6 +53,9 @@ record Examination(
                     ? diagnosed.evidence().settings()
                     : SettingsProbe.withoutHosts(
                             state, client, sessions.current().etcd().timeouts().dial());
+            ApplicationSurvey applications = state.members().isEmpty()
+                    ? ApplicationSurvey.unknown("no member reported its status")
+                    : ApplicationSurvey.of(client);
             return new ExaminedCluster(
                     state,
                     members.end(period, sleeper),
@@ -54,7 +63,8 @@ record Examination(
                     clock.instant(),
                     ofData,
                     ofHosts.get(),
-                    settings);
+                    settings,
+                    new ClientReadings(applications, refusals.get(), hosts.clientCertificates()));
         }
     }
 

@@ -15,7 +15,11 @@ import dev.quorate.change.stages.ClusterStages;
 import dev.quorate.change.stages.ClusterUp;
 import dev.quorate.change.stages.ManifestGuards;
 import dev.quorate.change.step.member.PreventEmptyStart;
+import dev.quorate.cluster.clients.ClientCertificate;
+import dev.quorate.cluster.clients.ClientSurvey;
+import dev.quorate.cluster.clients.RefusedClient;
 import dev.quorate.cluster.home.ClusterChoice;
+import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.hosts.ClusterHosts;
 import dev.quorate.cluster.hosts.HostReply;
@@ -30,6 +34,7 @@ import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.StepOutcome;
+import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.spec.ClusterCertificates;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
@@ -71,6 +76,28 @@ record HostExamination(
                 replies.stream().map(reply -> reply.map(HostReading::schedule)).toList(),
                 clock.instant());
         return compared(cluster, replies, false);
+    }
+
+    /** Whom each member has refused, according to its log. */
+    List<HostReply<List<RefusedClient>>> refusals() throws InterruptedException {
+        if (!knowsHosts()) {
+            return List.of();
+        }
+        return HostReply.fromAll(
+                hosts.get(),
+                choice.current(),
+                layout -> layout.joins() ? List.of() : ClientSurvey.refusedBy(layout.node(), clock.instant()));
+    }
+
+    /** Those that were issued on this machine. The cluster file is not read, so that {@code --no-hosts} works if it has errors. */
+    List<ClientCertificate> clientCertificates() {
+        return sessions.current()
+                .cluster()
+                .filter(choice.files()::has)
+                .map(name -> choice.files().of(name).getParent())
+                .map(ClusterDirectory::new)
+                .map(directory -> ClientCertificate.in(PkiStore.at(directory.pki(), clock)))
+                .orElse(List.of());
     }
 
     boolean knowsHosts() {

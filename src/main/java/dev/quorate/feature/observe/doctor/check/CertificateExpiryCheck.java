@@ -1,12 +1,14 @@
 package dev.quorate.feature.observe.doctor.check;
 
+import dev.quorate.cluster.clients.ClientCertificate;
 import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
 import dev.quorate.feature.observe.doctor.reading.KnownCertificate;
 import dev.quorate.kernel.finding.Findings;
+import dev.quorate.kernel.output.Quoting;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** Finds certificates that expire soon: those that members serve, and the others on their hosts. */
+/** Finds certificates that expire soon: those that members serve, the others on their hosts, and those issued to clients. */
 final class CertificateExpiryCheck implements DoctorCheck {
 
     private static final long SOON = 30;
@@ -20,6 +22,20 @@ final class CertificateExpiryCheck implements DoctorCheck {
                     certificate.file().map(Path::toString).orElse("the server certificate"),
                     Duration.between(cluster.time(), certificate.expires()),
                     findings);
+        }
+        cluster.clients()
+                .certificates()
+                .forEach(client -> report(client, Duration.between(cluster.time(), client.expires()), findings));
+    }
+
+    /** Never a blocker, because nothing shows whether the certificate is in use. */
+    private static void report(ClientCertificate certificate, Duration left, Findings findings) {
+        if (left.toDays() < SOON) {
+            String name = Quoting.of(certificate.name());
+            findings.warning(
+                    "the client certificate " + name + expires(left),
+                    "run 'pki renew %s' and give the new certificate to the client; if it is not used, run 'pki revoke %1$s'"
+                            .formatted(name));
         }
     }
 

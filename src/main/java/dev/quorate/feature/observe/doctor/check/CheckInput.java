@@ -26,6 +26,9 @@ enum CheckInput {
     HASHES,
     LEASES,
     V2_KEYS,
+    /** The keys from which applications are recognized. */
+    KEYS,
+    LOGS,
     HOST,
     CLOCK,
     FREE_SPACE,
@@ -77,6 +80,8 @@ enum CheckInput {
                                         ? ELSEWHERE
                                         : CheckGap.unknown("", failure.what())))
                         .orElseGet(() -> MEMBERS.gaps(cluster));
+            case KEYS -> keys(cluster);
+            case LOGS -> logs(cluster);
             case DATA_FILES ->
                 hosts(cluster, host -> host.strayFiles().failure().isEmpty(), "data directory cannot be listed");
             case HOST -> hosts(cluster, _ -> true, "");
@@ -113,6 +118,29 @@ enum CheckInput {
                                 reply.member(), reply.failure().orElseThrow().what(), true)
                         : CheckGap.unknown(
                                 reply.member(), reply.value().isEmpty() ? "host cannot be inspected" : otherwise))
+                .toList();
+    }
+
+    private static List<CheckGap> keys(ExaminedCluster cluster) {
+        if (!cluster.answers()) {
+            return MEMBERS.gaps(cluster);
+        }
+        return cluster.clients().applications().failure().isPresent()
+                ? List.of(CheckGap.unknown("", "the keys cannot be read"))
+                : List.of();
+    }
+
+    private static List<CheckGap> logs(ExaminedCluster cluster) {
+        if (cluster.clients().refusals().isEmpty()) {
+            return HOST.gaps(cluster);
+        }
+        return cluster.clients().refusals().stream()
+                .filter(reply -> reply.value().isEmpty())
+                .map(reply -> CheckGap.unknown(
+                        reply.member(),
+                        cluster.hosts().of(reply.member()).isEmpty()
+                                ? "host cannot be inspected"
+                                : "log cannot be read"))
                 .toList();
     }
 

@@ -5,7 +5,9 @@ import static dev.quorate.feature.observe.doctor.check.CheckInput.DATA_FILES;
 import static dev.quorate.feature.observe.doctor.check.CheckInput.FREE_SPACE;
 import static dev.quorate.feature.observe.doctor.check.CheckInput.HOST;
 import static dev.quorate.feature.observe.doctor.check.CheckInput.HOST_FILES;
+import static dev.quorate.feature.observe.doctor.check.CheckInput.KEYS;
 import static dev.quorate.feature.observe.doctor.check.CheckInput.LEASES;
+import static dev.quorate.feature.observe.doctor.check.CheckInput.LOGS;
 import static dev.quorate.feature.observe.doctor.check.CheckInput.MEMBERS;
 import static dev.quorate.feature.observe.doctor.check.CheckInput.METRICS;
 import static dev.quorate.feature.observe.doctor.check.CheckInput.OWN_MEMBER_LIST;
@@ -67,6 +69,8 @@ public final class DoctorChecks {
             row("snapshot-schedule", "hosts", new SnapshotScheduleCheck(), HOST),
             row("unused-leases", "leases", new UnusedLeasesCheck(), LEASES),
             row("certificate-expiry", "certificates", new CertificateExpiryCheck(), SERVED_CERTIFICATE, HOST),
+            row("refused-clients", "clients", new RefusedClientsCheck(), LOGS),
+            row("patroni-paused", "applications", new PausedPatroniCheck(), KEYS),
             row("client-no-tls", "TLS", new ClientTlsCheck(), MEMBERS),
             row("peer-no-tls", "TLS", new PeerTlsCheck(), MEMBERS),
             row("known-bug", "versions", new AdvisoryCheck(), STATUS),

@@ -29,7 +29,8 @@ public record ExaminedCluster(
         Instant time,
         DataReadings data,
         HostReadings hosts,
-        SettingComparison settings) {
+        SettingComparison settings,
+        ClientReadings clients) {
 
     public ExaminedCluster(
             ClusterState state,
@@ -38,7 +39,7 @@ public record ExaminedCluster(
             Instant time,
             DataReadings data,
             HostReadings hosts) {
-        this(state, members, authentication, time, data, hosts, SettingComparison.NONE);
+        this(state, members, authentication, time, data, hosts, SettingComparison.NONE, ClientReadings.NONE);
     }
 
     public ExaminedCluster {
