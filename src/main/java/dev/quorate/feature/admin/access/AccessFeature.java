@@ -19,11 +19,13 @@ public record AccessFeature(SharedServices shared, List<String> watchdog) implem
 
     @Override
     public List<CommandGroup> commands() {
+        CutOffNotice notice = new CutOffNotice(shared);
         return List.of(
                 new AuthCommands(
                         shared.connections(),
-                        new AuthGuard(shared.sessions(), shared.connections(), shared.clients(), watchdog)),
-                new UserCommands(shared.connections(), EtcdctlMode.isOn(shared.environment())),
+                        new AuthGuard(shared.sessions(), shared.connections(), shared.clients(), watchdog),
+                        notice::beforeEnabling),
+                new UserCommands(shared.connections(), notice, EtcdctlMode.isOn(shared.environment())),
                 new RoleCommands(shared.connections()),
                 new AccessCommands(shared.connections()));
     }

@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** {@code auth …}. */
-record AuthCommands(Connections connections, AuthGuard guard) implements CommandGroup {
+record AuthCommands(Connections connections, AuthGuard guard, AuthGuard.Notice notice) implements CommandGroup {
 
     private static final Flag<Duration> CONFIRM_WITHIN = Flag.value(
             "confirm-within",
@@ -35,7 +35,8 @@ record AuthCommands(Connections connections, AuthGuard guard) implements Command
                         .details("""
                             The user root must exist. It is granted the role root if it does not have that role yet.
 
-                            At a terminal, Quorate tests the login of root on a second connection. If the login fails, or if
+                            At a terminal, Quorate first shows the clients that need a login, as far as it can tell.
+                            It then tests the login of root on a second connection. If the login fails, or if
                             you do not confirm in time, authentication is disabled again. A background process does this even
                             if the console is killed. In a script or with --yes, authentication is enabled immediately, as
                             etcdctl does.
@@ -60,7 +61,7 @@ record AuthCommands(Connections connections, AuthGuard guard) implements Command
         if (!RootUser.exists(access)) {
             access.enable(); // etcd refuses, and says why
         } else if ((invocation.interactive() || invocation.get(VERIFY_LOGIN)) && !invocation.dryRun()) {
-            guard.enableOnTrial(invocation, invocation.get(CONFIRM_WITHIN));
+            guard.enableOnTrial(invocation, invocation.get(CONFIRM_WITHIN), notice);
         } else {
             RootUser.giveRole(access);
             access.enable();

@@ -21,17 +21,25 @@ import java.util.UUID;
  */
 record AuthGuard(Sessions sessions, Connections connections, EtcdClientFactory clients, List<String> watchdogCommand) {
 
+    /** Tells the operator which clients are affected. */
+    @FunctionalInterface
+    interface Notice {
+        void show(Invocation invocation) throws InterruptedException;
+    }
+
     /**
      * Enables authentication with a trial login. At a terminal, it is disabled again unless the operator then confirms.
      *
      * @param limit how long to wait for that confirmation
+     * @param notice runs before the first question
      */
-    void enableOnTrial(Invocation invocation, Duration limit) throws InterruptedException {
+    void enableOnTrial(Invocation invocation, Duration limit, Notice notice) throws InterruptedException {
         AuthTrial trial =
                 new AuthTrial(clients, connections.settings(), UUID.randomUUID().toString());
         if (trial.isEnabled()) {
             return;
         }
+        notice.show(invocation);
         ask(invocation, "clients that do not log in will be refused");
         EtcdSettings login = login(invocation, trial.settings());
         RootUser.giveRole(connections.client().access());

@@ -16,7 +16,7 @@ import dev.quorate.session.Connections;
 import java.util.List;
 
 /** {@code user …}. */
-public record UserCommands(Connections connections, boolean asEtcdctl) implements CommandGroup {
+record UserCommands(Connections connections, CutOffNotice notice, boolean asEtcdctl) implements CommandGroup {
 
     private static final String ADD_DETAILS = """
             Asks for the password twice. With --interactive=false, the password is read from standard input.
@@ -41,6 +41,8 @@ public record UserCommands(Connections connections, boolean asEtcdctl) implement
                         .runs(this::add),
                 command("user delete", "Deletes a user")
                         .example("user delete ann")
+                        .details(
+                                "At a terminal, shows which clients may log in as the user, and asks you to confirm. Scripts are not asked.")
                         .effect(Effect.DISRUPTS)
                         .arguments(AccessWords.USER)
                         .runs(this::delete),
@@ -55,7 +57,7 @@ public record UserCommands(Connections connections, boolean asEtcdctl) implement
                         .example("user passwd ann")
                         .effect(Effect.DISRUPTS)
                         .details(
-                                "Asks for the password twice. With --interactive=false, the password is read from standard input.")
+                                "Asks for the password twice. With --interactive=false, the password is read from standard input. Clients that have the old password are refused at once; at a terminal, Quorate first shows which clients these may be.")
                         .arguments(AccessWords.USER_WITH_PASSWORD)
                         .flags(NewPassword.INTERACTIVE)
                         .runs(this::changePassword),
@@ -76,8 +78,9 @@ public record UserCommands(Connections connections, boolean asEtcdctl) implement
         invocation.print(ChangeView.ofUser(user.name(), "created", user.add(access())));
     }
 
-    private void delete(Invocation invocation) {
+    private void delete(Invocation invocation) throws InterruptedException {
         String user = invocation.get(AccessWords.USER);
+        notice.confirmDeletion(invocation, user);
         invocation.print(ChangeView.ofUser(user, "deleted", access().deleteUser(user)));
     }
 
@@ -98,8 +101,9 @@ public record UserCommands(Connections connections, boolean asEtcdctl) implement
         invocation.print(withRoles ? new UserRolesView(access(), users) : new NamesView("user", users));
     }
 
-    private void changePassword(Invocation invocation) {
+    private void changePassword(Invocation invocation) throws InterruptedException {
         String user = invocation.get(AccessWords.USER_WITH_PASSWORD);
+        notice.beforeNewPassword(invocation, user);
         ResponseHeader header = access().changePassword(user, NewPassword.of(invocation, user));
         invocation.print(ChangeView.ofPassword(user, header));
     }

@@ -93,7 +93,10 @@ class AuthTrialIT {
         Sessions sessions = new Sessions(new Session(Optional.empty(), settings, Session.Options.DEFAULT));
         try (Connections connections = new Connections(sessions, CLIENTS)) {
             Values values = Lines.bind(
-                    new AuthCommands(connections, new AuthGuard(sessions, connections, CLIENTS, List.of("false")))
+                    new AuthCommands(
+                                    connections,
+                                    new AuthGuard(sessions, connections, CLIENTS, List.of("false")),
+                                    _ -> {})
                             .commands(),
                     Stream.concat(Stream.of("auth", "enable"), Stream.of(flags)).toList());
             values.command().handler().run(operator.apply(new FakeInvocation(values, OutputFormat.SIMPLE)));
