@@ -460,7 +460,7 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--at=' '--rev=' '1=live' '2=live')
         ;;
     'snapshot diff')
-        flags=(--prefix)
+        flags=(--prefix --uncertain --keys-only)
         kinds=('--prefix=' '1=live' '2=live')
         ;;
     'snapshot put-back')
@@ -472,8 +472,8 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--sudo-password-file=file' '--sudo-password-env=' '1=directory')
         ;;
     'snapshot copy')
-        flags=(--sudo-password-file --sudo-password-env --at --rev --wal-dir --salvage)
-        kinds=('--sudo-password-file=file' '--sudo-password-env=' '--at=' '--rev=' '--wal-dir=directory' '1=live' '2=file' '*=file')
+        flags=(--sudo-password-file --sudo-password-env --at --rev --wal-dir --salvage --omit-uncertain --omit-uncertain-prefix)
+        kinds=('--sudo-password-file=file' '--sudo-password-env=' '--at=' '--rev=' '--wal-dir=directory' '--omit-uncertain-prefix=' '1=live' '2=file' '*=file')
         ;;
     'snapshot prune')
         flags=(--sudo-password-file --sudo-password-env --keep --within)
@@ -515,8 +515,8 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--without=live' '--host=live' '--bump-revision=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '--at=' '--rev=' '1=live' '2=live')
         ;;
     'recover force-new-cluster')
-        flags=(--file --passphrase-file --passphrase-env --without --host --bump-revision --sudo-password-file --sudo-password-env --approve --from --in-place --salvage)
-        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--without=live' '--host=live' '--bump-revision=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '--from=live' '--in-place=live' '1=live')
+        flags=(--file --passphrase-file --passphrase-env --without --host --bump-revision --sudo-password-file --sudo-password-env --approve --from --in-place --salvage --omit-uncertain --omit-uncertain-prefix)
+        kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--without=live' '--host=live' '--bump-revision=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '--from=live' '--in-place=live' '--omit-uncertain-prefix=' '1=live')
         ;;
     'recover auth')
         flags=(--file --passphrase-file --passphrase-env --new-password-file --new-password-env --approve)

@@ -61,3 +61,45 @@ bench_damage() {
         rm -rf "$work/damage" "$work/damage.db" "$work/result"
     done
 }
+
+# Leaves a killed member's data in $work/damage. etcd would need long to write so many revisions, so it restores them:
+# revisions_data DIRECTORY_OF_ETCD COUNT
+revisions_data() {
+    say "writing $(thousands "$2") revisions"
+    "${from_source[@]}" "$loads/BenchDatabase.java" "$work/damage.db" "$2"
+    "$1/etcdutl" snapshot restore "$work/damage.db" --skip-hash-check --data-dir "$work/cost" 2>>"$work/errors"
+    rm "$work/damage.db"
+    "$1/etcd" --data-dir "$work/cost" --listen-client-urls "$cost_url" --advertise-client-urls "$cost_url" \
+        --listen-peer-urls http://127.0.0.1:22380 --quota-backend-bytes "$cost_quota" --unsafe-no-fsync 2>/dev/null &
+    destination_etcd=$!
+    "$1/etcdctl" --endpoints "$cost_url" --dial-timeout 10m --command-timeout 10m endpoint health >/dev/null 2>&1
+    load "$cost_url" none changes 4000 4
+    kill -9 "$destination_etcd"
+    wait "$destination_etcd" 2>/dev/null || true
+    destination_etcd=
+    mv "$work/cost" "$work/damage"
+}
+
+# revisions_row WHAT COMMAND...
+revisions_row() {
+    rm -f "$work/ours"
+    damage_run "$work/ours" "${@:2}"
+    awk -v what="$1" '{ printf "| %s | %.0f s | %.0f s | %.0f MB | 1 |\n", what, $1 / 1e6, $2 / 1e6, $3 * 0.001024 }' "$work/ours"
+}
+
+bench_revisions() {
+    local etcd count=${BENCH_REVISIONS:-5000000} copy=(snapshot copy "$work/damage" "$work/result/saved.db")
+    [[ -x /usr/bin/time ]] || die "the row revisions needs GNU time"
+    etcd=$("$root/scripts/fetch-etcd" 3.6.16)
+    revisions_data "$etcd" "$count"
+    heading "$(thousands "$count") revisions in $(($(stat -c %s "$work/damage/member/snap/db") / 1000000)) MB" Duration "CPU time" Memory
+    damage_zero 0 2
+    PATH=$etcd:$PATH revisions_row "an exact salvage without meta pages" "$quorate" "${copy[@]}"
+    damage_zero 1024 256
+    # With -c, the launcher chooses the options of a console.
+    revisions_row "a salvage with 1 MiB zeroed, in a console" "$quorate" -c "${copy[*]} --salvage --yes"
+    # shellcheck disable=SC2016 # for the inner shell
+    QUORATE_JAVA_OPTIONS=-Xmx$((count / 5000))m revisions_row "its refusal in too small a heap" \
+        sh -c '"$@" 2>&1 | grep -q "has memory for only"' sh "$quorate" "${copy[@]}" --salvage --yes
+    rm -rf "$work/damage" "$work/result"
+}

@@ -181,6 +181,12 @@ public record SnapshotLocations(
             return scheduled.get();
         }
         SnapshotStorage storage = directory(word.substring(0, nameStart(word)));
+        if (storage instanceof LocalStorage && !name.isEmpty() && !Files.exists(local)) {
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    Quoting.of(word) + " does not exist",
+                    "check the path; use snapshot list to see the snapshots in a directory");
+        }
         List<StoredSnapshot> all = storage.newestFirst();
         return (name.isEmpty()
                         ? newest(storage, all, notes)

@@ -10,6 +10,7 @@ import dev.quorate.format.datadir.LogEnd;
 import dev.quorate.format.datadir.LogPosition;
 import dev.quorate.format.datadir.MemberDatabase;
 import dev.quorate.format.datadir.MemberLog;
+import dev.quorate.format.snapshot.TrailingDigest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -46,14 +47,29 @@ public record CopyReader(Host here, Consumer<String> notes) {
             DataCopy whole = wanting.contains(copy) && !given.isEmpty()
                     ? copy.withLogOf(given.pop())
                     : withLooseLog(copy, loose);
-            examine(whole)
-                    .or(() -> withoutLog(whole))
-                    .ifPresentOrElse(members::add, () -> notes.accept(copy.name() + " has no data"));
+            try {
+                member(whole).ifPresentOrElse(members::add, () -> notes.accept(copy.name() + " has no data"));
+            } catch (OperatorException e) {
+                if (e.failure().exitCode() != ExitCode.IO || databases.size() == 1) {
+                    throw e;
+                }
+                notes.accept("warning: skipping %s: %s"
+                        .formatted(copy.name(), e.failure().what()));
+            }
         }
         for (DataCopy log : loose) {
             files(log).ifPresent(members::add);
         }
         return members;
+    }
+
+    /** A snapshot whose checksum is wrong is damaged, even if its pages look sound. */
+    private Optional<SalvageSource> member(DataCopy copy) throws InterruptedException {
+        boolean snapshot = !copy.hasLog()
+                && TrailingDigest.within(
+                        DataDirectories.databaseIn(copy.member()).toFile().length());
+        Optional<SalvageSource> damaged = snapshot ? withoutLog(copy) : Optional.empty();
+        return damaged.isPresent() ? damaged : examine(copy).or(() -> withoutLog(copy));
     }
 
     /** An archive of a whole host has the WAL directory somewhere else. Takes it out of {@code loose}. */

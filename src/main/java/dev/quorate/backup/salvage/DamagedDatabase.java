@@ -1,15 +1,18 @@
 package dev.quorate.backup.salvage;
 
+import dev.quorate.adapter.remote.FileFacts;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.backup.destination.SnapshotLocations;
 import dev.quorate.backup.snapshot.HostDownload;
 import dev.quorate.backup.snapshot.OpenedSnapshot;
+import dev.quorate.backup.snapshot.SnapshotManifest;
 import dev.quorate.base.concurrent.Pending;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.format.bolt.BoltDatabase;
 import dev.quorate.format.bolt.DamagedException;
+import dev.quorate.format.bolt.TextTransfer;
 import dev.quorate.format.datadir.DataDirectories;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.format.datadir.MemberDatabase;
@@ -23,8 +26,8 @@ import dev.quorate.format.store.DatabaseCheck;
 import dev.quorate.format.store.Integrity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.Channels;
 import java.nio.channels.ClosedByInterruptException;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,6 +48,8 @@ final class DamagedDatabase implements AutoCloseable {
     private final Host here;
     private final Path work;
     private final List<FileChannel> open = new ArrayList<>();
+    private final List<String> skipped = new ArrayList<>();
+    private final SalvageMemory memory = new SalvageMemory(Runtime.getRuntime().maxMemory());
     private @Nullable DatabaseSalvage salvage;
 
     @FunctionalInterface
@@ -79,15 +84,23 @@ final class DamagedDatabase implements AutoCloseable {
         }
     }
 
+    /** The file carries the loss of {@code database}, if that has one. */
+    static void write(RebuiltDatabase database, Path file) {
+        try {
+            database.write(file);
+            if (database.loss().isPresent()) {
+                LossList.append(new SalvageReport(database.loss().get(), database.keys()), file);
+            }
+        } catch (IOException e) {
+            throw SnapshotFaults.unwritable(file, e);
+        }
+    }
+
     /** Writes {@code database} into {@code directory}, and returns {@code member} with it. */
     static SalvageSource written(SalvageSource member, RebuiltDatabase database, Path directory)
             throws InterruptedException {
         Path file = directory.resolve("rebuilt-" + UUID.randomUUID() + ".db");
-        try {
-            database.write(file);
-        } catch (IOException e) {
-            throw SnapshotFaults.unwritable(file, e);
-        }
+        write(database, file);
         MemberDatabase rebuilt = DataDirectories.local()
                 .database(file)
                 .orElseThrow(() -> OperatorException.of(
@@ -102,11 +115,12 @@ final class DamagedDatabase implements AutoCloseable {
     Optional<InexactData> partial(CombinedData others) throws InterruptedException {
         return reading(() -> {
             List<String> sources = new ArrayList<>();
+            List<SnapshotManifest> manifests = new ArrayList<>();
             long id = member.data().memberId();
             for (SalvageSource other : others.members()) {
                 if (!other.name().equals(member.name())
                         && other.data().clusterId() == member.data().clusterId()
-                        && adds(databaseOf(other), id)) {
+                        && addsMember(other, id)) {
                     sources.add("the database of " + other.name());
                 }
             }
@@ -118,40 +132,75 @@ final class DamagedDatabase implements AutoCloseable {
                     .toList()) {
                 if (addsSnapshot(others.snapshots(), snapshot.location(), id)) {
                     sources.add("the snapshot " + snapshot.snapshot().name());
+                    snapshot.snapshot().manifest().ifPresent(manifests::add);
                 }
             }
-            return salvage().partial().map(database -> new InexactData(member, database, sources));
+            return salvage()
+                    .partial()
+                    .map(database -> new InexactData(
+                            member,
+                            database.noting(LossTimes.of(database, manifests).stream()
+                                            .toList())
+                                    .noting(skipped),
+                            sources));
         });
+    }
+
+    private boolean addsMember(SalvageSource other, long memberId)
+            throws IOException, DamagedException, InterruptedException {
+        return adds("the database of " + other.name(), () -> databaseOf(other), memberId);
     }
 
     /** The file stays readable through its channel after a temporary copy is deleted. */
     private boolean addsSnapshot(BaseSnapshots snapshots, String location, long memberId)
             throws IOException, DamagedException, InterruptedException {
-        try (OpenedSnapshot opened = snapshots.open(location)) {
-            return adds(kept(FileChannel.open(opened.file().path())), memberId);
-        } catch (OperatorException _) {
-            return false;
-        }
+        Reading<FileChannel> file = () -> {
+            try (OpenedSnapshot opened = snapshots.open(location)) {
+                return kept(FileChannel.open(opened.file().path()));
+            }
+        };
+        return adds("the snapshot " + location, file, memberId);
     }
 
-    private boolean adds(FileChannel other, long memberId) throws IOException, DamagedException, InterruptedException {
+    /** The salvage does not depend on another file, so one that cannot be used is skipped. */
+    private boolean adds(String name, Reading<FileChannel> file, long memberId)
+            throws IOException, DamagedException, InterruptedException {
         DatabaseSalvage own = salvage();
+        String reason = "it may be from another cluster";
         try {
-            return own.add(other, memberId);
-        } catch (DamagedException _) {
-            return false;
+            FileChannel other = file.run();
+            if (other.size() == 0) {
+                return false;
+            }
+            if (!memory.reserve(other)) {
+                reason = "there is not enough memory for its entries";
+            } else if (own.add(other, memberId)) {
+                return true;
+            }
+        } catch (ClosedChannelException e) {
+            throw e;
+        } catch (IOException e) {
+            reason = SnapshotFaults.reason(e);
+        } catch (DamagedException e) {
+            reason = "it " + e.what();
+        } catch (OperatorException e) {
+            reason = e.failure().what();
         }
+        skipped.add("warning: %s was skipped: %s".formatted(name, reason));
+        return false;
     }
 
     private DatabaseSalvage salvage() throws IOException, DamagedException, InterruptedException {
         if (salvage == null) {
             DataDirectory data = member.data();
+            FileChannel file = databaseOf(member);
+            memory.require(member.name(), file, data.entries().count());
             var log = new WriteLog(temporary());
             try (Pending<Boolean> whole = Pending.of(true, () -> {
                 member.reader().requests(member.logDirectory(), data.entries(), log::add);
                 return data.log().exists() && data.log().damage().isEmpty() && log.lastIndex() == data.lastIndex();
             })) {
-                salvage = new DatabaseSalvage(new ScannedFile(databaseOf(member)), log, whole.get());
+                salvage = new DatabaseSalvage(new ScannedFile(file), log, whole.get());
             }
         }
         return salvage;
@@ -159,15 +208,20 @@ final class DamagedDatabase implements AutoCloseable {
 
     /** One that is missing is empty. */
     private FileChannel databaseOf(SalvageSource source) throws IOException, InterruptedException {
-        if (source.host().files().stat(source.database()).isEmpty()) {
+        Optional<FileFacts> facts = source.host().files().stat(source.database());
+        if (facts.isEmpty()) {
             return temporary();
         }
-        if (source.host().equals(here)) {
-            return kept(FileChannel.open(source.database()));
+        FileChannel file = source.host().equals(here)
+                ? kept(FileChannel.open(source.database()))
+                : HostDownload.copyDamaged(
+                        source.host(), source.database(), facts.get().size(), temporary());
+        if (!TextTransfer.hasChanged(file)) {
+            return file;
         }
-        FileChannel copy = temporary();
-        HostDownload.copy(source.host(), source.database(), Channels.newOutputStream(copy));
-        return copy;
+        FileChannel original = temporary();
+        TextTransfer.undo(file, temporary(), original);
+        return original;
     }
 
     private FileChannel temporary() throws IOException {

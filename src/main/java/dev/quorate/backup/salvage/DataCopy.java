@@ -3,6 +3,7 @@ package dev.quorate.backup.salvage;
 import dev.quorate.format.datadir.DataDirectories;
 import dev.quorate.format.snapshot.DataArchive;
 import dev.quorate.format.snapshot.SnapshotFile;
+import dev.quorate.format.snapshot.TrailingDigest;
 import dev.quorate.kernel.output.Quoting;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,8 +12,10 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -97,11 +100,69 @@ public record DataCopy(String name, Path member, Path logDirectory) {
                 .toList();
     }
 
-    /** A database file alone, as the member {@code directory}, which is created. */
-    public static DataCopy ofDatabase(Path file, Path directory) throws IOException {
+    /** The {@code member} directory if {@code path} is its {@code snap} or {@code wal}, or one of etcd's own files in them. */
+    public static Optional<Path> around(Path path) {
+        Path named = (path.normalize().getNameCount() > 2 ? path : path.toAbsolutePath()).normalize();
+        return Stream.concat(Stream.of(named), real(path).stream())
+                .flatMap(each -> memberOf(each).stream())
+                .findFirst();
+    }
+
+    private static Optional<Path> real(Path path) {
+        try {
+            return Optional.of(path.toRealPath());
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<Path> memberOf(Path path) {
+        boolean ownFile = Files.isRegularFile(path) && isOwnFile(path);
+        Path directory = ownFile ? path.resolveSibling("") : path;
+        Path member = directory.resolveSibling("");
+        if (Files.isDirectory(directory)
+                && (directory.endsWith("snap") || directory.endsWith("wal"))
+                && isMember(member)) {
+            return Optional.of(member);
+        }
+        return ownFile && hasLogFiles(directory) ? Optional.of(directory) : Optional.empty();
+    }
+
+    /** A {@code db} with a SHA-256 at its end is a snapshot that someone has put there. */
+    private static boolean isOwnFile(Path file) {
+        String name = String.valueOf(file.getFileName());
+        return DataDirectories.isLogFile(name)
+                || name.matches("[\\p{XDigit}-]{16,33}\\.snap(\\.db)?")
+                || (name.equals("db") && !TrailingDigest.within(file.toFile().length()));
+    }
+
+    /**
+     * A database that is not at its usual place, with a write-ahead log if there is one next to it.
+     *
+     * @param directory becomes its {@code member} directory, and is created
+     */
+    public static DataCopy ofDatabase(String name, Path file, Path directory) throws IOException {
         Files.createDirectories(directory.resolve("snap"));
         Files.createSymbolicLink(DataDirectories.databaseIn(directory), file.toAbsolutePath());
-        return at(file.toString(), directory);
+        Path parent = file.toAbsolutePath().resolveSibling("");
+        Path log = Stream.of(parent, parent.resolve("wal"), parent.resolveSibling("wal"))
+                .limit(parent.endsWith("snap") ? 3 : 2)
+                .filter(each -> !TrailingDigest.within(file.toFile().length()) && hasLogFiles(each))
+                .findFirst()
+                .orElse(directory.resolve("wal"));
+        return new DataCopy(name, directory, log);
+    }
+
+    /** Without those that another path has led to already. */
+    public static List<DataCopy> distinct(List<DataCopy> copies) {
+        Map<Path, DataCopy> first = new LinkedHashMap<>();
+        for (DataCopy copy : copies) {
+            Path own = real(DataDirectories.databaseIn(copy.member))
+                    .or(() -> real(copy.member))
+                    .orElse(copy.member);
+            first.putIfAbsent(own, copy);
+        }
+        return List.copyOf(first.values());
     }
 
     boolean hasDatabase() {

@@ -2,8 +2,6 @@ package dev.quorate.backup.salvage;
 
 import dev.quorate.backup.snapshot.VerifiedSnapshot;
 import dev.quorate.format.salvage.RebuiltDatabase;
-import dev.quorate.format.snapshot.SnapshotFaults;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -17,13 +15,13 @@ public record InexactData(SalvageSource member, RebuiltDatabase database, List<S
         return new SalvageReport(database.loss().orElseThrow(), database.keys());
     }
 
+    public InexactData without(OmittedKeys omitted) {
+        return omitted.isEmpty() ? this : new InexactData(member, database.omitting(omitted::includes), sources);
+    }
+
     /** Writes it as the new snapshot {@code file}. */
     public VerifiedSnapshot save(Path file) {
-        try {
-            database.write(file);
-        } catch (IOException e) {
-            throw SnapshotFaults.unwritable(file, e);
-        }
+        DamagedDatabase.write(database, file);
         return VerifiedSnapshot.completing(file);
     }
 

@@ -1,87 +1,142 @@
 package dev.quorate.backup.salvage;
 
 import dev.quorate.adapter.etcd.Bytes;
-import dev.quorate.base.files.PrivateFiles;
+import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.format.datadir.UsablePart;
 import dev.quorate.format.kubernetes.KubeValue;
 import dev.quorate.format.salvage.SalvageLoss;
 import dev.quorate.format.snapshot.KeyGroups;
-import dev.quorate.format.snapshot.SnapshotFaults;
 import dev.quorate.kernel.output.Quoting;
-import java.io.BufferedWriter;
-import java.io.IOException;
-import java.io.Writer;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import dev.quorate.kernel.output.Tree;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Words the loss of a salvage: a summary for the screen, and the full list for a file.
+ * Words the loss of a salvage: a summary for the screen. {@link LossList} has the full list.
  *
  * @param keys how many the result has
  */
 public record SalvageReport(SalvageLoss loss, int keys) {
-    /** Follows the name of the snapshot. */
-    public static final String SUFFIX = ".loss.txt";
+    /** The limit of every result that is made from the files of a member. */
+    static final String NO_CHECKSUMS =
+            "etcd stores values without a checksum, so a wrong value is noticed only if the write-ahead log still has the right one";
 
-    /** What is said in its place if nothing had to be guessed. */
-    public static final String EXACT =
+    /** What is said in place of a report if nothing had to be guessed. */
+    private static final String EXACT =
             "the rebuilt database agrees with the log and is exact, except that old values have no checksum";
 
     private static final int SHOWN_RANGES = 5;
     private static final int SHOWN_GROUPS = 6;
-    private static final int SHOWN_LENGTH = 160;
+    private static final int SHOWN_LENGTH = 200;
+
+    /** What is said of the values of a result that was made from {@code data} and has no report. */
+    public static String limitOf(DataDirectory data) {
+        return data.part().flatMap(UsablePart::rebuilt).isPresent() ? EXACT : NO_CHECKSUMS;
+    }
 
     /** One statement, for a confirmation. */
     public String headline() {
         boolean holes = !loss.lostKeys().isEmpty() || !loss.lostChanges().isEmpty();
-        return "the salvaged data is not exact: it has %d %s; uncertain: %d; known to be missing: %d%s"
+        long omitted = omitted().size();
+        return "the salvaged data is not exact: it has %d %s; uncertain: %d%s; known to be missing: %d%s"
                 .formatted(
                         keys,
                         keys == 1 ? "key" : "keys",
                         loss.uncertain().size(),
+                        omitted == 0 ? "" : " (%d of them omitted)".formatted(omitted),
                         loss.missing().size(),
-                        holes ? "; others may be lost with the damaged revisions" : "");
+                        holes ? "; other keys may be lost with the damaged pages" : "");
     }
 
     /** A statement on each line. */
     public List<String> summary() {
-        List<String> lines = new ArrayList<>(revisions(SHOWN_RANGES));
-        groups(loss.missing()).ifPresent(groups -> lines.add("missing keys: " + groups));
-        groups(loss.uncertain().stream().map(SalvageLoss.UncertainKey::key).toList())
-                .ifPresent(groups -> lines.add("uncertain keys: " + groups));
+        List<String> lines = new ArrayList<>(holes(SHOWN_RANGES));
+        groups(loss.missing()).ifPresent(groups -> lines.add("keys whose values are lost: " + groups));
+        groups(uncertain(true))
+                .ifPresent(groups ->
+                        lines.add("uncertain keys, which may have a wrong value or may have been deleted: " + groups));
+        groups(omitted()).ifPresent(groups -> lines.add("uncertain keys that are omitted: " + groups));
         loss.others()
                 .forEach(line ->
                         lines.add(line.length() > SHOWN_LENGTH ? line.substring(0, SHOWN_LENGTH) + "..." : line));
+        lines.add(NO_CHECKSUMS);
         return lines;
     }
 
-    private List<String> revisions(int limit) {
+    /** What a command says of a snapshot with this loss. */
+    public List<String> warning() {
+        String first = "warning: this snapshot was salvaged from a damaged database, and " + headline();
+        return Stream.concat(Stream.of(first), summary().stream().map("  "::concat))
+                .toList();
+    }
+
+    /** The keys that are known by name: the uncertain and the missing ones. */
+    public Set<Bytes> named() {
+        return Stream.concat(loss.missing().stream(), loss.uncertain().stream().map(SalvageLoss.UncertainKey::key))
+                .collect(Collectors.toSet());
+    }
+
+    /** The uncertain keys that the result does not have. */
+    List<Bytes> omitted() {
+        return uncertain(false);
+    }
+
+    private List<Bytes> uncertain(boolean kept) {
+        return loss.uncertain().stream()
+                .filter(key -> (key.revision() != 0) == kept)
+                .map(SalvageLoss.UncertainKey::key)
+                .toList();
+    }
+
+    /** The report of the same result without the uncertain keys that {@code omitted} selects. */
+    public SalvageReport omitting(Predicate<Bytes> omitted) {
+        return new SalvageReport(
+                loss.omitting(omitted),
+                keys - (int) uncertain(true).stream().filter(omitted).count());
+    }
+
+    public Tree tree() {
+        return Tree.fields()
+                .put("keys", keys)
+                .put("uncertain", loss.uncertain().size())
+                .put("omitted", omitted().size())
+                .put("missing", loss.missing().size())
+                .put("summary", Tree.texts(summary()))
+                .build();
+    }
+
+    /** What the revisions that are not complete mean for the keys. */
+    List<String> holes(int limit) {
         List<String> lines = new ArrayList<>();
         if (!loss.lostKeys().isEmpty()) {
-            lines.add("damaged revisions %s: a key that was last written in them may be missing"
-                    .formatted(ranges(loss.lostKeys(), limit)));
+            lines.add("some keys may be missing, and their names are unknown: those whose last write was at "
+                    + ranges(loss.lostKeys(), limit));
         }
         if (!loss.lostChanges().isEmpty()) {
             lines.add(
-                    "damaged revisions %s: a key that was not written after them may be missing, out of date or deleted"
-                            .formatted(ranges(loss.lostChanges(), limit)));
+                    "some writes may be lost, so new keys may be missing, updated keys may have an older value, and deleted keys may be back: "
+                            + (loss.lostChanges().getFirst().isEverything()
+                                    ? "this can affect writes from any time"
+                                    : "this affects the writes at " + ranges(loss.lostChanges(), limit)));
         }
         return lines;
     }
 
     private static String ranges(List<SalvageLoss.Revisions> ranges, int limit) {
+        boolean one = ranges.size() == 1
+                && ranges.getFirst().first() == ranges.getFirst().last();
         String first =
                 ranges.stream().limit(limit).map(SalvageLoss.Revisions::text).collect(Collectors.joining(", "));
-        return ranges.size() > limit ? first + " and %d more ranges".formatted(ranges.size() - limit) : first;
+        return (one ? "revision " : "revisions ")
+                + first
+                + (ranges.size() > limit ? " and %d more ranges".formatted(ranges.size() - limit) : "");
     }
 
     private static Optional<String> groups(List<Bytes> names) {
@@ -109,33 +164,5 @@ public record SalvageReport(SalvageLoss loss, int keys) {
         int namespace = twoParts ? 4 : 3;
         return Quoting.of(String.join("/", parts.subList(2, namespace)))
                 + (parts.size() > namespace + 1 ? " in " + Quoting.of(parts.get(namespace)) : "");
-    }
-
-    private static FileChannel created(Path file) throws IOException {
-        Files.deleteIfExists(file);
-        return PrivateFiles.open(file);
-    }
-
-    /** Replaces {@code file}. */
-    public void write(Path file) {
-        try (Writer out = new BufferedWriter(Channels.newWriter(created(file), StandardCharsets.UTF_8))) {
-            out.write(headline() + "\n");
-            for (String line : Stream.concat(revisions(Integer.MAX_VALUE).stream(), loss.others().stream())
-                    .toList()) {
-                out.write(line + "\n");
-            }
-            for (Bytes key : loss.missing()) {
-                out.write("missing\t" + Quoting.of(key.unsafeArray()) + "\n");
-            }
-            for (SalvageLoss.UncertainKey key : loss.uncertain()) {
-                out.write("uncertain\t%s\t%s\t%s\n"
-                        .formatted(
-                                Quoting.of(key.key().unsafeArray()),
-                                key.revision() == 0 ? "omitted" : "revision " + key.revision(),
-                                key.doubt().text()));
-            }
-        } catch (IOException e) {
-            throw SnapshotFaults.unwritable(file, e);
-        }
     }
 }

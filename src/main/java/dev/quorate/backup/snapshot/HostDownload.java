@@ -7,10 +7,16 @@ import dev.quorate.adapter.remote.TransferRetry;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.Sleeper;
+import dev.quorate.format.bolt.UnreadableBlocks;
+import dev.quorate.format.datadir.HostFileChannel;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.channels.SeekableByteChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,6 +27,9 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class HostDownload implements CommandOutput {
 
     private static final Duration LIMIT = Duration.ofHours(2);
+
+    /** Each takes a command, and a failing disk may need seconds for it. */
+    private static final int MOST_UNREADABLE = 1000;
 
     private final OutputStream target;
     private final AtomicLong received;
@@ -39,6 +48,37 @@ public final class HostDownload implements CommandOutput {
     public static void copy(Host host, Path file, OutputStream target) throws IOException, InterruptedException {
         var received = new AtomicLong();
         new TransferRetry(Sleeper.real()).run(() -> new HostDownload(target, received).rest(host, file), received::get);
+    }
+
+    /**
+     * Like {@link #copy}, but goes on after {@link UnreadableBlocks}, and marks them in the copy.
+     *
+     * @param target an empty file, which is returned
+     */
+    public static FileChannel copyDamaged(Host host, Path file, long size, FileChannel target)
+            throws IOException, InterruptedException {
+        try {
+            copy(host, file, Channels.newOutputStream(target));
+        } catch (OperatorException _) { // any cause other than the disk occurs again
+            copyInBlocks(HostFileChannel.of(host, file, size), target, host.name() + ":" + file);
+        }
+        return target;
+    }
+
+    private static void copyInBlocks(SeekableByteChannel source, FileChannel target, String name) throws IOException {
+        int part = 64 * UnreadableBlocks.SIZE;
+        int unreadable = 0;
+        for (long start = target.size() / part * part; start < source.size(); start += part) {
+            byte[] bytes = new byte[(int) Math.min(part, source.size() - start)];
+            unreadable += UnreadableBlocks.fill(source, ByteBuffer.wrap(bytes), start);
+            Channels.newOutputStream(target.position(start)).write(bytes);
+            if (unreadable > MOST_UNREADABLE) {
+                throw OperatorException.of(
+                        ExitCode.IO,
+                        "more than %d blocks of %s cannot be read".formatted(MOST_UNREADABLE, name),
+                        "copy the disk with ddrescue, and run snapshot copy --salvage on the data directory in that copy");
+            }
+        }
     }
 
     private void rest(Host host, Path file) throws IOException, InterruptedException {

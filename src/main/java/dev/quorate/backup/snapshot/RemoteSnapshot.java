@@ -6,6 +6,7 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.format.datadir.HostFileChannel;
+import dev.quorate.format.snapshot.SnapshotNote;
 import dev.quorate.format.snapshot.SnapshotOutline;
 import dev.quorate.format.snapshot.SnapshotSample;
 import dev.quorate.format.snapshot.TrailingDigest;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
+import java.util.Optional;
 
 /**
  * A snapshot or a database that the host of a member reads by itself. This machine reads only a few of its pages; the restore tool
@@ -71,6 +73,10 @@ public final class RemoteSnapshot implements RestoreInput {
     /** What it says of itself. Its file is the location, as an operator types it. */
     public VerifiedSnapshot described(Instant saved) {
         return VerifiedSnapshot.of(location, outline.sha256().orElse(""), saved, outline.summary());
+    }
+
+    public Optional<SnapshotNote> note() {
+        return outline.note();
     }
 
     @Override

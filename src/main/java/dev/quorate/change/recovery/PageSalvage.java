@@ -5,6 +5,7 @@ import dev.quorate.adapter.remote.Host;
 import dev.quorate.backup.salvage.CombinedData;
 import dev.quorate.backup.salvage.DamagedDatabases;
 import dev.quorate.backup.salvage.InexactData;
+import dev.quorate.backup.salvage.OmittedKeys;
 import dev.quorate.backup.salvage.SalvageReport;
 import dev.quorate.backup.salvage.SalvageSource;
 import dev.quorate.format.datadir.MemberLog;
@@ -21,6 +22,7 @@ public final class PageSalvage {
     private final Host here;
     private final Path work;
     private final boolean lossAccepted;
+    private final OmittedKeys omitted;
     private List<FileState> read = List.of();
     private Optional<Rescued> rescued = Optional.empty();
 
@@ -33,7 +35,8 @@ public final class PageSalvage {
      * @param work a directory on {@code here} that exists until the recovery has ended
      * @param lossAccepted whether a result that is not exact may be used
      */
-    public PageSalvage(Host here, Path work, boolean lossAccepted) {
+    public PageSalvage(Host here, Path work, boolean lossAccepted, OmittedKeys omitted) {
+        this.omitted = omitted;
         this.here = here;
         this.work = work;
         this.lossAccepted = lossAccepted;
@@ -64,7 +67,9 @@ public final class PageSalvage {
 
     private Optional<Rescued> rescue(DamagedDatabases damaged) throws InterruptedException {
         Optional<SalvageSource> exact = damaged.exact();
-        Optional<InexactData> inexact = exact.isEmpty() && lossAccepted ? damaged.inexact() : Optional.empty();
+        Optional<InexactData> inexact = exact.isEmpty() && lossAccepted
+                ? damaged.inexact().map(data -> data.without(omitted))
+                : Optional.empty();
         return inexact.isPresent()
                 ? Optional.of(new Rescued(
                         inexact.get().asDatabaseIn(work),

@@ -7,6 +7,8 @@ import dev.quorate.backup.destination.RestorePoint;
 import dev.quorate.backup.destination.SeriesEnd;
 import dev.quorate.backup.destination.SnapshotLocations;
 import dev.quorate.backup.destination.SnapshotLocations.Found;
+import dev.quorate.backup.salvage.LossList;
+import dev.quorate.backup.salvage.SalvageReport;
 import dev.quorate.backup.snapshot.OpenedSnapshot;
 import dev.quorate.backup.snapshot.RemoteSnapshot;
 import dev.quorate.backup.snapshot.VerifiedSnapshot;
@@ -18,6 +20,7 @@ import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.format.snapshot.SnapshotFaults;
+import dev.quorate.format.snapshot.SnapshotFile;
 import dev.quorate.format.snapshot.TrailingDigest;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.model.spec.NodeSpec;
@@ -48,6 +51,13 @@ public record RestoreSource(
 
     RestoreSource(KnownCluster cluster, VerifiedSnapshot snapshot, Optional<String> origin) {
         this(cluster, snapshot, origin, Optional.empty());
+    }
+
+    /** Empty unless the snapshot is the inexact result of a salvage. */
+    Optional<SalvageReport> salvageLoss() {
+        return remote.isPresent()
+                ? remote.get().snapshot().note().map(note -> LossList.of(note, snapshot.file()))
+                : LossList.of(new SnapshotFile(snapshot.file()));
     }
 
     /** @param members those of the new cluster, whose hosts may read the snapshot by themselves */

@@ -1,6 +1,7 @@
 package dev.quorate.change.recovery;
 
 import dev.quorate.backup.salvage.LogReplay;
+import dev.quorate.backup.salvage.LossList;
 import dev.quorate.backup.salvage.SalvageReport;
 import dev.quorate.backup.snapshot.HostRestoreTools;
 import dev.quorate.format.datadir.UsablePart;
@@ -24,7 +25,7 @@ final class SalvageData extends InformedStep<Survivors> {
     private final HostRestoreTools tools;
     private final Consumer<Survivors> seen;
 
-    private Optional<String> regained = Optional.empty();
+    private List<String> result = List.of();
 
     /** @param seen receives what is left of the cluster */
     SalvageData(SurvivorChoice choice, SurvivingData data, HostRestoreTools tools, Consumer<Survivors> seen) {
@@ -76,19 +77,24 @@ final class SalvageData extends InformedStep<Survivors> {
     protected void change(Survivors survivors) throws InterruptedException {
         Survivor best = survivors.found().getFirst();
         SalvagedLog.of(best.data()).keepWith(data.file());
-        Path list = data.file().resolveSibling(data.name() + SalvageReport.SUFFIX);
-        survivors.salvaged().ifPresent(loss -> loss.write(list));
+        Path list = data.file().resolveSibling(data.name() + LossList.SUFFIX);
+        survivors.salvaged().ifPresent(loss -> LossList.write(loss, list));
         long revision = data.save(best.node(), new DataSalvage(best, tools).replay(), choice.baseOf(best));
-        regained = survivors
+        List<String> notes = new ArrayList<>();
+        survivors
                 .salvaged()
                 .map(loss -> "warning: %s; the full list is in %s".formatted(loss.headline(), list))
-                .or(() -> best.data().part().flatMap(UsablePart::rebuilt).map(_ -> SalvageReport.EXACT))
-                .or(() -> LogReplay.regained(best.data(), revision));
+                .or(() -> LogReplay.regained(best.data(), revision))
+                .ifPresent(notes::add);
+        if (best.data().part().isPresent() && survivors.salvaged().isEmpty()) {
+            notes.add(SalvageReport.limitOf(best.data()));
+        }
+        result = notes;
     }
 
     @Override
     public List<String> notes() {
-        List<String> notes = new ArrayList<>(regained.stream().toList());
+        List<String> notes = new ArrayList<>(result);
         if (Files.exists(data.file())) {
             notes.add(data.savedNote());
         }

@@ -51,7 +51,11 @@ public final class FailureReporter {
         if (error instanceof OutOfMemoryError) {
             return Failure.of(ExitCode.ERROR, "out of memory: the input or the response for this command is too large")
                     .withHint(
-                            "request less data at a time (for example with --limit), or set QUORATE_JAVA_OPTIONS=-Xmx4g");
+                            "request less data at a time (for example with --limit), or set QUORATE_JAVA_OPTIONS=-Xmx%dg"
+                                    .formatted(Math.max(
+                                            4,
+                                            Math.ceilDiv(
+                                                    2 * Runtime.getRuntime().maxMemory(), 1L << 30))));
         }
         if (error instanceof StackOverflowError) {
             return Failure.of(ExitCode.ERROR, "the input for this command is nested too deeply")

@@ -63,7 +63,7 @@ public final class BoltDatabase implements AutoCloseable {
     }
 
     /** The valid meta pages of {@code file}, the newer first. Does not close it. */
-    public static List<Meta> metas(SeekableByteChannel file) throws IOException {
+    public static List<Meta> metas(SeekableByteChannel file) throws IOException, DamagedException {
         return BoltFile.metas(file);
     }
 
@@ -125,7 +125,7 @@ public final class BoltDatabase implements AutoCloseable {
     }
 
     /** Reads bytes at an offset that {@link #position} returned, also after the walk. */
-    public byte[] read(long position, int length) throws IOException {
+    public byte[] read(long position, int length) throws IOException, DamagedException {
         return file.read(position, length);
     }
 

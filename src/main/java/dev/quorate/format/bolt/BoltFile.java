@@ -2,7 +2,6 @@ package dev.quorate.format.bolt;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.channels.SeekableByteChannel;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -23,6 +22,8 @@ final class BoltFile implements AutoCloseable {
      * fits into memory.
      */
     private static final long LARGEST_RUN = 128L << 20;
+
+    private static final String WITHOUT_META = "is damaged: neither of its first two pages is intact";
 
     private final SeekableByteChannel channel;
     private final Meta meta;
@@ -72,6 +73,10 @@ final class BoltFile implements AutoCloseable {
         if (channel.size() == 0) {
             throw new DamagedException("is empty");
         }
+        if (TextTransfer.hasChanged(channel)) {
+            throw new DamagedException(
+                    "is damaged: its line feeds were converted to CRLF, probably by a transfer in text mode");
+        }
         List<Meta> found = metas(channel);
         if (found.isEmpty()) {
             throw new DamagedException(withoutMeta(channel));
@@ -85,23 +90,35 @@ final class BoltFile implements AutoCloseable {
         }
     }
 
-    private static String withoutMeta(SeekableByteChannel channel) throws IOException {
+    private static String withoutMeta(SeekableByteChannel channel) throws IOException, DamagedException {
         byte[] head = new byte[(int) Math.min(channel.size(), Meta.END)];
         read(channel, ByteBuffer.wrap(head), 0);
         if (!Meta.begins(head)) {
-            return "is not an etcd database";
+            return hasPages(channel) ? WITHOUT_META : "is not an etcd database";
         }
         if (head.length < Meta.END) {
             return "is truncated: it has only " + head.length + " bytes, which is less than one page";
         }
         int version = Meta.version(head);
         return version == Meta.VERSION
-                ? "is damaged: neither of its first two pages is intact"
+                ? WITHOUT_META
                 : "has database format version " + version + ", but etcd uses version " + Meta.VERSION;
     }
 
+    /** Whether one of the first pages, or of a few later ones, is a page of a tree with its own ID. */
+    private static boolean hasPages(SeekableByteChannel channel) throws IOException, DamagedException {
+        for (long id = 2; (id + 1) * PageScan.USUAL_PAGE <= channel.size(); id += id < 16 ? 1 : id) {
+            byte[] header = new byte[Page.HEADER];
+            read(channel, ByteBuffer.wrap(header), id * PageScan.USUAL_PAGE);
+            if (new Page(header, 0).isTreePage(id)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** The valid meta pages, the newer first. */
-    static List<Meta> metas(SeekableByteChannel channel) throws IOException {
+    static List<Meta> metas(SeekableByteChannel channel) throws IOException, DamagedException {
         Optional<Meta> first = metaAt(channel, 0).filter(meta -> plausible(meta.pageSize()));
         if (first.isPresent()) {
             Optional<Meta> second = metaAt(channel, first.get().pageSize())
@@ -124,7 +141,8 @@ final class BoltFile implements AutoCloseable {
         return pageSize >= SMALLEST_PAGE && pageSize <= LARGEST_PAGE && Integer.bitCount(pageSize) == 1;
     }
 
-    private static Optional<Meta> metaAt(SeekableByteChannel channel, long position) throws IOException {
+    private static Optional<Meta> metaAt(SeekableByteChannel channel, long position)
+            throws IOException, DamagedException {
         if (channel.size() < position + Meta.END) {
             return Optional.empty();
         }
@@ -167,22 +185,22 @@ final class BoltFile implements AutoCloseable {
         return new Page(slice.page(), 0).id() * meta.pageSize() + slice.offset();
     }
 
-    byte[] read(long position, int length) throws IOException {
+    byte[] read(long position, int length) throws IOException, DamagedException {
         byte[] bytes = new byte[length];
         read(channel, ByteBuffer.wrap(bytes), position);
         return bytes;
     }
 
-    private static void read(SeekableByteChannel channel, ByteBuffer target, long position) throws IOException {
-        for (long start = position - target.position(); target.hasRemaining(); ) {
-            long next = start + target.position();
-            // One system call instead of two for each page.
-            if ((channel instanceof FileChannel file
-                            ? file.read(target, next)
-                            : channel.position(next).read(target))
-                    < 0) {
-                throw new IOException("unexpected end of file");
+    private static void read(SeekableByteChannel channel, ByteBuffer target, long position)
+            throws IOException, DamagedException {
+        try {
+            for (long start = position - target.position(); target.hasRemaining(); ) {
+                if (UnreadableBlocks.read(channel, target, start + target.position()) < 0) {
+                    throw new IOException("unexpected end of file");
+                }
             }
+        } catch (UnreadableBlockException e) {
+            throw e.asDamage();
         }
     }
 

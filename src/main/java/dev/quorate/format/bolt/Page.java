@@ -39,6 +39,11 @@ public record Page(byte[] bytes, int start) {
         return shortAt(start + 10);
     }
 
+    /** Whether it is a branch or a leaf with this ID. */
+    boolean isTreePage(long id) {
+        return id() == id && (kind() == LEAF || kind() == BRANCH);
+    }
+
     /** The number of overflow pages. */
     public long overflow() {
         return Integer.toUnsignedLong(intAt(start + 12));

@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /** Reads single pages of a file that may be damaged anywhere, whether a tree refers to them or not. */
 public final class PageScan {
-    private static final int USUAL_PAGE = 4096;
+    static final int USUAL_PAGE = 4096;
     private static final int LARGEST_PAGE = 1 << 16;
     private static final long LARGEST_RUN = 128L << 20;
     private static final int SAMPLES = 64;
@@ -64,6 +64,18 @@ public final class PageScan {
         return best;
     }
 
+    /** The number of entries on all leaves, from their headers alone. */
+    public long entries() throws IOException {
+        long entries = 0;
+        for (long id = 2; id < pages(); id++) {
+            var page = new Page(read(id * pageSize, Page.HEADER), 0);
+            if (page.id() == id && page.kind() == Page.LEAF) {
+                entries += Math.min(page.count(), pageSize / Page.ELEMENT);
+            }
+        }
+        return entries;
+    }
+
     /** The number of pages, including a last one that is incomplete. */
     public long pages() {
         return Math.ceilDiv(size, pageSize);
@@ -81,7 +93,7 @@ public final class PageScan {
         long position = id * pageSize;
         Page page = new Page(read(position, (int) Math.min(pageSize, Math.max(Page.HEADER, size - position))), 0);
         long length = Math.min((page.overflow() + 1) * pageSize, size - position);
-        if (page.id() != id || (page.kind() != Page.LEAF && page.kind() != Page.BRANCH) || length > LARGEST_RUN) {
+        if (!page.isTreePage(id) || length > LARGEST_RUN) {
             return Optional.empty();
         }
         if (length > pageSize) {
@@ -119,7 +131,7 @@ public final class PageScan {
         int end = Page.HEADER + page.count() * Page.ELEMENT;
         for (int index = 0; page.holdsItsElements() && index < page.count(); index++) {
             Optional<Cell> found = cell(page, index);
-            if (found.isEmpty() || found.get().key().offset() < end) {
+            if (found.isEmpty() || found.get().key().offset() < end || isUnreadable(found.get())) {
                 whole = false;
                 continue;
             }
@@ -130,6 +142,14 @@ public final class PageScan {
             cells.add(cell);
         }
         return new TreePage(position, branch, cells, whole);
+    }
+
+    private static boolean isUnreadable(Cell cell) {
+        Slice key = cell.key();
+        return UnreadableBlocks.areAmong(
+                key.page(),
+                key.offset(),
+                key.offset() + key.length() + cell.value().length());
     }
 
     private static Optional<Cell> cell(Page page, int index) {
@@ -166,11 +186,7 @@ public final class PageScan {
 
     /** Reads {@code target}, which begins at {@code position}, except for the first {@code known} bytes. */
     private byte[] fill(byte[] target, int known, long position) throws IOException {
-        ByteBuffer bytes = ByteBuffer.wrap(target).position(known);
-        int read = 0;
-        while (bytes.hasRemaining() && read >= 0) {
-            read = file.read(bytes, position + bytes.position());
-        }
+        UnreadableBlocks.fill(file, ByteBuffer.wrap(target).position(known), position);
         return target;
     }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.format.bolt;
 
+import dev.quorate.kernel.output.Quoting;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.zip.Checksum;
@@ -45,9 +46,10 @@ public record Slice(byte[] page, int offset, int length) {
         return new String(page, offset, length, StandardCharsets.UTF_8);
     }
 
-    /** The text for use in a message, shortened if it is long. */
+    /** The text for use in a message, shortened if it is long, and without control characters. */
     String shortText() {
-        return length <= SHOWN ? text() : new Slice(page, offset, SHOWN).text() + "...";
+        String shown = Quoting.shown(Arrays.copyOfRange(page, offset, offset + Math.min(length, SHOWN)));
+        return length <= SHOWN ? shown : shown + "...";
     }
 
     int compareTo(Slice other) {

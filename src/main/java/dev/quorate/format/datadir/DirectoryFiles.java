@@ -1,5 +1,6 @@
 package dev.quorate.format.datadir;
 
+import dev.quorate.format.bolt.DamagedException;
 import java.io.IOException;
 import java.nio.channels.SeekableByteChannel;
 import java.nio.file.Path;
@@ -13,4 +14,7 @@ public interface DirectoryFiles {
 
     /** Opens a file, which must exist, for reading. */
     SeekableByteChannel open(Path file) throws IOException, InterruptedException;
+
+    /** Reads all of {@code file} if that is cheap. A block that no page uses can still make a copy of the file fail. */
+    default void requireReadable(Path file) throws IOException, DamagedException {}
 }

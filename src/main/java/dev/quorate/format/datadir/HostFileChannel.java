@@ -4,6 +4,8 @@ import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.format.bolt.UnreadableBlockException;
+import dev.quorate.format.bolt.UnreadableBlocks;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,6 +15,7 @@ import java.nio.channels.NonWritableChannelException;
 import java.nio.channels.SeekableByteChannel;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 
 /** Reads a file of a host in blocks. Whoever reads on in order gets more of them with each command. */
@@ -21,10 +24,14 @@ public final class HostFileChannel implements SeekableByteChannel {
     private static final int BLOCK = 1 << 16;
     private static final int MAX_BLOCKS = 64;
     private static final int RECENT_BLOCKS = 64;
+    private static final Pattern COUNTS = Pattern.compile("(?m)(^| )\\d+\\+\\d+( |$)");
     private static final ShellScript COMPRESSED = ShellScript.file("read-compressed", "read a file");
 
     private final long size;
     private final Ranges ranges;
+
+    /** Reads one of the {@link UnreadableBlocks}' size, where {@link #ranges} has returned too little. */
+    private final SingleBlocks singleBlocks;
 
     /** Single blocks by their start, because the pages of a tree are read in no order, and some more than once. */
     private final LinkedHashMap<Long, byte[]> recent = new LinkedHashMap<>();
@@ -41,16 +48,44 @@ public final class HostFileChannel implements SeekableByteChannel {
         byte[] read(long start, int length) throws InterruptedException;
     }
 
+    @FunctionalInterface
+    private interface SingleBlocks {
+        byte[] read(long start) throws UnreadableBlockException, InterruptedException;
+    }
+
     public HostFileChannel(long size, Ranges ranges) {
+        this(size, ranges, _ -> new byte[0]);
+    }
+
+    private HostFileChannel(long size, Ranges ranges, SingleBlocks singleBlocks) {
         this.size = size;
         this.ranges = ranges;
+        this.singleBlocks = singleBlocks;
     }
 
     public static HostFileChannel of(Host host, Path file, long size) {
         return new HostFileChannel(
                 size,
                 (start, length) -> read(
-                        host, file, "if=" + file, "bs=" + BLOCK, "skip=" + start / BLOCK, "count=" + length / BLOCK));
+                        host, file, "if=" + file, "bs=" + BLOCK, "skip=" + start / BLOCK, "count=" + length / BLOCK),
+                start -> readBlock(host, file, start));
+    }
+
+    private static byte[] readBlock(Host host, Path file, long start)
+            throws UnreadableBlockException, InterruptedException {
+        int block = UnreadableBlocks.SIZE;
+        CommandResult result = dd(host, file, "if=" + file, "bs=" + block, "skip=" + start / block, "count=1");
+        if (!result.succeeded()) {
+            throw new UnreadableBlockException(start, null);
+        }
+        return result.output();
+    }
+
+    /** Fails unless dd could open the file. It then reports its counts of blocks, in any language, even after an error of the disk. */
+    private static CommandResult dd(Host host, Path file, Object... operands) throws InterruptedException {
+        CommandResult result = host.run(ShellCommand.reads("dd", operands).called("read " + file));
+        boolean opened = COUNTS.matcher(result.errorText()).find();
+        return opened ? result : result.orThrow();
     }
 
     /** If compression fails, as without gzip, the plain command shows whether the file can be read. */
@@ -64,9 +99,7 @@ public final class HostFileChannel implements SeekableByteChannel {
                 }
             }
         }
-        return host.run(ShellCommand.reads("dd", operands).called("read " + file))
-                .orThrow()
-                .output();
+        return dd(host, file, operands).output();
     }
 
     @Override
@@ -100,6 +133,11 @@ public final class HostFileChannel implements SeekableByteChannel {
             }
             if (recent.size() > RECENT_BLOCKS) {
                 recent.pollFirstEntry();
+            }
+            if (position >= start + buffer.length) {
+                long blockStart = position - position % UnreadableBlocks.SIZE;
+                buffer = singleBlocks.read(blockStart);
+                bufferStart = blockStart;
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -26,6 +26,10 @@ public record LogEntries(List<Run> runs) {
                         run.term() == entry.term() && run.first() <= entry.index() && entry.index() <= run.last());
     }
 
+    public long count() {
+        return runs.stream().mapToLong(run -> run.last() - run.first() + 1).sum();
+    }
+
     public boolean hasIndex(long index) {
         return endAfter(index - 1).isPresent();
     }

@@ -2,13 +2,13 @@ package dev.quorate.format.datadir;
 
 import dev.quorate.format.bolt.DamagedException;
 import dev.quorate.format.bolt.Slice;
+import dev.quorate.format.bolt.UnreadableBlocks;
 import dev.quorate.format.store.StoredMessage;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.channels.Channels;
 import java.nio.channels.SeekableByteChannel;
 import java.util.Optional;
 
@@ -42,7 +42,7 @@ final class LogFile {
     LogFile(SeekableByteChannel channel, int before) throws IOException {
         checksum = new SeededChecksum(before);
         checksumThere = before;
-        file = new BufferedInputStream(Channels.newInputStream(channel), BUFFER);
+        file = new BufferedInputStream(UnreadableBlocks.upToFirst(channel), BUFFER);
         size = channel.size();
     }
 

@@ -1,6 +1,7 @@
 package dev.quorate.format.datadir;
 
 import dev.quorate.format.bolt.DamagedException;
+import dev.quorate.format.bolt.UnreadableBlockException;
 import java.io.IOException;
 import java.nio.channels.SeekableByteChannel;
 import java.nio.file.Path;
@@ -114,6 +115,9 @@ final class LogReader {
                 listener.take(next.get());
             } catch (DamagedException e) {
                 damaged(name, e.what());
+            } catch (UnreadableBlockException e) {
+                damaged(name, e.asDamage().what());
+                return; // nothing says where the next record begins
             }
         }
     }

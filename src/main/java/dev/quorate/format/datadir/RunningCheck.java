@@ -50,6 +50,8 @@ record RunningCheck(DirectoryFiles files, Path file, Path logDirectory) {
     private List<Meta> metas() throws IOException, InterruptedException {
         try (SeekableByteChannel channel = files.open(file)) {
             return BoltDatabase.metas(channel);
+        } catch (DamagedException _) { // opening the database reports it
+            return List.of();
         }
     }
 }

@@ -37,6 +37,7 @@ record StartCheck(DirectoryFiles files, Path snap, Path logDirectory) {
             integrity = skipped.isPresent()
                     ? skipped.get()
                     : LogCheck.run(file, found.cluster(), writes, reader.contents());
+            files.requireReadable(snap.resolve("db"));
             database = Optional.of(found);
         } catch (DamagedException e) {
             integrity = new Integrity.Damaged(e.what());

@@ -14,6 +14,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -62,30 +63,35 @@ public final class DatabaseSalvage {
      * Adds the database of another member, or an older snapshot, from which holes may be filled.
      *
      * @param memberId of the member whose database is damaged; 0 if it is not known
-     * @return false if it is not used, because it may be of another cluster, or from before a restore
+     * @return false if it is not used, because it may be of another cluster
      */
     public boolean add(FileChannel other, long memberId) throws IOException, DamagedException {
         var file = new ScannedFile(other);
         List<BucketDirectory> found = BucketDirectory.allIn(file, 1);
         Set<Long> own =
                 Stream.concat(Stream.of(memberId), memberIds(directories)).collect(Collectors.toSet());
-        if (memberIds(found).noneMatch(own::contains) || contradicts(file)) {
+        boolean sameMembers = memberIds(found).anyMatch(own::contains);
+        // A restore gives the members new IDs, but keeps each entry of its snapshot as it is.
+        if (sameMembers
+                ? agreement(file, (one, another) -> one.key().equals(another.key())) < 0
+                : agreement(file, FoundChange::hasContentOf) <= 0) {
             return false;
         }
         files.add(file);
-        otherDirectories.addAll(found);
+        if (sameMembers) {
+            otherDirectories.addAll(found);
+        }
         return true;
     }
 
-    /** Whether it has another key at a revision that both have, more often than damage explains. */
-    private boolean contradicts(ScannedFile other) {
-        Map<Long, Bytes> own = new HashMap<>();
-        firstEntries(files.getFirst()).forEach(change -> own.put(change.revision(), change.key()));
-        Map<Boolean, Long> equal = firstEntries(other)
+    /** Compares the revisions that both files have. Negative if they differ more often than damage explains; 0 if there are none. */
+    private long agreement(ScannedFile other, BiPredicate<FoundChange, FoundChange> same) {
+        Map<Long, FoundChange> own = new HashMap<>();
+        firstEntries(files.getFirst()).forEach(change -> own.put(change.revision(), change));
+        return firstEntries(other)
                 .filter(change -> own.containsKey(change.revision()))
-                .collect(Collectors.partitioningBy(
-                        change -> Objects.equals(change.key(), own.get(change.revision())), Collectors.counting()));
-        return 100 * equal.getOrDefault(false, 0L) > equal.getOrDefault(true, 0L);
+                .mapToLong(change -> same.test(change, Objects.requireNonNull(own.get(change.revision()))) ? 1 : -100)
+                .sum();
     }
 
     private static Stream<FoundChange> firstEntries(ScannedFile file) {

@@ -12,7 +12,7 @@ public enum Doubt {
         this.text = text;
     }
 
-    /** Follows the name of the key. */
+    /** Follows the name of the key. It also identifies the doubt in a stored list, so it must not change. */
     public String text() {
         return text;
     }

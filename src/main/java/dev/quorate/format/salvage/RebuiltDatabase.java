@@ -1,6 +1,7 @@
 package dev.quorate.format.salvage;
 
 import dev.quorate.adapter.etcd.Bytes;
+import dev.quorate.adapter.etcd.KeyValue;
 import dev.quorate.base.files.PrivateFiles;
 import dev.quorate.format.bolt.BoltWriter;
 import java.io.IOException;
@@ -11,7 +12,11 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The contents of a new database. Its values are still in the files that they were found in. */
 public final class RebuiltDatabase {
@@ -38,6 +43,39 @@ public final class RebuiltDatabase {
     /** The number of keys, if it has a {@link #loss}. */
     public int keys() {
         return changes.size();
+    }
+
+    /** With further statements in its {@link #loss}. */
+    public RebuiltDatabase noting(List<String> statements) {
+        return new RebuiltDatabase(changes, buckets, loss.map(known -> known.noting(statements)));
+    }
+
+    /** Without the uncertain keys that {@code omitted} selects. It must have a {@link #loss}. */
+    public RebuiltDatabase omitting(Predicate<Bytes> omitted) {
+        SalvageLoss known = loss.orElseThrow();
+        Set<Bytes> keys = known.uncertain().stream()
+                .map(SalvageLoss.UncertainKey::key)
+                .filter(omitted)
+                .collect(Collectors.toSet());
+        List<FoundChange> kept =
+                changes.stream().filter(change -> !keys.contains(change.key())).toList();
+        return new RebuiltDatabase(kept, buckets, Optional.of(known.omitting(omitted)));
+    }
+
+    /** The keys that were not written again after their creation, from {@code revision} on in one direction. */
+    public Stream<KeyValue> createdNear(long revision, boolean later) {
+        return (later ? changes : changes.reversed())
+                .stream()
+                        .filter(change -> later ? change.revision() > revision : change.revision() < revision)
+                        .filter(change -> change.version() == 1 && change.doubt() == null)
+                        .map(change -> new KeyValue(
+                                change.key(),
+                                Bytes.wrap(
+                                        Objects.requireNonNull(change.value()).read()),
+                                change.created(),
+                                change.revision(),
+                                change.version(),
+                                change.lease()));
     }
 
     /** @param target must not exist; it is incomplete if this fails */

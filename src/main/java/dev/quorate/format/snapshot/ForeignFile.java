@@ -1,7 +1,8 @@
 package dev.quorate.format.snapshot;
 
+import dev.quorate.format.bolt.UnreadableBlocks;
 import java.io.IOException;
-import java.io.InputStream;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,8 +68,8 @@ record ForeignFile(String what, String advice) {
             return Optional.of(new ForeignFile("is not a regular file", ASK_FOR_ONE));
         }
         byte[] head;
-        try (InputStream content = Files.newInputStream(file)) {
-            head = content.readNBytes(HEAD);
+        try (FileChannel content = FileChannel.open(file)) {
+            head = UnreadableBlocks.upToFirst(content).readNBytes(HEAD);
         }
         return KNOWN.stream()
                 .filter(magic -> magic.isIn(head))
@@ -81,8 +82,8 @@ record ForeignFile(String what, String advice) {
     /** Recognizes raft snapshots and write-ahead logs by their names, because they have no magic number. */
     private static Optional<ForeignFile> byName(Path file) {
         String name = String.valueOf(file.getFileName());
-        String next = "the database of a member is the file member/snap/db in its data directory; to take a"
-                + " snapshot, run snapshot save";
+        String next = "the database of a member is the file member/snap/db in its data directory; "
+                + SnapshotFaults.fromData(file);
         if (name.matches("[0-9a-f]{16}-[0-9a-f]{16}\\.snap")) {
             return Optional.of(new ForeignFile("is a raft snapshot, which contains no keys", next));
         }

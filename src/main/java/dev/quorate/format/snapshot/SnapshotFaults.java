@@ -5,6 +5,8 @@ import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.format.bolt.DamagedException;
+import dev.quorate.format.bolt.UnreadableBlockException;
+import dev.quorate.kernel.output.Quoting;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.FileLockInterruptionException;
@@ -36,15 +38,25 @@ public final class SnapshotFaults {
             return reading.read();
         } catch (DamagedException e) {
             throw damaged(file, e);
+        } catch (UnreadableBlockException e) {
+            throw damaged(file, e.asDamage());
         } catch (IOException e) {
             throw unreadable(file, e);
         }
     }
 
     public static OperatorException damaged(Path file, DamagedException thrown) {
-        Failure failure = new Failure(
-                file + " " + thrown.what(), "use another snapshot, and check it with snapshot verify", ExitCode.ERROR);
-        return new OperatorException(failure, thrown);
+        String salvage = "snapshot copy %s rescued.db --salvage".formatted(Quoting.of(file.toString()));
+        String hint = isOfMember(file)
+                ? "keep etcd stopped; to get the keys that this file and its write-ahead log still have, run: "
+                        + salvage
+                : "use another snapshot, and check it with snapshot verify; if there is none, get the keys that are left: "
+                        + salvage;
+        return new OperatorException(new Failure(file + " " + thrown.what(), hint, ExitCode.ERROR), thrown);
+    }
+
+    private static boolean isOfMember(Path file) {
+        return file.toAbsolutePath().normalize().endsWith(Path.of("snap", "db"));
     }
 
     static OperatorException foreign(Path file, ForeignFile found) {
@@ -52,12 +64,24 @@ public final class SnapshotFaults {
     }
 
     static OperatorException withoutDigest(Path file) {
+        if (isOfMember(file)) {
+            return OperatorException.of(
+                    ExitCode.ERROR,
+                    file + " has no SHA-256 checksum at its end; it is the database of a member, not a snapshot",
+                    fromData(file) + "; to restore the file alone, run snapshot restore " + file
+                            + " --skip-hash-check");
+        }
         return OperatorException.of(
                 ExitCode.ERROR,
                 file + " has no SHA-256 checksum at its end; it was probably copied from a data directory",
                 "to restore it anyway, run snapshot restore " + file
                         + " --skip-hash-check; if the member was running during the copy, take a new snapshot with"
                         + " snapshot save instead");
+    }
+
+    static String fromData(Path path) {
+        return "if the member runs, use snapshot save; otherwise make a snapshot of its database and write-ahead log, with --salvage if they are damaged: snapshot copy %s rescued.db"
+                .formatted(Quoting.of(path.toString()));
     }
 
     /** @throws OperatorException if {@code path} does not exist or is a directory */
@@ -102,14 +126,10 @@ public final class SnapshotFaults {
     }
 
     private static OperatorException directory(Path path) {
-        for (Path database : List.of(Path.of("member", "snap", "db"), Path.of("snap", "db"))) {
-            Path found = path.resolve(database);
-            if (Files.isRegularFile(found)) {
+        for (Path database : List.of(Path.of("member", "snap", "db"), Path.of("snap", "db"), Path.of("db"))) {
+            if (Files.isRegularFile(path.resolve(database))) {
                 return OperatorException.of(
-                        ExitCode.ERROR,
-                        path + " is the data directory of a member, not a snapshot",
-                        "take a snapshot with snapshot save; if the member is stopped, you can also restore its"
-                                + " database: snapshot restore " + found + " --skip-hash-check");
+                        ExitCode.ERROR, path + " is the data directory of a member, not a snapshot", fromData(path));
             }
         }
         return OperatorException.of(
@@ -137,7 +157,8 @@ public final class SnapshotFaults {
         return new OperatorException(new Failure(what + ": " + reason(thrown), hint, ExitCode.IO), thrown);
     }
 
-    private static String reason(IOException thrown) {
+    /** Why a file cannot be read or written, in a few words. */
+    public static String reason(IOException thrown) {
         return switch (thrown) {
             case NoSuchFileException missing -> missing.getFile() + " does not exist";
             case AccessDeniedException denied -> "permission denied";

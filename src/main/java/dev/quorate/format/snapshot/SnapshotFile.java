@@ -7,6 +7,7 @@ import dev.quorate.base.files.Sha256;
 import dev.quorate.base.job.ByteProgress;
 import dev.quorate.format.bolt.BoltDatabase;
 import dev.quorate.format.bolt.DamagedException;
+import dev.quorate.format.bolt.UnreadableBlocks;
 import dev.quorate.format.store.HistoryHash;
 import dev.quorate.format.store.StoredRevisions;
 import java.io.IOException;
@@ -98,6 +99,7 @@ public record SnapshotFile(Path path, Path shown) {
         return SnapshotFaults.reading(shown, () -> {
             try (BoltDatabase database = open()) {
                 if (!TrailingDigest.within(Files.size(path))) {
+                    new Contents().check(database); // damage matters more, and needs other advice
                     throw SnapshotFaults.withoutDigest(shown);
                 }
                 return checked(digest(), database.size());
@@ -153,6 +155,16 @@ public record SnapshotFile(Path path, Path shown) {
         });
     }
 
+    /** Reads only a few pages, and the note. */
+    public Optional<SnapshotNote> note() {
+        return SnapshotFaults.reading(shown, () -> {
+            try (BoltDatabase database = open();
+                    FileChannel channel = FileChannel.open(path)) {
+                return SnapshotNote.in(channel, database.size());
+            }
+        });
+    }
+
     /** Checks the SHA-256 if there is one: a copy from a data directory has none. */
     public void requireUnchanged() {
         if (SnapshotFaults.reading(shown, () -> TrailingDigest.within(Files.size(path)))) {
@@ -170,7 +182,8 @@ public record SnapshotFile(Path path, Path shown) {
         ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
         try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ);
                 ByteProgress progress = ByteProgress.begin(activity, channel.size())) {
-            while (channel.read(buffer) >= 0) {
+            for (long position = 0; UnreadableBlocks.read(channel, buffer, position) >= 0; ) {
+                position += buffer.position();
                 progress.add(buffer.position());
                 parts.accept(buffer.flip());
                 buffer.clear();

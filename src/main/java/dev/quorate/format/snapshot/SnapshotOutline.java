@@ -15,7 +15,8 @@ import java.util.OptionalLong;
  * @param summary its prefixes and numbers of keys are those of the last changes only
  * @param sha256 the checksum at the end of the file, in hexadecimal; empty for a copy of a database
  */
-public record SnapshotOutline(SnapshotSummary summary, SnapshotSample sample, Optional<String> sha256) {
+public record SnapshotOutline(
+        SnapshotSummary summary, SnapshotSample sample, Optional<String> sha256, Optional<SnapshotNote> note) {
     private static final int LAST_CHANGES = 8;
 
     /** Closes {@code file}. */
@@ -28,7 +29,10 @@ public record SnapshotOutline(SnapshotSummary summary, SnapshotSample sample, Op
                         (contents, cluster) -> database.skim(
                                 "key", LAST_CHANGES, BoltDatabase.Visitor.all(contents, cluster, sampler)));
                 return new SnapshotOutline(
-                        summary, new SnapshotSample(OptionalLong.empty(), sampler.read()), checksum(file));
+                        summary,
+                        new SnapshotSample(OptionalLong.empty(), sampler.read()),
+                        checksum(file),
+                        SnapshotNote.in(file, database.size()));
             }
         });
     }

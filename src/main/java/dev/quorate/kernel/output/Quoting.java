@@ -1,5 +1,8 @@
 package dev.quorate.kernel.output;
 
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
 /**
  * Writes a word so that the lexer reads the same word back. A word that needs no quotes is unchanged. Control characters,
  * invisible characters and bytes that are not UTF-8 are escaped in {@code $'…'}. Every name from outside that becomes part
@@ -13,6 +16,12 @@ public final class Quoting {
 
     /** The quote {@code $'}, as an argument of {@link #begun}. */
     public static final char DOLLAR = '$';
+
+    /** Compiled only when a word is read, because every command quotes some. */
+    private static final class Patterns {
+        static final Pattern QUOTED = Pattern.compile("(?s)(\\$'|['\"])(.*)['\"]");
+        static final Pattern ESCAPE = Pattern.compile("\\\\(x\\p{XDigit}{2}|u\\p{XDigit}{4}|U\\p{XDigit}{8}|.)");
+    }
 
     private Quoting() {}
 
@@ -41,6 +50,31 @@ public final class Quoting {
             return '\'' + word + end('\'', whole);
         }
         return inDoubleQuotes(word, whole);
+    }
+
+    /**
+     * The word for which {@link #of(String)} returns {@code quoted}.
+     *
+     * @throws IllegalArgumentException if it has an invalid escape sequence
+     */
+    public static String unquoted(String quoted) {
+        Matcher parts = Patterns.QUOTED.matcher(quoted);
+        if (!parts.matches()) {
+            return quoted;
+        }
+        return parts.group(1).equals("'")
+                ? parts.group(2)
+                : Patterns.ESCAPE
+                        .matcher(parts.group(2))
+                        .replaceAll(escape -> Matcher.quoteReplacement(unescaped(escape.group(1))));
+    }
+
+    private static String unescaped(String escape) {
+        if (escape.length() == 1) {
+            return "nrt".contains(escape) ? ("\\" + escape).translateEscapes() : escape;
+        }
+        int number = Integer.parseInt(escape.substring(1), 16);
+        return Character.toString(escape.startsWith("x") && number >= 0x80 ? RawText.ofByte(number) : number);
     }
 
     private static boolean isPlain(String word) {

@@ -33,9 +33,9 @@ class SalvageReportTest {
         var key = new SalvageLoss.UncertainKey(Bytes.of("/a\nmissing\t\u001b[2J/b"), 7, Doubt.STALE_PAGE);
         var report = new SalvageReport(new SalvageLoss(List.of(), List.of(), List.of(), List.of(key), List.of()), 1);
 
-        report.write(directory.resolve("list"));
+        LossList.write(report, directory.resolve("list"));
 
-        assertThat(Files.readAllLines(directory.resolve("list"))).hasSize(2).noneMatch(line -> line.contains("\u001b"));
+        assertThat(Files.readAllLines(directory.resolve("list"))).hasSize(3).noneMatch(line -> line.contains("\u001b"));
         assertThat(report.summary()).noneMatch(line -> line.contains("\n") || line.contains("\u001b"));
     }
 }

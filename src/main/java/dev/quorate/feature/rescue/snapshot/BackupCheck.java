@@ -5,6 +5,7 @@ import dev.quorate.backup.destination.ContinuousBackups;
 import dev.quorate.backup.destination.DestinationSurvey;
 import dev.quorate.backup.destination.PointFlags;
 import dev.quorate.backup.destination.RestorePoint;
+import dev.quorate.backup.salvage.LossList;
 import dev.quorate.backup.snapshot.OpenedSnapshot;
 import dev.quorate.format.snapshot.SnapshotFile;
 import dev.quorate.kernel.command.Invocation;
@@ -19,8 +20,10 @@ record BackupCheck(ContinuousBackups backups, Supplier<RestoreDrill> drill, Cloc
     void verify(Invocation invocation, String word) throws InterruptedException {
         if (!backups.isDestination(word)) {
             try (OpenedSnapshot snapshot = backups.locations().open(word)) {
-                invocation.print(new VerifiedView(
-                        word, snapshot.file().checkedDigest(), snapshot.file().inspect()));
+                SnapshotFile file = snapshot.file();
+                var verified = new VerifiedView(word, file.checkedDigest(), file.inspect(), LossList.of(file));
+                invocation.print(verified);
+                verified.loss().ifPresent(loss -> loss.warning().forEach(invocation::note));
             }
             return;
         }

@@ -4,6 +4,7 @@ import dev.quorate.adapter.remote.Host;
 import dev.quorate.backup.salvage.CombinedData;
 import dev.quorate.backup.salvage.DamagedDatabases;
 import dev.quorate.backup.salvage.InexactData;
+import dev.quorate.backup.salvage.OmittedKeys;
 import dev.quorate.backup.salvage.SalvageReport;
 import dev.quorate.backup.salvage.SalvageSource;
 import dev.quorate.backup.snapshot.VerifiedSnapshot;
@@ -54,7 +55,9 @@ record DamagedCopies(Invocation invocation, CombinedData all, Host here, Path wo
                         .formatted(damaged.members().getFirst().name()));
                 return new Whole(all.members());
             }
-            return damaged.inexact().map(data -> accepted(data, combined)).orElse(new Whole(all.members()));
+            return damaged.inexact()
+                    .map(data -> accepted(data.without(OmittedKeys.of(invocation)), combined))
+                    .orElse(new Whole(all.members()));
         }
     }
 
@@ -69,6 +72,7 @@ record DamagedCopies(Invocation invocation, CombinedData all, Host here, Path wo
         SalvageReport report = data.report();
         data.sources().forEach(source -> invocation.note("also reading " + source));
         report.summary().forEach(invocation::note);
+        OmittedKeys.of(invocation).unused(report).forEach(invocation::note);
         if (!invocation.get(SALVAGE)) {
             throw OperatorException.of(
                     ExitCode.ERROR,

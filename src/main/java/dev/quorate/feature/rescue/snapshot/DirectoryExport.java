@@ -9,6 +9,7 @@ import dev.quorate.backup.salvage.CopyReader;
 import dev.quorate.backup.salvage.DataCopy;
 import dev.quorate.backup.salvage.LocalSalvageTools;
 import dev.quorate.backup.salvage.LogReplay;
+import dev.quorate.backup.salvage.LossList;
 import dev.quorate.backup.salvage.RankedCopies;
 import dev.quorate.backup.salvage.SalvageReport;
 import dev.quorate.backup.salvage.SalvageSource;
@@ -20,106 +21,33 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.format.datadir.UsablePart;
-import dev.quorate.format.snapshot.DataArchive;
-import dev.quorate.format.snapshot.Packing;
-import dev.quorate.format.snapshot.SnapshotFaults;
 import dev.quorate.format.snapshot.SnapshotFile;
-import dev.quorate.kernel.command.CompletionKind;
-import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Invocation;
-import dev.quorate.kernel.command.ValueTypes;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** Writes the best possible snapshot from copies of data directories. It needs neither a cluster nor a context. */
 record DirectoryExport(SharedServices shared) {
-
-    static final Flag<List<String>> WAL = Flag.repeated(
-            "wal-dir",
-            ValueTypes.TEXT.named("directory").completing(CompletionKind.DIRECTORY),
-            "the WAL directory of a data directory, if it is separate, or an archive of it");
-
-    /** Whether {@code snapshot copy} is asked to read data directories. */
-    static boolean isRequested(Invocation invocation, List<String> sources) {
-        return invocation.given(WAL)
-                || sources.size() > 1
-                || isData(sources.getFirst(), invocation::note)
-                || isDamagedFile(invocation, sources.getFirst());
-    }
-
-    /** Only {@code --salvage} makes it a source of data. */
-    private static boolean isDamagedFile(Invocation invocation, String word) {
-        if (!invocation.get(DamagedCopies.SALVAGE)
-                || !Files.isRegularFile(Path.of(word))
-                || Packing.isSuggestedBy(word)) {
-            return false;
-        }
-        try {
-            VerifiedSnapshot.ofSnapshotOrDatabase(Path.of(word));
-            return false;
-        } catch (OperatorException _) {
-            return true;
-        }
-    }
-
-    /** A directory that has snapshots means the newest of them, as long as it ends with a slash. */
-    private static boolean isData(String word, Consumer<String> notes) {
-        Path path = Path.of(word);
-        if (word.isEmpty() || !Files.isDirectory(path)) {
-            return DataArchive.isOne(new SnapshotFile(path));
-        }
-        boolean data = DataCopy.isAt(path);
-        if (data && !word.endsWith("/")) {
-            return true;
-        }
-        if (new LocalStorage(path).snapshots().isEmpty()) {
-            return !DataCopy.below(path).isEmpty();
-        }
-        if (data) {
-            notes.accept("warning: " + word
-                    + " is also a data directory; to read its data instead of a snapshot in it, omit the final /");
-        }
-        return false;
-    }
 
     /** @param sources data directories and archives of them, and snapshots that their logs may continue */
     void run(Invocation invocation, List<String> sources, SnapshotLocations.Target target) throws InterruptedException {
         PointFlags.requireNone(invocation, sources.getFirst());
         try (WorkDirectory work = WorkDirectory.in(shared.stateDirectory())) {
-            List<DataCopy> copies = new ArrayList<>();
-            List<SnapshotLocations.Found> snapshots = new ArrayList<>();
-            for (String word : sources.stream().distinct().toList()) {
-                if (isData(word, invocation::note)) {
-                    copies.addAll(open(Path.of(word), work));
-                } else if (word.equals(sources.getFirst()) && isDamagedFile(invocation, word)) {
-                    Path file = Path.of(word);
-                    copies.add(SnapshotFaults.reading(
-                            file, () -> DataCopy.ofDatabase(file, work.path().resolve("file"))));
-                } else {
-                    snapshots.add(snapshot(word, invocation));
-                }
-            }
-            List<DataCopy> logs = invocation.get(WAL).stream()
-                    .map(word -> log(Path.of(word), work))
-                    .toList();
-            List<DataCopy> all = Stream.concat(copies.stream(), logs.stream()).toList();
-            requireUsable(copies, all, target);
-
+            DataSources found = new DataSources.Finder(invocation, shared.backups()).find(sources, work.path());
+            List<DataCopy> all = found.all();
+            requireUsable(found.copies(), all, target);
             Map<Path, Instant> before = DataCopy.modified(all);
             Host here = shared.thisMachine();
             var data = new CombinedData(
-                    new CopyReader(here, invocation::note).read(copies, logs),
-                    BaseSnapshots.of(shared.stateDirectory(), snapshots));
+                    new CopyReader(here, invocation::note).read(found.copies(), found.logs()),
+                    BaseSnapshots.of(shared.stateDirectory(), found.snapshots()));
             Runnable check = () -> requireUnchanged(before, DataCopy.modified(all));
             var result = new Destination(invocation, target);
             switch (new DamagedCopies(invocation, data, here, work.path()).examine()) {
@@ -147,9 +75,9 @@ record DirectoryExport(SharedServices shared) {
         }
         VerifiedSnapshot made = make(invocation, ranked, work, check);
         long revision = new SnapshotFile(made.file()).currentRevision();
-        SnapshotLocations.Found copy = store(ranked.best(), made, result);
+        SnapshotLocations.Found copy = store(ranked.best(), made, Optional.empty(), result);
         LogReplay.regained(ranked.best().data(), revision).ifPresent(invocation::note);
-        ranked.best().data().part().flatMap(UsablePart::rebuilt).ifPresent(_ -> invocation.note(SalvageReport.EXACT));
+        invocation.note(SalvageReport.limitOf(ranked.best().data()));
         invocation.note(ranked.loss());
         ranked.laterSnapshots(revision).forEach(invocation::note);
         invocation.print(new StoredSnapshotsView(List.of(copy)));
@@ -164,50 +92,14 @@ record DirectoryExport(SharedServices shared) {
         }
         check.run();
         VerifiedSnapshot made = salvaged.snapshot().get();
-        Path list = made.file().resolveSibling("loss");
-        String name = result.name(made) + SalvageReport.SUFFIX;
-        salvaged.report().write(list);
-        SnapshotCopier.store(list, result.target().storage(), name);
-        SnapshotLocations.Found copy = store(salvaged.member(), made, result);
+        SnapshotLocations.Found copy = store(salvaged.member(), made, Optional.of(salvaged.report()), result);
         invocation.note("warning: " + salvaged.report().headline());
-        invocation.note("the full list is in " + result.target().storage().location(name));
+        invocation.note("the full list is in " + copy.location() + LossList.SUFFIX);
+        if (!salvaged.report().loss().uncertain().isEmpty()) {
+            invocation.note(
+                    "to compare the uncertain keys with an older snapshot, use snapshot diff --uncertain; to leave them out, use snapshot copy --omit-uncertain");
+        }
         invocation.print(new StoredSnapshotsView(List.of(copy)));
-    }
-
-    private SnapshotLocations.Found snapshot(String word, Invocation invocation) throws InterruptedException {
-        if (Files.isDirectory(Path.of(word)) && !word.endsWith("/")) {
-            throw noData(Path.of(word));
-        }
-        return shared.backups().locations().snapshot(word, invocation::note);
-    }
-
-    private static List<DataCopy> open(Path path, WorkDirectory work) {
-        if (Files.isDirectory(path)) {
-            return DataCopy.below(path);
-        }
-        return DataCopy.inArchive(
-                path, SnapshotFaults.reading(path, () -> Files.createTempDirectory(work.path(), "archive")));
-    }
-
-    private static DataCopy log(Path path, WorkDirectory work) {
-        List<DataCopy> found = Files.isDirectory(path) || DataArchive.isOne(new SnapshotFile(path))
-                ? open(path, work).stream().filter(DataCopy::hasLog).toList()
-                : List.of();
-        if (found.size() != 1) {
-            throw OperatorException.of(
-                    ExitCode.INVALID_INPUT,
-                    "--wal-dir %s contains %s write-ahead log"
-                            .formatted(path, found.isEmpty() ? "no" : "more than one"),
-                    "specify the directory that has the .wal files of the member");
-        }
-        return found.getFirst();
-    }
-
-    private static OperatorException noData(Path path) {
-        return OperatorException.of(
-                ExitCode.INVALID_INPUT,
-                path + " contains no data directory of etcd",
-                "specify the directory that contains member/snap/db");
     }
 
     private static void requireUsable(List<DataCopy> copies, List<DataCopy> all, SnapshotLocations.Target target)
@@ -267,7 +159,8 @@ record DirectoryExport(SharedServices shared) {
                 });
     }
 
-    private SnapshotLocations.Found store(SalvageSource best, VerifiedSnapshot made, Destination result)
+    private SnapshotLocations.Found store(
+            SalvageSource best, VerifiedSnapshot made, Optional<SalvageReport> loss, Destination result)
             throws InterruptedException {
         long revision = new SnapshotFile(made.file()).currentRevision();
 
@@ -279,6 +172,7 @@ record DirectoryExport(SharedServices shared) {
                 .handOver(
                         made,
                         snapshot,
+                        loss,
                         new SnapshotLocations.Target(result.target().storage(), Optional.of(result.name(made))));
     }
 }

@@ -3,6 +3,7 @@ package dev.quorate.feature.rescue.snapshot;
 import dev.quorate.backup.destination.PointFlags;
 import dev.quorate.backup.history.ClusterPast;
 import dev.quorate.backup.history.SnapshotPast;
+import dev.quorate.backup.salvage.LossList;
 import dev.quorate.backup.snapshot.RestoreRequest;
 import dev.quorate.kernel.command.Invocation;
 import java.util.function.Supplier;
@@ -23,6 +24,7 @@ record LocalRestore(Supplier<SnapshotRestorer> restorer, Supplier<ClusterPast> p
                     .prepare(
                             request.withFile(snapshot.file().path()),
                             snapshot.file().shown());
+            LossList.of(snapshot.file()).ifPresent(loss -> loss.warning().forEach(invocation::note));
             if (invocation.dryRun()) {
                 invocation.note("would restore " + restore.described());
                 return;

@@ -80,8 +80,8 @@ record PointExport(ContinuousBackups backups, SnapshotCopier copier, Clock clock
             if (snapshot.manifest().filter(SnapshotManifest::authentication).isPresent()) {
                 invocation.note("users, passwords and roles are those of " + PointInTime.text(rebuilt.base()));
             }
-            invocation.print(new StoredSnapshotsView(List.of(
-                    copier.copy(new SnapshotLocations.Found(new LocalStorage(work.path()), snapshot), target))));
+            invocation.print(new StoredSnapshotsView(List.of(copier.copy(
+                    new SnapshotLocations.Found(new LocalStorage(work.path()), snapshot), target, invocation::note))));
         }
     }
 

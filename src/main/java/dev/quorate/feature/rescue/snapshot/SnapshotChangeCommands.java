@@ -5,6 +5,7 @@ import dev.quorate.adapter.etcd.KeyRange;
 import dev.quorate.adapter.etcd.RangePages;
 import dev.quorate.backup.history.ClusterPast;
 import dev.quorate.backup.history.SnapshotPast;
+import dev.quorate.backup.salvage.LossList;
 import dev.quorate.backup.snapshot.OpenedSnapshot;
 import dev.quorate.backup.snapshot.SnapshotDirectory;
 import dev.quorate.base.failure.ExitCode;
@@ -19,12 +20,16 @@ import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.ValueTypes;
 import dev.quorate.session.Connections;
+import dev.quorate.session.undo.KeyChange;
 import dev.quorate.session.undo.KeyChanges;
 import dev.quorate.session.undo.KeyChangesView;
 import dev.quorate.session.undo.KeyRestore;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /** {@code snapshot diff|put-back}: compares a snapshot with the cluster or another snapshot, and restores keys from it. */
 public record SnapshotChangeCommands(
@@ -37,6 +42,10 @@ public record SnapshotChangeCommands(
             "a later snapshot (default: the current cluster)");
     private static final Flag<String> ONLY =
             Flag.value("prefix", ValueTypes.BYTES.named("prefix"), "", "compare only keys with this prefix");
+
+    private static final Flag<Boolean> UNCERTAIN =
+            Flag.bool("uncertain", "compare only the uncertain and missing keys of a salvaged snapshot");
+    private static final Flag<Boolean> KEYS_ONLY = Flag.bool("keys-only", "list the keys that differ, without values");
 
     @Override
     public List<CommandSpec> commands() {
@@ -51,7 +60,7 @@ public record SnapshotChangeCommands(
                                   snapshot diff monday.db --prefix /app/
                                 """)
                         .arguments(SnapshotCommands.FILE, OTHER)
-                        .flags(ONLY)
+                        .flags(ONLY, UNCERTAIN, KEYS_ONLY)
                         .runs(this::diff),
                 SnapshotCommands.command("snapshot put-back", "Puts keys from a snapshot back into the cluster")
                         .sends("KV.Txn")
@@ -77,19 +86,41 @@ public record SnapshotChangeCommands(
                 SnapshotKeys keys = SnapshotKeys.open(first.file(), range)) {
             Optional<String> other = invocation.get(OTHER);
             if (other.isEmpty()) {
-                print(invocation, keys, KeyChanges.at(connections.client().keys(), range, 0));
+                print(invocation, keys, compared(invocation, first), inCluster(range));
                 return;
             }
             try (OpenedSnapshot second = directory.open(other.get());
                     SnapshotKeys later = SnapshotKeys.open(second.file(), range)) {
-                print(invocation, keys, later.pages());
+                print(invocation, keys, compared(invocation, first, second), later.pages());
             }
         }
     }
 
-    private static void print(Invocation invocation, SnapshotKeys before, RangePages after) {
+    private RangePages inCluster(KeyRange range) {
+        return KeyChanges.at(connections.client().keys(), range, 0);
+    }
+
+    private static Predicate<Bytes> compared(Invocation invocation, OpenedSnapshot... snapshots) {
+        if (!invocation.get(UNCERTAIN)) {
+            return _ -> true;
+        }
+        return Stream.of(snapshots)
+                .flatMap(snapshot -> LossList.of(snapshot.file()).stream())
+                .<Predicate<Bytes>>map(loss -> loss.named()::contains)
+                .reduce(Predicate::or)
+                .orElseThrow(() ->
+                        ReducedCopy.notSalvaged(invocation.get(OTHER).orElse(invocation.get(SnapshotCommands.FILE))));
+    }
+
+    private static void print(Invocation invocation, SnapshotKeys before, Predicate<Bytes> compared, RangePages after) {
         try (KeyChanges changes = new KeyChanges(before.pages(), after)) {
-            invocation.print(new KeyChangesView(changes, invocation.hex()));
+            Iterable<KeyChange> shown = () -> StreamSupport.stream(changes.spliterator(), false)
+                    .filter(change -> compared.test(change.key()))
+                    .iterator();
+            invocation.print(
+                    invocation.get(KEYS_ONLY)
+                            ? new ChangedKeysView(shown, invocation.hex())
+                            : new KeyChangesView(shown, invocation.hex()));
         }
     }
 

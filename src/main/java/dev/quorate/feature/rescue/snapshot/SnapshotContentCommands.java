@@ -4,6 +4,7 @@ import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.adapter.etcd.KeyRange;
 import dev.quorate.backup.history.ClusterPast;
 import dev.quorate.backup.history.SnapshotPast;
+import dev.quorate.backup.salvage.LossList;
 import dev.quorate.backup.snapshot.SnapshotDirectory;
 import dev.quorate.format.snapshot.SnapshotContents;
 import dev.quorate.format.snapshot.SnapshotKeys;
@@ -42,8 +43,7 @@ public record SnapshotContentCommands(SnapshotDirectory directory, Supplier<Clus
                                   snapshot inspect backup.db
                                 """)
                         .arguments(SnapshotCommands.FILE)
-                        .runs(invocation -> invocation.print(new SnapshotContentsView(
-                                directory.read(invocation.get(SnapshotCommands.FILE), SnapshotContents::of)))),
+                        .runs(this::inspect),
                 SnapshotCommands.command("snapshot ls", "Lists the keys in a snapshot")
                         .details("""
                                 No cluster is required.
@@ -82,6 +82,14 @@ public record SnapshotContentCommands(SnapshotDirectory directory, Supplier<Clus
     static KeyRange range(Invocation invocation) {
         Bytes key = Bytes.of(invocation.get(KEY));
         return invocation.get(PREFIX) ? KeyRange.prefix(key) : KeyRange.single(key);
+    }
+
+    private void inspect(Invocation invocation) {
+        SnapshotContentsView view = directory.read(
+                invocation.get(SnapshotCommands.FILE),
+                file -> new SnapshotContentsView(SnapshotContents.of(file), LossList.of(file)));
+        invocation.print(view);
+        view.loss().ifPresent(loss -> loss.warning().forEach(invocation::note));
     }
 
     private void list(Invocation invocation) throws InterruptedException {

@@ -3,6 +3,7 @@ package dev.quorate.feature.rescue.snapshot;
 import dev.quorate.adapter.etcd.Access.Permission;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.etcd.Member;
+import dev.quorate.backup.salvage.SalvageReport;
 import dev.quorate.format.snapshot.KeyGroups;
 import dev.quorate.format.snapshot.SnapshotContents;
 import dev.quorate.format.snapshot.SnapshotStatus;
@@ -17,16 +18,17 @@ import dev.quorate.session.view.PermissionText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Shows what a snapshot contains, one fact per row. */
-record SnapshotContentsView(SnapshotContents contents) implements TableView {
+record SnapshotContentsView(SnapshotContents contents, Optional<SalvageReport> loss) implements TableView {
 
     @Override
     public Tree tree() {
         StoredCluster cluster = contents.cluster();
         SnapshotStatus status = contents.status();
-        return Tree.fields()
+        var fields = Tree.fields()
                 .put("revision", status.revision())
                 .put("hash", Integer.toUnsignedLong(status.hash()))
                 .put("keys", status.liveKeys())
@@ -42,8 +44,9 @@ record SnapshotContentsView(SnapshotContents contents) implements TableView {
                 .put("roles", Tree.texts(cluster.roles().keySet()))
                 .put("alarms", Tree.texts(cluster.alarmTexts()))
                 .put("leases", cluster.leases())
-                .put("prefixes", Tree.array(contents.groups(), SnapshotContentsView::tree))
-                .build();
+                .put("prefixes", Tree.array(contents.groups(), SnapshotContentsView::tree));
+        loss.ifPresent(report -> fields.put("salvage", report.tree()));
+        return fields.build();
     }
 
     private Tree tree(Member member) {
@@ -127,6 +130,9 @@ record SnapshotContentsView(SnapshotContents contents) implements TableView {
         rows.add(List.of("hash", Integer.toHexString(status.hash())));
         rows.add(List.of("size", ByteSize.text(status.totalSize())));
         rows.add(List.of("keys", Long.toString(status.liveKeys())));
+        loss.ifPresent(report -> rows.add(List.of(
+                "salvaged",
+                "not exact; uncertain keys: " + report.loss().uncertain().size())));
         rows.add(List.of("leases", Long.toString(contents.cluster().leases())));
     }
 

@@ -1,6 +1,8 @@
 package dev.quorate.feature.rescue.snapshot;
 
 import dev.quorate.backup.destination.SnapshotLocations;
+import dev.quorate.backup.salvage.LossList;
+import dev.quorate.backup.salvage.SalvageReport;
 import dev.quorate.backup.snapshot.LocalStorage;
 import dev.quorate.backup.snapshot.OpenedSnapshot;
 import dev.quorate.backup.snapshot.SnapshotCompression;
@@ -15,6 +17,7 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.format.snapshot.Packing;
 import dev.quorate.format.snapshot.SnapshotFaults;
 import dev.quorate.format.snapshot.SnapshotFile;
+import dev.quorate.kernel.output.Quoting;
 import dev.quorate.session.StateDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,68 +26,118 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Copies a snapshot with its manifest. It passes through this machine, where it is verified. */
 record SnapshotCopier(StateDirectory stateDirectory) {
 
+    /** The result of a verification. */
+    private record Checked(String digest, Optional<SalvageReport> loss) {}
+
     /**
      * Does not copy the snapshot again if {@code target} has it already. Under a new name, it is compressed or unpacked as that name says.
      *
+     * @param notes is told the loss of a salvaged snapshot
      * @return the copy
      * @throws OperatorException if it is damaged, or {@code target} has a different file of that name
      */
-    SnapshotLocations.Found copy(SnapshotLocations.Found source, SnapshotLocations.Target target)
+    SnapshotLocations.Found copy(
+            SnapshotLocations.Found source, SnapshotLocations.Target target, Consumer<String> notes)
             throws InterruptedException {
-        return copy(source, target, Optional.empty());
+        try (WorkDirectory work = WorkDirectory.in(stateDirectory)) {
+            Path fetched = source.storage().fetch(source.snapshot().name(), work.path());
+            Checked checked = verified(fetched, source.location(), orSalvage(source.location()));
+            checked.loss().ifPresent(loss -> loss.warning().forEach(notes));
+            return new Transfer(source, fetched, checked, false).to(target, this);
+        }
     }
 
     /** Like {@link #copy}, for a temporary file that is not changed again. It is neither verified twice nor, where possible, copied. */
-    SnapshotLocations.Found handOver(VerifiedSnapshot made, StoredSnapshot snapshot, SnapshotLocations.Target target)
+    SnapshotLocations.Found handOver(
+            VerifiedSnapshot made,
+            StoredSnapshot snapshot,
+            Optional<SalvageReport> loss,
+            SnapshotLocations.Target target)
             throws InterruptedException {
         var source = new SnapshotLocations.Found(new LocalStorage(made.file().resolveSibling("")), snapshot);
-        return copy(source, target, Optional.of(made.sha256()));
+        return new Transfer(source, made.file(), new Checked(made.sha256(), loss), true).to(target, this);
     }
 
-    private SnapshotLocations.Found copy(
-            SnapshotLocations.Found source, SnapshotLocations.Target target, Optional<String> made)
-            throws InterruptedException {
-        StoredSnapshot snapshot = source.snapshot();
-        String name = target.name().orElse(snapshot.name());
-        try (WorkDirectory work = WorkDirectory.in(stateDirectory);
-                WorkDirectory converted = WorkDirectory.in(stateDirectory)) {
-            Path fetched = source.storage().fetch(snapshot.name(), work.path());
-            String digest = made.orElseGet(
-                    () -> verified(fetched, source.location(), "choose another snapshot; nothing was copied"));
-            Path file = ending(name).equals(ending(snapshot.name()))
-                    ? fetched
-                    : converted(fetched, converted.path().resolve(name));
-            if (made.isEmpty() || !(target.storage() instanceof LocalStorage local && local.link(file, name))) {
-                store(file, target.storage(), name);
+    /**
+     * A verified snapshot on its way to the target.
+     *
+     * @param fetched the file on this machine
+     * @param temporary whether the target may be a second name of that file
+     */
+    private record Transfer(SnapshotLocations.Found source, Path fetched, Checked checked, boolean temporary) {
+
+        SnapshotLocations.Found to(SnapshotLocations.Target target, SnapshotCopier copier) throws InterruptedException {
+            StoredSnapshot snapshot = source.snapshot();
+            String name = target.name().orElse(snapshot.name());
+            try (WorkDirectory work = WorkDirectory.in(copier.stateDirectory())) {
+                Path file = ending(name).equals(ending(snapshot.name()))
+                        ? fetched
+                        : copier.converted(fetched, work.path().resolve(name));
+                storeWithLoss(file, target.storage(), name, work.path());
+                long size = SnapshotFaults.reading(file, () -> Files.size(file));
+                var copy = new StoredSnapshot(
+                        Path.of(name),
+                        snapshot.saved(),
+                        size,
+                        snapshot.manifest()
+                                .filter(manifest -> manifest.sha256().equals(checked.digest()))
+                                .map(manifest -> manifest.withSize(size)));
+                if (copy.manifest().isPresent()) {
+                    target.storage().store(manifest(copy, file, work.path()), copy.manifestName());
+                }
+                return new SnapshotLocations.Found(target.storage(), copy);
             }
-            long size = SnapshotFaults.reading(file, () -> Files.size(file));
-            var copy = new StoredSnapshot(
-                    Path.of(name),
-                    snapshot.saved(),
-                    size,
-                    snapshot.manifest()
-                            .filter(manifest -> manifest.sha256().equals(digest))
-                            .map(manifest -> manifest.withSize(size)));
-            if (copy.manifest().isPresent()) {
-                Path manifest = converted.path().resolve(copy.manifestName());
-                SnapshotFaults.reading(
-                        manifest,
-                        () -> Files.writeString(
-                                manifest, copy.manifest().orElseThrow().json()));
-                target.storage()
-                        .store(
-                                file.equals(fetched)
-                                        ? source.storage().fetch(snapshot.manifestName(), work.path())
-                                        : manifest,
-                                copy.manifestName());
-            }
-            return new SnapshotLocations.Found(target.storage(), copy);
         }
+
+        private Path manifest(StoredSnapshot copy, Path file, Path work) throws InterruptedException {
+            if (file.equals(fetched)) {
+                return source.storage().fetch(source.snapshot().manifestName(), work);
+            }
+            Path manifest = work.resolve(copy.manifestName());
+            return SnapshotFaults.reading(
+                    manifest,
+                    () -> Files.writeString(
+                            manifest, copy.manifest().orElseThrow().json()));
+        }
+
+        /** The list of the loss comes first, so that the snapshot is never without it, and does not stay if the snapshot fails. */
+        private void storeWithLoss(Path file, SnapshotStorage target, String name, Path work)
+                throws InterruptedException {
+            String listName = name + LossList.SUFFIX;
+            boolean listCreated = false;
+            if (checked.loss().isPresent()) {
+                LossList.write(checked.loss().get(), work.resolve(listName));
+                listCreated = store(work.resolve(listName), target, listName);
+            }
+            try {
+                if (!temporary || !(target instanceof LocalStorage local && local.link(file, name))) {
+                    store(file, target, name);
+                }
+            } catch (OperatorException e) {
+                if (listCreated) {
+                    deleteIfPossible(target, listName);
+                }
+                throw e;
+            }
+        }
+
+        private static void deleteIfPossible(SnapshotStorage target, String name) throws InterruptedException {
+            try {
+                target.delete(name);
+            } catch (OperatorException _) { // the first failure says what is wrong with the target
+            }
+        }
+    }
+
+    private static String orSalvage(String location) {
+        return "nothing was copied; choose another snapshot, or get the keys that this file has: snapshot copy %s rescued.db --salvage"
+                .formatted(Quoting.of(location));
     }
 
     /** The suffix of a compressed file or an archive; empty for any other name. */
@@ -111,7 +164,8 @@ record SnapshotCopier(StateDirectory stateDirectory) {
         }
     }
 
-    static void store(Path file, SnapshotStorage target, String name) throws InterruptedException {
+    /** Returns false if {@code target} has it already. */
+    private static boolean store(Path file, SnapshotStorage target, String name) throws InterruptedException {
         Optional<String> present = target.sha256(name);
         if (present.isEmpty()) {
             target.store(file, name);
@@ -121,6 +175,7 @@ record SnapshotCopier(StateDirectory stateDirectory) {
                     target.location(name) + " already exists with different content",
                     "choose another name, or end a directory's name with /; a snapshot is never overwritten");
         }
+        return present.isEmpty();
     }
 
     /**
@@ -143,13 +198,13 @@ record SnapshotCopier(StateDirectory stateDirectory) {
         }
     }
 
-    /** Returns the digest of the snapshot. An error names the original at {@code location}, not its temporary copy. */
-    private String verified(Path file, String location, String hint) {
+    /** An error names the original at {@code location}, not its temporary copy. */
+    private Checked verified(Path file, String location, String hint) {
         try (OpenedSnapshot opened = OpenedSnapshot.of(new SnapshotFile(file), stateDirectory)) {
             SnapshotFile snapshot = opened.file();
             String digest = snapshot.checkedDigest();
             snapshot.inspect();
-            return digest;
+            return new Checked(digest, LossList.of(snapshot));
         } catch (FailureException e) {
             String what = e.failure().what().replace(file.toString(), location);
             throw e.describedAs(new Failure(what, hint, e.failure().exitCode()));

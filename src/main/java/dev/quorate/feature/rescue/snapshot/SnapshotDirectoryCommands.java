@@ -4,6 +4,7 @@ import dev.quorate.backup.destination.ContinuousBackups;
 import dev.quorate.backup.destination.PointFlags;
 import dev.quorate.backup.destination.Pruning;
 import dev.quorate.backup.destination.SnapshotLocations;
+import dev.quorate.backup.salvage.OmittedKeys;
 import dev.quorate.backup.snapshot.Retention;
 import dev.quorate.backup.snapshot.SnapshotStorage;
 import dev.quorate.kernel.command.Argument;
@@ -58,28 +59,7 @@ public record SnapshotDirectoryCommands(
     public List<CommandSpec> commands() {
         return List.of(
                 list(),
-                command("snapshot copy", "Copies a snapshot to or from a host or S3, and verifies it")
-                        .details("""
-                                The manifest is copied too, and no snapshot is overwritten. S3 and other storage require rclone on
-                                this machine, with a remote created by 'rclone config'. From a continuous backup, the command writes
-                                an ordinary snapshot of the latest or the selected point. "Newest" skips the snapshots of a cluster
-                                that had lost its data.
-
-                                From copies of data directories, or archives of them, it makes the best possible snapshot and says
-                                what is lost. If a database is damaged, add any older snapshot; an inexact result needs --salvage.
-
-                                  snapshot copy etcd1:
-                                  snapshot copy backup.db ops@vault:/srv/etcd/
-                                  snapshot copy rclone:s3:backups/prod/ .
-                                  snapshot copy rclone:s3:backups/prod before.db --at 10:42
-                                  snapshot copy etcd1.tar.gz /mnt/disk/var/lib/etcd rescued.db
-                                """)
-                        .effect(Effect.WRITES)
-                        .onProtected(OnProtected.RUNS)
-                        .arguments(SOURCE, DESTINATION, MORE)
-                        .flags(PointFlags.AT, PointFlags.REVISION, DirectoryExport.WAL, DamagedCopies.SALVAGE)
-                        .longRunning()
-                        .runs(this::copyFileOrPoint),
+                copy(),
                 command("snapshot prune", "Deletes old snapshots, keeping the newest")
                         .details("""
                                 Lists the snapshots to delete, asks for confirmation, and verifies the newest snapshot first. Files
@@ -94,6 +74,33 @@ public record SnapshotDirectoryCommands(
                         .arguments(DIRECTORY)
                         .flags(KEEP, WITHIN)
                         .runs(this::prune));
+    }
+
+    private CommandSpec copy() {
+        return command("snapshot copy", "Copies a snapshot to or from a host or S3, and verifies it")
+                .details("""
+                                The manifest is copied too, and no snapshot is overwritten. S3 and other storage require rclone on
+                                this machine, with a remote created by 'rclone config'. From a continuous backup, the command writes
+                                an ordinary snapshot of the latest or the selected point. "Newest" skips the snapshots of a cluster
+                                that had lost its data.
+
+                                From copies of data directories, files in them or archives of them, it makes the best possible snapshot
+                                and says what is lost. If a database is damaged, add any older snapshot; an inexact result needs
+                                --salvage. --omit-uncertain also works on a snapshot that was salvaged earlier.
+
+                                  snapshot copy etcd1:
+                                  snapshot copy backup.db ops@vault:/srv/etcd/
+                                  snapshot copy rclone:s3:backups/prod/ .
+                                  snapshot copy rclone:s3:backups/prod before.db --at 10:42
+                                  snapshot copy etcd1.tar.gz /mnt/disk/var/lib/etcd rescued.db
+                                """)
+                .effect(Effect.WRITES)
+                .onProtected(OnProtected.RUNS)
+                .arguments(SOURCE, DESTINATION, MORE)
+                .flags(PointFlags.AT, PointFlags.REVISION, DataSources.WAL, DamagedCopies.SALVAGE)
+                .flags(OmittedKeys.ALL, OmittedKeys.PREFIX)
+                .longRunning()
+                .runs(this::copyFileOrPoint);
     }
 
     private CommandSpec list() {
@@ -118,19 +125,26 @@ public record SnapshotDirectoryCommands(
     }
 
     private void copyFileOrPoint(Invocation invocation) throws InterruptedException {
-        List<String> sources = new ArrayList<>(List.of(invocation.get(SOURCE)));
-        invocation.get(DESTINATION).ifPresent(sources::add);
-        sources.addAll(invocation.get(MORE));
+        List<String> sources = words(invocation);
         SnapshotLocations.Target target =
                 backups.locations().target(sources.size() > 1 ? Optional.of(sources.removeLast()) : Optional.empty());
 
-        if (DirectoryExport.isRequested(invocation, sources)) {
+        if (new DataSources.Finder(invocation, backups).isRequested(sources)) {
             directories.run(invocation, sources, target);
+        } else if (!OmittedKeys.of(invocation).isEmpty()) {
+            new ReducedCopy(backups.locations(), copier).run(invocation, invocation.get(SOURCE), target);
         } else if (points().isRequested(invocation, invocation.get(SOURCE))) {
             points().run(invocation, invocation.get(SOURCE), target);
         } else {
             copy(invocation, backups.locations().snapshot(invocation.get(SOURCE), invocation::note), target);
         }
+    }
+
+    private static List<String> words(Invocation invocation) {
+        List<String> words = new ArrayList<>(List.of(invocation.get(SOURCE)));
+        invocation.get(DESTINATION).ifPresent(words::add);
+        words.addAll(invocation.get(MORE));
+        return words;
     }
 
     private PointExport points() {
@@ -147,7 +161,7 @@ public record SnapshotDirectoryCommands(
             return;
         }
         invocation.note("copying " + route);
-        invocation.print(new StoredSnapshotsView(List.of(copier.copy(source, target))));
+        invocation.print(new StoredSnapshotsView(List.of(copier.copy(source, target, invocation::note))));
     }
 
     private void prune(Invocation invocation) throws InterruptedException {

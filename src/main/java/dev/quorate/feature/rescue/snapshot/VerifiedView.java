@@ -1,5 +1,6 @@
 package dev.quorate.feature.rescue.snapshot;
 
+import dev.quorate.backup.salvage.SalvageReport;
 import dev.quorate.format.snapshot.SnapshotFile;
 import dev.quorate.format.snapshot.SnapshotStatus;
 import dev.quorate.kernel.output.ByteSize;
@@ -9,9 +10,11 @@ import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.Tree;
 import dev.quorate.kernel.output.View;
 import java.util.List;
+import java.util.Optional;
 
 /** A snapshot that passed verification. */
-record VerifiedView(String file, String sha256, SnapshotFile.Inspection inspection) implements View {
+record VerifiedView(String file, String sha256, SnapshotFile.Inspection inspection, Optional<SalvageReport> loss)
+        implements View {
 
     private String version() {
         return inspection.clusterVersion().map(Object::toString).orElse("");
@@ -24,7 +27,7 @@ record VerifiedView(String file, String sha256, SnapshotFile.Inspection inspecti
     @Override
     public Tree tree() {
         SnapshotStatus status = inspection.status();
-        return Tree.fields()
+        var fields = Tree.fields()
                 .put("file", file)
                 .put("sha256", sha256)
                 .put("hash", Integer.toUnsignedLong(status.hash()))
@@ -33,8 +36,9 @@ record VerifiedView(String file, String sha256, SnapshotFile.Inspection inspecti
                 .put("totalSize", status.totalSize())
                 .put("pages", inspection.pages())
                 .put("clusterVersion", version())
-                .put("storageVersion", storageVersion())
-                .build();
+                .put("storageVersion", storageVersion());
+        loss.ifPresent(report -> fields.put("salvage", report.tree()));
+        return fields.build();
     }
 
     @Override
@@ -62,8 +66,9 @@ record VerifiedView(String file, String sha256, SnapshotFile.Inspection inspecti
     @Override
     public void lines(LineSink out) {
         SnapshotStatus status = inspection.status();
-        out.line(file + " is intact: revision " + status.revision() + ", " + status.totalKeys() + " keys, "
-                + ByteSize.text(status.totalSize()) + ", SHA-256 " + sha256);
+        out.line(file + (loss.isPresent() ? " is unchanged since its salvage" : " is intact") + ": revision "
+                + status.revision() + ", " + status.totalKeys() + " keys, " + ByteSize.text(status.totalSize())
+                + ", SHA-256 " + sha256);
     }
 
     @Override

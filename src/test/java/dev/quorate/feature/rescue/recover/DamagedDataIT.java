@@ -189,7 +189,7 @@ class DamagedDataIT {
         assertThat(program()
                         .scriptSucceeds("recover force-new-cluster --salvage --dry-run")
                         .text())
-                .contains("damaged revisions");
+                .contains("may be missing", "without a checksum");
         assertThat(program()
                         .scriptSucceeds("recover force-new-cluster --salvage --yes")
                         .errorText())

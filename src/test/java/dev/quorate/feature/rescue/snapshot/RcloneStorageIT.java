@@ -54,12 +54,13 @@ class RcloneStorageIT {
         SnapshotCopier copier = new SnapshotCopier(stateDirectory);
 
         var target = new SnapshotLocations.Target(bucket, Optional.empty());
-        copier.copy(original, target);
-        copier.copy(original, target);
+        copier.copy(original, target, _ -> {});
+        copier.copy(original, target, _ -> {});
         List<StoredSnapshot> listed = bucket.newestFirst();
         copier.copy(
                 new SnapshotLocations.Found(bucket, listed.getFirst()),
-                new SnapshotLocations.Target(new LocalStorage(directory.resolve("back")), Optional.empty()));
+                new SnapshotLocations.Target(new LocalStorage(directory.resolve("back")), Optional.empty()),
+                _ -> {});
         bucket.deleteAll(listed);
 
         assertThat(listed).extracting(StoredSnapshot::cluster).containsExactly("prod");

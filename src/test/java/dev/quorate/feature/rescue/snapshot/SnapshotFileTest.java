@@ -208,7 +208,8 @@ class SnapshotFileTest {
                     .hasMessage(given + " is the data directory of a member, not a snapshot")
                     .extracting(thrown -> ((OperatorException) thrown).failure().hint())
                     .asString()
-                    .endsWith("snapshot restore " + database + " --skip-hash-check");
+                    .contains("--salvage")
+                    .endsWith("snapshot copy " + given + " rescued.db");
         }
     }
 
@@ -226,7 +227,9 @@ class SnapshotFileTest {
 
         golden.check("status", new SnapshotStatusView(snapshot.inspect().status()));
         golden.check("status-since-3.6", new SnapshotStatusView(newer));
-        golden.check("verified", new VerifiedView("backup.db", snapshot.checkedDigest(), snapshot.inspect()));
+        golden.check(
+                "verified",
+                new VerifiedView("backup.db", snapshot.checkedDigest(), snapshot.inspect(), Optional.empty()));
     }
 
     private SnapshotFile of(byte[] bytes) throws IOException {

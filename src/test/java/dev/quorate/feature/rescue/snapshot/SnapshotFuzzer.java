@@ -15,6 +15,7 @@ import dev.quorate.testing.fuzz.Mutations;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.Random;
 
 /** Damages a snapshot, or crafts one of random pages with metas that are right, and reads it as every command does. */
@@ -42,7 +43,7 @@ public final class SnapshotFuzzer implements Fuzzer {
             }
             round.shown(found.inspect().toString());
             round.shown(Visible.text(SnapshotSummary.of(found).prefixes().toString()));
-            var contents = new SnapshotContentsView(SnapshotContents.of(found));
+            var contents = new SnapshotContentsView(SnapshotContents.of(found), Optional.empty());
             round.shown(Visible.text(contents.table().rows().toString()));
             try (SnapshotKeys keys = SnapshotKeys.open(found, KeyRange.all())) {
                 keys.pages().keyValues().forEach(keyValue -> round.shown(Visible.text(keyValue.toString())));

@@ -2,6 +2,7 @@ package dev.quorate.feature.rescue.recover.plan;
 
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.backup.destination.PointFlags;
+import dev.quorate.backup.salvage.OmittedKeys;
 import dev.quorate.backup.snapshot.WorkDirectory;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
@@ -112,7 +113,7 @@ record RecoveryCommands(SharedServices shared, ClusterChoice choice) implements 
                               recover force-new-cluster
                               recover force-new-cluster prod --without etcd2 --without etcd3""")
                         .arguments(ClusterChoice.NAME)
-                        .flags(FROM, IN_PLACE, SALVAGE)
+                        .flags(FROM, IN_PLACE, SALVAGE, OmittedKeys.ALL, OmittedKeys.PREFIX)
                         .runs(this::forceNewCluster),
                 authentication());
     }
@@ -162,6 +163,7 @@ record RecoveryCommands(SharedServices shared, ClusterChoice choice) implements 
     }
 
     private void forceNewCluster(Invocation invocation) throws Exception {
+        OmittedKeys.of(invocation).requireSalvage(invocation.get(SALVAGE));
         KnownCluster cluster = onNewHosts(invocation);
         Optional<String> from = source(invocation, cluster);
         Optional<NodeSpec> survivor = invocation.get(IN_PLACE).map(cluster::member);
@@ -170,9 +172,9 @@ record RecoveryCommands(SharedServices shared, ClusterChoice choice) implements 
             return;
         }
         try (WorkDirectory work = WorkDirectory.in(shared.stateDirectory())) {
-            var salvage = Optional.of(new PageSalvage(shared.thisMachine(), work.path(), invocation.get(SALVAGE)));
-            Recovery recovery = recovery(invocation, cluster);
-            run(invocation, cluster, new ForceNewCluster(cluster.name(), recovery, from, salvage));
+            var salvage = Optional.of(new PageSalvage(
+                    shared.thisMachine(), work.path(), invocation.get(SALVAGE), OmittedKeys.of(invocation)));
+            run(invocation, cluster, new ForceNewCluster(cluster.name(), recovery(invocation, cluster), from, salvage));
         }
     }
 

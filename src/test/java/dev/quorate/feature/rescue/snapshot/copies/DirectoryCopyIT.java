@@ -74,6 +74,11 @@ class DirectoryCopyIT {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         chmod -R a-w data                                                   | data
+        true                                                                | data/member/snap/db
+        true                                                                | data/member/snap data/member/wal
+        true                                                                | data/member/wal/0000000000000000-0000000000000000.wal
+        mkdir flat; mv data/member/snap/db data/member/wal/* flat           | flat
+        ln -s data/member/snap/db link                                      | link
         mkdir -p disk/var/lib; mv data/member disk/var/lib/member.bak       | disk
         touch data/member/wal/._0000000000000000-0000000000000000.wal; tar czf a.tgz -C data . | a.tgz
         mv data/member/wal logs; ln -s /nowhere data/member/wal; tar cSPf a.tar $PWD/data $PWD/logs | a.tar
@@ -85,7 +90,9 @@ class DirectoryCopyIT {
 
         Program.Result copied = copy(sources);
 
-        assertThat(copied.errorText()).contains("no acknowledged write is lost").doesNotContain("damaged");
+        assertThat(copied.errorText())
+                .contains("no acknowledged write is lost", "without a checksum")
+                .doesNotContain("damaged");
         assertThat(program()
                         .commandSucceeds("snapshot ls " + home.resolve("out.db"))
                         .output())
@@ -120,6 +127,7 @@ class DirectoryCopyIT {
         true                                        | data --wal-dir other/member/wal  | the write-ahead log does not match the database
         true                                        | data --wal-dir data.db           | contains no write-ahead log
         tar czf a.tgz data; truncate -s -300 a.tgz  | a.tgz                            | the file is truncated or damaged
+        true                                        | data/membre                      | data/membre does not exist
         true                                        | data.db other.db                 | only for data directories
         """)
     void refusesAndWritesNothing(String preparation, String sources, String error) {
