@@ -166,7 +166,7 @@ abstract class MemberRules {
                 .isSubsetOf("""
                         AdoptedFile ChangeRecords CopyLogin DataSalvage DistributeCertificates ForcedUnitStart HostRestoreTools HostStorage InstallBackupAgent
                         KeepRecord LinkBinaries MemberSources PartialSalvage RecordCopies ReplacedManifest RestoreInput SecondCluster
-                        ServiceFiles StagedData UpdateClusterFile WantedFile
+                        ServiceFiles StagedData TrialRun UpdateClusterFile WantedFile
                         """.split("\\s+"));
     }
 }

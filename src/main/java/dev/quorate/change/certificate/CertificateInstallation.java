@@ -1,6 +1,7 @@
 package dev.quorate.change.certificate;
 
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.stages.PostponedFiles;
 import dev.quorate.change.step.certificate.DistributeCertificates;
 import dev.quorate.change.step.certificate.HostCertificates;
 import dev.quorate.change.step.certificate.RecordInstallations;
@@ -13,6 +14,7 @@ import dev.quorate.cluster.node.AwaitedChanges;
 import dev.quorate.cluster.node.AwaitedChanges.Awaited;
 import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.NodeFile;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.OutdatedProcess;
 import dev.quorate.cluster.node.OwnerTask;
@@ -45,6 +47,7 @@ public final class CertificateInstallation {
     private final PkiStore store;
     private final Function<NodeLayout, HostCertificates> files;
     private final Map<NodeLayout, RememberingStep> distributions = new LinkedHashMap<>();
+    private final Map<NodeLayout, PostponedFiles> postponed = new LinkedHashMap<>();
 
     private CertificateInstallation(
             OperationContext cluster, Function<NodeLayout, HostCertificates> files, Supplier<Set<Path>> awaited) {
@@ -92,6 +95,22 @@ public final class CertificateInstallation {
         return Stage.parallel(distributions.values(), step -> step);
     }
 
+    /** Like {@link #distribute}, but a member that serves gets a new CA only in {@link #restart(RestartRules)}, which must follow. */
+    public Stage distributeWithRestarts() {
+        return Stage.parallel(
+                distributions.entrySet(), each -> postponed(each.getKey()).add(each.getValue()));
+    }
+
+    private PostponedFiles postponed(NodeLayout layout) {
+        List<Node> members = OperationContext.nodes(List.copyOf(distributions.keySet()));
+        return postponed.computeIfAbsent(
+                layout, _ -> new PostponedFiles(layout.node(), cluster.etcd(), members, List.of(change(layout))));
+    }
+
+    private List<Path> targets(NodeLayout layout) {
+        return files.apply(layout).files().stream().map(NodeFile::target).toList();
+    }
+
     public Stage record() {
         return Stage.of(new RecordInstallations(
                 cluster.name(),
@@ -105,7 +124,9 @@ public final class CertificateInstallation {
     }
 
     public Stage restart(RestartRules rules) {
-        return Stage.oneByOne(distributions.keySet(), layout -> restart(layout, causes(layout), rules));
+        return Stage.oneByOne(
+                distributions.keySet(),
+                layout -> postponed(layout).restart(restart(layout, causes(layout), rules), () -> targets(layout)));
     }
 
     /** Like {@link #restart(RestartRules)}, but only if {@code precondition} finds nothing wrong. */
@@ -161,14 +182,20 @@ public final class CertificateInstallation {
     /** That its CA will change, which only a dry run finds, and that it has changed. */
     private List<RestartCause> causes(NodeLayout layout) {
         Node node = layout.node();
-        List<Path> trusted = ClusterAuthority.of(layout.spec()).stream()
-                .map(ClusterAuthority::nodeFile)
-                .toList();
-        Awaited change = new Awaited(
+        return List.of(new AwaitedChanges(node, List.of(change(layout))), new OutdatedProcess(node, trusted(layout)));
+    }
+
+    private Awaited change(NodeLayout layout) {
+        return new Awaited(
                 Objects.requireNonNull(distributions.get(layout)),
                 "the trusted CA changes",
-                each -> trusted.stream().anyMatch(each::isOf));
-        return List.of(new AwaitedChanges(node, List.of(change)), new OutdatedProcess(node, trusted));
+                each -> trusted(layout).stream().anyMatch(each::isOf));
+    }
+
+    private static List<Path> trusted(NodeLayout layout) {
+        return ClusterAuthority.of(layout.spec()).stream()
+                .map(ClusterAuthority::nodeFile)
+                .toList();
     }
 
     /** Checks by TLS handshakes that members serve the certificates they were given. */

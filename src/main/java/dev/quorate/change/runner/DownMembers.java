@@ -10,6 +10,7 @@ import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.kernel.plan.PlanListener;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepOutcome;
 import dev.quorate.model.spec.NodeSpec;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * Adds to the failure of an operation which members are down, and how to get them back. The hosts are asked, because a step
@@ -31,6 +33,7 @@ final class DownMembers implements PlanListener {
     private final KnownCluster cluster;
     private final ClusterOperation operation;
     private final LockKind kind;
+    private final ChangedMembers others;
     private volatile boolean changed;
     private List<String> lines = List.of();
 
@@ -38,11 +41,19 @@ final class DownMembers implements PlanListener {
         this.cluster = cluster;
         this.operation = operation;
         this.kind = kind;
+        this.others = new ChangedMembers(
+                cluster.spec().members().stream().map(NodeSpec::name).toList());
     }
 
     @Override
     public void stepApplying(Step step) {
         changed = true;
+        others.stepApplying(step);
+    }
+
+    @Override
+    public void stepFinished(StepOutcome outcome) {
+        others.stepFinished(outcome);
     }
 
     /** Inspects {@code members}, unless the plan has changed nothing or was still creating the cluster. */
@@ -126,11 +137,13 @@ final class DownMembers implements PlanListener {
     }
 
     FailureException addedTo(FailureException failure) {
-        if (lines.isEmpty()) {
+        List<String> all =
+                Stream.concat(others.lines().stream(), lines.stream()).toList();
+        if (all.isEmpty()) {
             return failure;
         }
         // These lines are about the state that the failure has left, which the diagnosis finds by itself.
-        Hint down = Hint.diagnose(String.join("\n", lines));
+        Hint down = Hint.diagnose(String.join("\n", all));
         return failure.describedAs(
                 failure.failure().withHint(failure.failure().next().plus("\n", down)));
     }

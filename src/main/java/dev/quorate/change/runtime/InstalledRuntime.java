@@ -50,6 +50,11 @@ public abstract class InstalledRuntime extends AbstractRuntime {
         return Optional.of(WriteNodeConfig.of(layout, mark));
     }
 
+    @Override
+    public Optional<String> obstacleToTrial() {
+        return Optional.empty();
+    }
+
     private record InstalledPrograms(Node node) implements MemberPrograms {
 
         @Override

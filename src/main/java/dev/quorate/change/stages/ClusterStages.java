@@ -13,11 +13,9 @@ import dev.quorate.change.step.host.UnlessAllocated;
 import dev.quorate.change.step.host.WriteProfile;
 import dev.quorate.change.step.member.AwaitHealthy;
 import dev.quorate.change.step.member.CheckMembers;
-import dev.quorate.change.step.member.ExpectedVotes;
 import dev.quorate.change.step.member.MoveFormerDataAside;
 import dev.quorate.change.step.member.MoveLeftoversAside;
 import dev.quorate.change.step.member.PreventEmptyStart;
-import dev.quorate.change.step.member.RestartMember;
 import dev.quorate.change.step.member.RestartRules;
 import dev.quorate.change.step.member.StartMember;
 import dev.quorate.change.step.member.WriteReadCheck;
@@ -63,6 +61,8 @@ public final class ClusterStages {
     /** The steps that install and configure each member. */
     private final List<MemberSteps> members;
 
+    private final RollingStages rolling;
+
     public ClusterStages(OperationContext cluster, PlanOptions options) {
         this.cluster = cluster;
         this.spec = cluster.spec();
@@ -71,6 +71,7 @@ public final class ClusterStages {
         this.certificates = new CertificateSteps(cluster, options.passphrases(), cluster.pki());
         this.reached = cluster.reached();
         this.members = reached.stream().map(this::steps).toList();
+        this.rolling = new RollingStages(cluster, source, current());
     }
 
     private MemberSteps steps(NodeLayout layout) {
@@ -356,17 +357,11 @@ public final class ClusterStages {
 
     /** Restarts members whose program, configuration, unit or CA has changed since they were started, one at a time. */
     public Stage restartOutdated() {
-        List<JoiningMember> joining =
-                nodes(cluster.joining()).stream().map(JoiningMember::new).toList();
-        ExpectedVotes expected = new ExpectedVotes(nodes(cluster.current()), joining);
-        return Stage.oneByOne(
-                staying(),
-                member -> new RestartMember(
-                        member.layout().node(),
-                        member.restartCauses(),
-                        cluster.etcd(),
-                        expected,
-                        RestartRules.allowing(options.outage())));
+        return rolling.restart(staying(), RestartRules.allowing(options.outage()));
+    }
+
+    RollingStages rolling() {
+        return rolling;
     }
 
     /** Writes a key through one member and reads it through all. Left out for an adopted cluster. */

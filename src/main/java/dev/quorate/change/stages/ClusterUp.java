@@ -76,6 +76,7 @@ public record ClusterUp(String name, PlanOptions options, Ending ending) impleme
                         cluster.checkAuthority()
                                 .onlyIf(!MemberRuntime.of(cluster.spec()).site().isLocal() || !options.outage()))),
                 preparation.here(),
+                List.of(preparation.trialStart()),
                 preparation.onHosts(),
                 List.of(
                         stages.restartSilent().onlyIf(!cluster.cluster().isNew()),

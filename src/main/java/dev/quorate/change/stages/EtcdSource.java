@@ -153,6 +153,11 @@ final class EtcdSource {
         return programs;
     }
 
+    /** Whether the programs are files of the operator, whose content can change while the cluster file does not. */
+    boolean isFile() {
+        return spec.source() instanceof Source.File;
+    }
+
     /** Whether quorate installs the programs itself, file by file, and so may remove them again. */
     boolean areOurs() {
         return spec.source() instanceof Source.Release || spec.source() instanceof Source.File;

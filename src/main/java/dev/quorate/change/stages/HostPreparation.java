@@ -8,6 +8,7 @@ import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.kernel.plan.CheckPreconditions;
 import dev.quorate.kernel.plan.Stage;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** The one list of stages that make hosts ready to run their members. None of them touches a member's data. */
 public record HostPreparation(OperationContext cluster, ClusterStages stages) {
@@ -25,31 +26,44 @@ public record HostPreparation(OperationContext cluster, ClusterStages stages) {
         return List.of(stages.issueCertificates(), stages.fetchEtcd());
     }
 
-    /** Makes the hosts match the cluster file. */
+    /** Lets etcd judge new settings or a new binary. Belongs between {@link #here} and {@link #onHosts}. */
+    public Stage trialStart() {
+        return stages.rolling().trialStart();
+    }
+
+    /**
+     * Makes the hosts match the cluster file. The files of a member that serves and must be restarted for them are left to
+     * {@link ClusterStages#restartOutdated} or {@link ClusterStages#moveMembers}, which must follow.
+     */
     public List<Stage> onHosts() {
-        return onHosts(stages.distributeCertificates(), List.of(stages.writeConfigurations(), stages.writeUnits()));
+        return onHosts(
+                stages.distributeCertificates(),
+                List.of(stages.writeConfigurations(), stages.writeUnits()),
+                stages.rolling()::postponing);
     }
 
-    /** Like {@link #onHosts()}, but certificates that hosts keep need only work. */
+    /** Like {@link #onHosts()}, but all files are written at once, and certificates that hosts keep need only work. */
     public List<Stage> onHostsForRepair() {
-        return onHosts(stages.provideCertificates(), stages.writeEssentials());
+        return onHosts(stages.provideCertificates(), stages.writeEssentials(), UnaryOperator.identity());
     }
 
-    private List<Stage> onHosts(Stage certificates, List<Stage> configuration) {
+    /** @param ofMember is applied to the stages that write what a member is started with */
+    private List<Stage> onHosts(Stage certificates, List<Stage> configuration, UnaryOperator<Stage> ofMember) {
         if (!MemberOwner.of(cluster.spec()).allows(OwnerTask.CONFIGURE)) {
             return List.of(stages.installEtcd(), stages.provideCertificates());
         }
+        UnaryOperator<Stage> ofUser = stages.rolling().changesUser() ? ofMember : UnaryOperator.identity();
         return cluster.inspectedTogether(Stage.sequence(
                 List.of(
-                        stages.installEtcd(),
+                        ofMember.apply(stages.installEtcd()),
                         stages.createUsers(),
                         stages.admitUsers(),
-                        stages.prepareDirectories(),
-                        prepareLogs(),
-                        certificates,
+                        ofUser.apply(stages.prepareDirectories()),
+                        ofUser.apply(prepareLogs()),
+                        ofMember.apply(certificates),
                         stages.recordInstallations(),
                         CheckPeerTrust.of(cluster)),
-                configuration,
+                configuration.stream().map(ofMember).toList(),
                 List.of(stages.configureFirewalls(), stages.writeProfiles())));
     }
 

@@ -5,6 +5,8 @@ import dev.quorate.change.step.member.ExpectedVotes;
 import dev.quorate.change.step.member.RestartMember;
 import dev.quorate.change.step.member.RestartRules;
 import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.node.SettingsEdits;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
 import java.util.ArrayList;
@@ -13,27 +15,29 @@ import java.util.function.Function;
 
 /** The stages that edit the definitions of members, so that they do not start without their data. A single member has no others that it could forget. */
 public record ManifestGuards(OperationContext cluster) {
-    private List<Node> guarded() {
-        return cluster.all().size() > 1 ? OperationContext.nodes(cluster.current()) : List.of();
+    private List<NodeLayout> guarded() {
+        return cluster.all().size() > 1 ? cluster.current() : List.of();
     }
 
     /** Finds the manifests that lack the guard. Needs no quorum. */
     public Stage compare() {
-        return Stage.whereAny(guarded(), node -> node.runtime().settings().guardDefinition(node));
+        return Stage.whereAny(
+                OperationContext.nodes(guarded()),
+                node -> node.runtime().settings().guardDefinition(node));
     }
 
     /** Edits those manifests, and restarts their members one at a time. */
     public Stage apply(RestartRules rules) {
         List<Step> switches = new ArrayList<>();
-        for (Node node : guarded()) {
-            node.runtime().settings().guardDefinition(node).stream()
-                    .map(edit -> new SwitchMember(
-                            edit.title(),
-                            node.name(),
-                            List.of(edit),
-                            new RestartMember(
-                                    node, List.of(edit.awaited()), cluster.etcd(), ExpectedVotes.NONE, rules)))
-                    .forEach(switches::add);
+        for (NodeLayout layout : guarded()) {
+            Node node = layout.node();
+            SettingsEdits edits = node.runtime().settings();
+            edits.guardDefinition(node).ifPresent(edit -> {
+                var restart =
+                        new RestartMember(node, List.of(edit.awaited()), cluster.etcd(), ExpectedVotes.NONE, rules);
+                var wayBack = new WayBack(restart, () -> edits.files(layout));
+                switches.add(new SwitchMember(edit.title(), node.name(), List.of(edit), wayBack));
+            });
         }
         return Stage.oneByOne(switches, Function.identity());
     }

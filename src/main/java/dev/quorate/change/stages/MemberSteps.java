@@ -78,16 +78,57 @@ public record MemberSteps(
         List<RestartCause> causes = new ArrayList<>(restartCauses());
         causes.add(() -> node.status().alive() ? StepState.done() : StepState.needed("the member is stopped"));
         List<Step> steps = new ArrayList<>(List.of(
+                program,
                 new UpdateMember(new JoiningMember(node), etcd),
                 new PrepareDirectories(node.host(), data),
                 new MoveData(former, node, etcd, outage, cluster.timestamp())));
         steps.addAll(settings());
-        return new SwitchMember(
-                SwitchMember.MOVE,
-                node.name(),
-                steps,
-                new RestartMember(
-                        layout.withoutData().node(), causes, etcd, ExpectedVotes.NONE, RestartRules.allowing(outage)));
+        var restart = new RestartMember(
+                layout.withoutData().node(), causes, etcd, ExpectedVotes.NONE, RestartRules.allowing(outage));
+        if (!former.stateDirectories().equals(node.stateDirectories())) {
+            // the previous files would not find the data
+            return new SwitchMember(SwitchMember.MOVE, node.name(), steps, restart);
+        }
+        List<Step> undo = List.of(new UpdateMember(new JoiningMember(former), etcd));
+        return new SwitchMember(SwitchMember.MOVE, node.name(), steps, new WayBack(restart, this::changedFiles, undo));
+    }
+
+    /** The files and directories that its steps may change, according to their last inspection. */
+    Set<Path> changedFiles() throws InterruptedException {
+        Set<Path> files = new LinkedHashSet<>();
+        if (program.last() instanceof StepState.Needed) {
+            files.add(layout.node().program().etcd());
+        }
+        if (certificates.last() instanceof StepState.Needed) {
+            var places = new ClusterCertificates(layout.spec());
+            files.addAll(places.targets(layout.member()));
+            places.authorityCopy(layout.member()).ifPresent(files::add);
+        }
+        if (Stream.concat(configuration.stream(), unit.stream())
+                .anyMatch(step -> step.last() instanceof StepState.Needed)) {
+            files.addAll(layout.runtime().settings().files(layout));
+            layout.directories().forEach(directory -> files.add(directory.path()));
+            files.addAll(layout.node().stateDirectories());
+        }
+        return files;
+    }
+
+    /** Whether its binary will be replaced, or must be fetched before that can be known. */
+    boolean changesProgram() throws InterruptedException {
+        Awaited change = ofProgram();
+        change.inspect();
+        return change.isOpen() || program.last() instanceof StepState.UnknownUntil;
+    }
+
+    /** Whether lines of its configuration or unit will change. */
+    boolean changesSettings() throws InterruptedException {
+        for (Awaited change : ofSettings()) {
+            change.inspect();
+            if (change.isOpen()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /**
@@ -132,16 +173,20 @@ public record MemberSteps(
      * the other steps are done.
      */
     List<RestartCause> restartCauses() {
+        return causes(changes());
+    }
+
+    /** The changes by its steps for which a running member must be restarted. */
+    List<Awaited> changes() {
         if (!layout.spec().tls().needsAuthority()) {
-            return causesButCertificates();
+            return ofVersion();
         }
         List<Path> trusted = new ClusterCertificates(layout.spec()).trusted();
-        return causes(Stream.concat(
-                Stream.of(new Awaited(
-                        certificates,
-                        "the trusted CA changes",
-                        change -> trusted.stream().anyMatch(change::isOf))),
-                ofVersion()));
+        var authority = new Awaited(
+                certificates,
+                "the trusted CA changes",
+                change -> trusted.stream().anyMatch(change::isOf));
+        return Stream.concat(Stream.of(authority), ofVersion().stream()).toList();
     }
 
     /** Like {@link #restartCauses}, for a plan that does not change certificates. */
@@ -149,22 +194,30 @@ public record MemberSteps(
         return causes(ofVersion());
     }
 
-    private Stream<Awaited> ofVersion() {
+    private List<Awaited> ofVersion() {
+        return Stream.concat(Stream.of(ofProgram()), ofSettings().stream()).toList();
+    }
+
+    private Awaited ofProgram() {
+        return new Awaited(
+                program,
+                "the etcd binary changes",
+                change -> change.isOf(layout.node().program().etcd()));
+    }
+
+    private List<Awaited> ofSettings() {
         return Stream.of(
-                        Optional.of(new Awaited(
-                                program,
-                                "the etcd binary changes",
-                                change -> change.isOf(layout.node().program().etcd()))),
                         configuration.map(step ->
                                 new Awaited(step, "the configuration changes", Change.LineChange.class::isInstance)),
                         unit.map(step ->
                                 new Awaited(step, "the service file changes", Change.LineChange.class::isInstance)))
-                .flatMap(Optional::stream);
+                .flatMap(Optional::stream)
+                .toList();
     }
 
-    private List<RestartCause> causes(Stream<Awaited> changes) {
+    private List<RestartCause> causes(List<Awaited> changes) {
         Node node = layout.node();
-        return List.of(new AwaitedChanges(node, changes.toList()), () -> new OutdatedProcess(node, files()).inspect());
+        return List.of(new AwaitedChanges(node, changes), () -> new OutdatedProcess(node, files()).inspect());
     }
 
     private List<Path> files() throws InterruptedException {

@@ -7,14 +7,17 @@ import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Changes what one member is started with, and restarts it. This is one step if the member would not start, or not be found,
  * with only a part of it: another version of etcd and the configuration for it, or another address.
  *
  * @param files the steps that write what the member is started with
+ * @param wayBack empty if the change cannot be undone by putting files back
  */
-public record SwitchMember(String title, String member, List<? extends Step> files, RestartMember restart)
+public record SwitchMember(
+        String title, String member, List<? extends Step> files, RestartMember restart, Optional<WayBack> wayBack)
         implements Step {
 
     /** For a change of version. */
@@ -25,6 +28,15 @@ public record SwitchMember(String title, String member, List<? extends Step> fil
 
     public SwitchMember {
         files = List.copyOf(files);
+    }
+
+    public SwitchMember(String title, String member, List<? extends Step> files, WayBack wayBack) {
+        this(title, member, files, wayBack.restart(), Optional.of(wayBack));
+    }
+
+    /** A change without a way back. */
+    public SwitchMember(String title, String member, List<? extends Step> files, RestartMember restart) {
+        this(title, member, files, restart, Optional.empty());
     }
 
     @Override
@@ -68,10 +80,20 @@ public record SwitchMember(String title, String member, List<? extends Step> fil
 
     @Override
     public void apply() throws InterruptedException {
+        if (wayBack.isPresent()) {
+            wayBack.get().around(this::writeAndRestart);
+        } else {
+            writeAndRestart();
+        }
+    }
+
+    private void writeAndRestart() throws InterruptedException {
         for (Step file : files) {
             if (isOpen(file)) {
                 file.apply();
-                file.inspect();
+                if (file.inspect() instanceof StepState.Blocked blocked) {
+                    throw blocked.failure();
+                }
             }
         }
         if (isOpen(restart)) {

@@ -11,6 +11,7 @@ import dev.quorate.change.step.host.DownloadPackage;
 import dev.quorate.change.step.member.ExpectedVotes;
 import dev.quorate.change.step.member.RestartMember;
 import dev.quorate.change.step.member.RestartRules;
+import dev.quorate.change.step.member.TrialStart;
 import dev.quorate.cluster.node.EditScope;
 import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.node.Node;
@@ -88,6 +89,23 @@ public final class VersionStages {
                                 new PrepareProgram(source.stepFor(layout), source.stepFor(layout, aside(layout)))));
     }
 
+    /** Starts one of the prepared programs with the settings of its member. */
+    public Stage trialStart() {
+        return Stage.of(new TrialStart(cluster.name(), this::candidate));
+    }
+
+    private Optional<TrialStart.Candidate> candidate() throws InterruptedException {
+        for (NodeLayout layout : members) {
+            if (steps(layout).changesProgram()) {
+                TrialStart.Program program = packages(layout).isPresent()
+                        ? new TrialStart.Program.Unavailable("the new etcd is in a package that is not installed yet")
+                        : new TrialStart.Program.OnHost(aside(layout));
+                return Optional.of(new TrialStart.Candidate(layout, program, List.of()));
+            }
+        }
+        return Optional.empty();
+    }
+
     private Step replaceProgram(NodeLayout layout) {
         return packages(layout)
                 .<Step>map(ChangePackage::new)
@@ -114,19 +132,24 @@ public final class VersionStages {
     }
 
     private Step switchMember(NodeLayout layout, ExpectedVotes expected) {
-        MemberSteps steps = MemberSteps.of(
+        MemberSteps steps = steps(layout);
+        Node node = layout.node();
+        List<Step> files = Stream.concat(Stream.of(steps.program()), steps.settings().stream())
+                .toList();
+        var restart = new RestartMember(node, steps.causesButCertificates(), cluster.etcd(), expected, rules);
+        // The files of a package belong to the package manager.
+        return packages(layout).isPresent()
+                ? new SwitchMember(SwitchMember.TITLE, node.name(), files, restart)
+                : new SwitchMember(SwitchMember.TITLE, node.name(), files, new WayBack(restart, steps::changedFiles));
+    }
+
+    private MemberSteps steps(NodeLayout layout) {
+        return MemberSteps.of(
                 layout,
                 replaceProgram(layout),
                 new CompareCertificates(layout, cluster.tools().clock()),
                 cluster.timestamp(),
                 EditScope.ESSENTIALS);
-        Node node = layout.node();
-        return new SwitchMember(
-                SwitchMember.TITLE,
-                node.name(),
-                Stream.concat(Stream.of(steps.program()), steps.settings().stream())
-                        .toList(),
-                new RestartMember(node, steps.causesButCertificates(), cluster.etcd(), expected, rules));
     }
 
     /** Installs etcdctl and etcdutl. */

@@ -1,5 +1,6 @@
 package dev.quorate.cluster.node;
 
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.RememberingStep;
 import dev.quorate.kernel.plan.StepState;
@@ -16,7 +17,17 @@ public record AwaitedChanges(Node node, List<Awaited> steps) implements RestartC
      */
     public record Awaited(RememberingStep step, String reason, Predicate<Change> counts) {
 
-        private boolean isOpen() {
+        /** Inspects the step before its turn. If that fails, its own stage reports why. */
+        public void inspect() throws InterruptedException {
+            try {
+                step.inspect();
+            } catch (OperatorException e) {
+                // Its state stays unknown.
+            }
+        }
+
+        /** Whether the last inspection of the step found a change that counts. */
+        public boolean isOpen() {
             return step.last() instanceof StepState.Needed(String why, List<Change> changes)
                     && changes.stream().anyMatch(counts);
         }

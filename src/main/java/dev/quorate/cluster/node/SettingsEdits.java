@@ -3,8 +3,10 @@ package dev.quorate.cluster.node;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.model.nodeconfig.RenderedFile;
 import java.nio.file.Path;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /** Changes the settings of members. A runtime that refuses {@link OwnerTask#CONFIGURE} only has its own way to {@link #join}. */
@@ -18,6 +20,21 @@ public interface SettingsEdits {
     /** Makes what starts the member match the cluster file. */
     default Optional<Step> writeService(NodeLayout layout, EditScope scope) {
         return Optional.empty();
+    }
+
+    /** The files that {@link #writeConfiguration} and {@link #writeService} may write or move aside. */
+    default Set<Path> files(NodeLayout layout) throws InterruptedException {
+        Set<Path> files = new LinkedHashSet<>();
+        layout.configurationFile().ifPresent(file -> files.add(file.path()));
+        files.add(layout.spec().service().file());
+        files.addAll(layout.otherForms("").paths());
+        files.addAll(layout.runtime().installation().otherSources(layout));
+        return files;
+    }
+
+    /** Why new settings cannot be tried by starting the binary of a member a second time; empty if they can. */
+    default Optional<String> obstacleToTrial() {
+        return Optional.of("etcd runs from a container image");
     }
 
     /** What {@link #writeService} writes, for messages: {@code its manifest}. */

@@ -5,7 +5,7 @@
  *
  * <p>Three design decisions. First, a step inspects before it changes anything. So running a plan again continues where
  * it stopped, whatever interrupted it, and no record of progress is needed. Second, a preview cannot change anything,
- * because its plan is built on read-only hosts. Third, nothing is rolled back automatically. A plan stops at the first
+ * because its plan is built on read-only hosts. Third, the runner rolls nothing back. A plan stops at the first
  * stage that fails, and reports where it stopped and how to continue, because a half-removed cluster is worse than a
  * half-built one.
  */

@@ -200,6 +200,18 @@ public final class PodRuntime extends AbstractRuntime {
         return Optional.of(new EditManifest(layout));
     }
 
+    /** An edit waits next to the manifest until the pod is restarted. */
+    @Override
+    public Set<Path> files(NodeLayout layout) throws InterruptedException {
+        Set<Path> files = super.files(layout);
+        StaticPods.ManifestFiles manifest = MemberManifest.of(layout.node()).files();
+        files.add(manifest.next());
+        if (!manifest.current().equals(layout.spec().service().file())) {
+            files.remove(layout.spec().service().file()); // to remove it again would stop the pod
+        }
+        return files;
+    }
+
     @Override
     public Optional<TemporaryFlags> temporaryFlags(Node node) {
         return Optional.of(new ReplacedManifest(node));

@@ -1,6 +1,7 @@
 package dev.quorate.change.step.member;
 
 import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.remote.OnDemandHost;
 import dev.quorate.adapter.remote.ServiceStatus.State;
 import dev.quorate.base.failure.ExitCode;
@@ -44,6 +45,7 @@ public final class RestartMember extends InformedStep<StepState> implements Retu
     private final RestartRules rules;
     private final StartMember starting;
     private final StartPrecautions precautions;
+    private Optional<EtcdVersion> formerVersion = Optional.empty();
 
     /** @param expected the votes that earlier steps of the plan will add */
     public RestartMember(
@@ -191,11 +193,44 @@ public final class RestartMember extends InformedStep<StepState> implements Retu
             return;
         }
         requireVotes(before.get());
+        formerVersion =
+                self(before.get()).flatMap(MemberState::status).flatMap(status -> EtcdVersion.parse(status.version()));
         try (EtcdClient client = cluster.connect()) {
             MoveLeader.handOver(client, before.get(), node.nameIn(before.get()));
             restart();
             precautions.finishStart(List.of());
             await(client, before.get());
+        }
+    }
+
+    public Node node() {
+        return node;
+    }
+
+    /** The version that the member ran before this step restarted it; empty if that is not known. */
+    public Optional<EtcdVersion> formerVersion() {
+        return formerVersion;
+    }
+
+    /** Whether the member runs, answers and has a leader. */
+    public boolean isServing() throws InterruptedException {
+        return alive()
+                && cluster.tryProbe()
+                        .flatMap(this::self)
+                        .filter(MemberState::healthy)
+                        .isPresent();
+    }
+
+    /** Restarts a member that has not come back from this step, and waits until it serves. It has no vote to lose. */
+    public void again() throws InterruptedException {
+        node.services().restart(node.service());
+        DatabaseWait wait = DatabaseWait.toLoad(List.of(node), cluster.polling());
+        boolean serving = wait.until(() -> {
+            requireAlive();
+            return isServing();
+        });
+        if (!serving) {
+            throw notRejoined(wait);
         }
     }
 
@@ -237,14 +272,17 @@ public final class RestartMember extends InformedStep<StepState> implements Retu
                     && gate.isOpen(now);
         });
         if (!healthy) {
-            throw OperatorException.of(
-                    ExitCode.BAD_CONNECTION,
-                    ("the member was restarted, but did not rejoin the cluster within %d s. The other members"
-                                    + " were not changed")
-                            .formatted(wait.limit().toSeconds()),
-                    "check its log: host logs --hosts " + node.host().name());
+            throw notRejoined(wait);
         }
         new SoakTime(cluster, client, gate.voters()).pass(rules.soak());
+    }
+
+    private OperatorException notRejoined(DatabaseWait wait) {
+        return OperatorException.of(
+                ExitCode.BAD_CONNECTION,
+                "the member was restarted, but did not rejoin the cluster within %d s"
+                        .formatted(wait.limit().toSeconds()),
+                "check its log: host logs --hosts " + node.host().name());
     }
 
     private void requireAlive() throws InterruptedException {
@@ -252,7 +290,7 @@ public final class RestartMember extends InformedStep<StepState> implements Retu
             throw OperatorException.of(
                     ExitCode.ERROR,
                     "etcd exited after the restart: " + LogReason.of(node),
-                    "fix the cause shown in the log (the other members were not changed)");
+                    "fix the cause shown in the log");
         }
     }
 }

@@ -30,8 +30,7 @@ record SoakTime(RunningCluster cluster, EtcdClient client, int voters) {
         if (!longer.until(settling)) {
             throw OperatorException.of(
                     ExitCode.ERROR,
-                    ("the member was restarted, but the cluster is not stable: %s within the last %d s. The"
-                                    + " other members were not changed")
+                    "the member was restarted, but the cluster is not stable: %s within the last %d s"
                             .formatted(settling.complaint, longer.limit().toSeconds()),
                     "run 'status' to check the members, and wait until the leader stops changing");
         }

@@ -98,7 +98,7 @@ record RotateAuthority(Phase phase, RestartRules rules, PassphraseSource passphr
                 cluster.checkAuthority(),
                 Stage.of(create),
                 UpdateBundle.all(cluster.pki(), () -> !rotation.isOpen()),
-                installation.distribute(),
+                installation.distributeWithRestarts(),
                 installation.restart(rules),
                 Stage.of(cluster.awaitHealthy()));
     }
@@ -143,7 +143,7 @@ record RotateAuthority(Phase phase, RestartRules rules, PassphraseSource passphr
         return List.of(
                 Stage.of(drop),
                 UpdateBundle.all(store, rotation::trustsFormer),
-                installation.distribute(),
+                installation.distributeWithRestarts(),
                 installation.restart(rules),
                 Stage.of(cluster.awaitHealthy()),
                 Stage.of(end(rotation, cluster.spec().name())));

@@ -249,8 +249,7 @@ class RestartMemberTest {
 
         assertThatThrownBy(restart("etcd1", cluster)::apply)
                 .isInstanceOf(OperatorException.class)
-                .hasMessage("the member was restarted, but did not rejoin the cluster within 1 s. The other members"
-                        + " were not changed");
+                .hasMessage("the member was restarted, but did not rejoin the cluster within 1 s");
     }
 
     @Test

@@ -39,7 +39,7 @@ class SoakTimeTest {
         assertThatThrownBy(() -> soak(2, () -> ledBy(1 + polls % 2)).pass(SECOND.multipliedBy(5)))
                 .isInstanceOf(OperatorException.class)
                 .hasMessage("the member was restarted, but the cluster is not stable: the leader changed within the"
-                        + " last 15 s. The other members were not changed");
+                        + " last 15 s");
     }
 
     @Test

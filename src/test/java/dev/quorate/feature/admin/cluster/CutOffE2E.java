@@ -62,7 +62,7 @@ class CutOffE2E {
         assertThat(cutUntilDone(EtcdBinaries.V3_5_OLD, _ -> true)).containsAll(STEPS);
         assertSettled(EtcdBinaries.V3_5_OLD);
 
-        assertThat(cutUntilDone(EtcdBinaries.V3_5, _ -> true)).contains("install binaries", "restart member");
+        assertThat(cutUntilDone(EtcdBinaries.V3_5, _ -> true)).contains("restart member");
         assertSettled(EtcdBinaries.V3_5);
     }
 

@@ -37,6 +37,7 @@ record ChangeVersion(VersionHop rung, Optional<VersionStep> step, RestartRules r
                 checkOldData(cluster),
                 stages.fetchPrograms(),
                 stages.preparePrograms(),
+                stages.trialStart(),
                 Stage.of(SaveSnapshot.before(rung.version().toString(), cluster, running, snapshots, this::made)),
                 cluster.updateFile(),
                 Stage.of(
