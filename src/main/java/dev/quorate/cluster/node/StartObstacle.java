@@ -17,6 +17,8 @@ public record StartObstacle(Kind kind, String what, String remedy, List<ShellCom
         STORAGE,
         OWNER,
         PERMISSION,
+        /** The user that runs it does not exist. */
+        USER,
         LOCK,
         PORT,
         ADDRESS,

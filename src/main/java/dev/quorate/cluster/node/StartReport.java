@@ -68,7 +68,7 @@ record StartReport(Node node) {
                                 "create or mount " + detail);
                     case "no-user" ->
                         new StartObstacle(
-                                Kind.PERMISSION,
+                                Kind.USER,
                                 "the user %s, which runs etcd, does not exist".formatted(detail),
                                 "create the user %s again, with the ID that owns %s, or correct User in the unit"
                                         .formatted(detail, node.dataDirectory()));

@@ -14,8 +14,11 @@ import java.util.stream.Stream;
 final class ProcessFaults {
 
     /** Others are about a start only, or may be intended. */
-    private static final Set<StartObstacle.Kind> HARMFUL =
-            Set.of(StartObstacle.Kind.STORAGE, StartObstacle.Kind.PERMISSION, StartObstacle.Kind.CERTIFICATE);
+    private static final Set<StartObstacle.Kind> HARMFUL = Set.of(
+            StartObstacle.Kind.STORAGE,
+            StartObstacle.Kind.PERMISSION,
+            StartObstacle.Kind.USER,
+            StartObstacle.Kind.CERTIFICATE);
 
     private static final String MOVE_DATA =
             "save a snapshot, then move one member at a time to a permanent data-dir on a disk";

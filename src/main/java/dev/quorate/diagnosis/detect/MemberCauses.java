@@ -211,7 +211,7 @@ final class MemberCauses {
             case VERSION -> Kind.VERSION;
             case PORT -> Kind.PORT_IN_USE;
             case CERTIFICATE, OWN_CERTIFICATE, SERVER_CERTIFICATE -> Kind.CERTIFICATE_REJECTED;
-            case STORAGE, PERMISSION, LOCK, ADDRESS, STORED_URL, UNIT, LIMIT -> Kind.HOST_OBSTACLE;
+            case STORAGE, PERMISSION, USER, LOCK, ADDRESS, STORED_URL, UNIT, LIMIT -> Kind.HOST_OBSTACLE;
         };
     }
 }

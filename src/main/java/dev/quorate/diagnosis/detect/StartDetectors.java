@@ -190,7 +190,7 @@ final class StartDetectors {
     }
 
     /**
-     * Those that no other advice removes. A rebuild writes new files with the right owner and permissions, and other rules
+     * Those that no other advice removes. A rebuild creates the user and writes new files with the right owner and permissions, and other rules
      * have the advice for certificates that are known to be expired or rejected.
      */
     private static List<StartObstacle> obstacles(ClusterEvidence evidence, MemberEvidence member) {
@@ -216,6 +216,7 @@ final class StartDetectors {
                                 && SILENT.contains(evidence.conditionOf(member));
                     case OWNER, STORED_URL -> !rebuilt;
                     case PERMISSION -> !rebuilt || obstacle.commands().isEmpty();
+                    case USER -> !rebuilt || evidence.subject().unknown().isPresent();
                     case ADDRESS ->
                         member.data().isPresent()
                                 || FirstStartDetector.neverFormed(evidence).isEmpty();

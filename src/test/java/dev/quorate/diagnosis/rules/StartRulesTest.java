@@ -46,6 +46,21 @@ class StartRulesTest {
     }
 
     @Test
+    void aRebuildCreatesTheUserOnABlankHost() {
+        var noUser = new StartObstacle(StartObstacle.Kind.USER, "the user etcd does not exist", "create it");
+        BrokenCluster blank = new BrokenCluster().serving().serving().stopped(blocked(Optional.empty(), noUser));
+        BrokenCluster withData = new BrokenCluster()
+                .serving()
+                .serving()
+                .stopped(blocked(MemberFixtures.data(2, 9, Optional.empty()), noUser));
+
+        assertThat(blank.diagnosis().steps()).extracting(Advice::action).containsExactly(Action.REPLACE_MEMBER);
+        assertThat(withData.diagnosis().steps())
+                .extracting(Advice::action)
+                .containsExactly(Action.REMOVE_OBSTACLE, Action.START_MEMBERS);
+    }
+
+    @Test
     void aDiskIsCheckedBeforeAMemberWithoutDataIsReplaced() {
         Diagnosis diagnosis = new BrokenCluster()
                 .serving()
