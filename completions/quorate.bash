@@ -511,11 +511,11 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '1=live' '2=live')
         ;;
     'recover restore')
-        flags=(--file --passphrase-file --passphrase-env --without --host --bump-revision --sudo-password-file --sudo-password-env --approve --at --rev)
+        flags=(--file --passphrase-file --passphrase-env --without --host --bump-revision --keys-unchanged --sudo-password-file --sudo-password-env --approve --at --rev)
         kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--without=live' '--host=live' '--bump-revision=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '--at=' '--rev=' '1=live' '2=live')
         ;;
     'recover force-new-cluster')
-        flags=(--file --passphrase-file --passphrase-env --without --host --bump-revision --sudo-password-file --sudo-password-env --approve --from --in-place --salvage --omit-uncertain --omit-uncertain-prefix)
+        flags=(--file --passphrase-file --passphrase-env --without --host --bump-revision --keys-unchanged --sudo-password-file --sudo-password-env --approve --from --in-place --salvage --omit-uncertain --omit-uncertain-prefix)
         kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--without=live' '--host=live' '--bump-revision=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '--from=live' '--in-place=live' '--omit-uncertain-prefix=' '1=live')
         ;;
     'recover auth')

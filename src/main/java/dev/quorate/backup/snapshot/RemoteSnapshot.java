@@ -10,6 +10,7 @@ import dev.quorate.format.snapshot.SnapshotNote;
 import dev.quorate.format.snapshot.SnapshotOutline;
 import dev.quorate.format.snapshot.SnapshotSample;
 import dev.quorate.format.snapshot.TrailingDigest;
+import dev.quorate.format.store.StoredCluster;
 import java.nio.channels.SeekableByteChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -77,6 +78,11 @@ public final class RemoteSnapshot implements RestoreInput {
 
     public Optional<SnapshotNote> note() {
         return outline.note();
+    }
+
+    /** Its members and its users. */
+    public StoredCluster cluster() {
+        return outline.summary().cluster();
     }
 
     @Override

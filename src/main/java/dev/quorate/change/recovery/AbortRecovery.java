@@ -7,6 +7,7 @@ import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.PlanOptions;
+import dev.quorate.change.recovery.clients.PauseFiles;
 import dev.quorate.change.stages.RecordCluster;
 import dev.quorate.change.step.host.KeepRecord;
 import dev.quorate.change.step.member.DeletedDatabases;
@@ -212,6 +213,7 @@ public final class AbortRecovery implements ClusterOperation {
             cluster.recordApplied();
             RevisionRecord.write(cluster.clusterDirectory(), 0);
         }
+        PauseFiles.deleteAll(cluster.clusterDirectory());
         invocation.note("the recovery was aborted: " + outcome.text);
         invocation.note("to see what to do next, run 'recover %s'".formatted(cluster.name()));
     }

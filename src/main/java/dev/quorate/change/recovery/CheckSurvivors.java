@@ -8,6 +8,7 @@ import dev.quorate.kernel.plan.StepState;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Refuses to go on, before any member is stopped, if the cluster is not lost, if it has served again since an interrupted
@@ -16,8 +17,10 @@ import java.util.Optional;
  * @param data which an interrupted recovery may have made
  * @param journal the file that makes this recovery continue the interrupted one
  * @param justRead what {@code choice} has found a moment ago
+ * @param seen receives the member whose data will be used
  */
-record CheckSurvivors(SurvivorChoice choice, SurvivingData data, Path journal, Optional<Survivors> justRead)
+record CheckSurvivors(
+        SurvivorChoice choice, SurvivingData data, Path journal, Optional<Survivors> justRead, Consumer<Survivor> seen)
         implements CheckStep {
     /** For the entries of the log that the database does not have yet. */
     private static final long ROOM_FOR_LOG = 16 << 20;
@@ -33,6 +36,7 @@ record CheckSurvivors(SurvivorChoice choice, SurvivingData data, Path journal, O
         if (data.exists()) {
             return outdated(survivors).orElseGet(StepState::done);
         }
+        survivors.found().stream().findFirst().ifPresent(seen);
         return choice.refusal(survivors).orElseGet(() -> room(survivors.found().getFirst()));
     }
 

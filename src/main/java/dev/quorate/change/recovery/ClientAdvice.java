@@ -2,44 +2,46 @@ package dev.quorate.change.recovery;
 
 import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.backup.snapshot.VerifiedSnapshot;
-import dev.quorate.format.kubernetes.KubeValue;
+import dev.quorate.change.recovery.clients.ApplicationData;
+import dev.quorate.change.recovery.clients.ClientWarnings;
+import dev.quorate.model.application.Application;
+import dev.quorate.model.application.ApplicationFinder;
+import dev.quorate.model.application.FoundApplication;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 
 /**
  * What an operator must do for the clients of a cluster after its data was replaced, as far as its keys tell.
  *
+ * @param contents empty if the data is not on this machine
  * @param restarted the members on whose hosts the recovery has restarted an API server of Kubernetes
  * @param others the addresses of its other API servers
  */
-record ClientAdvice(VerifiedSnapshot snapshot, List<String> restarted, List<String> others) {
-
-    private static final Map<String, String> CLIENTS = clients();
-
-    private static Map<String, String> clients() {
-        Map<String, String> clients = new LinkedHashMap<>();
-        clients.put("/service/", "Patroni may use this data: check with 'patronictl list' that it has one leader");
-        clients.put("/calico/", "Calico uses this data: restart calico-node and calico-kube-controllers");
-        clients.put("/coreos.com/network/", "flannel uses this data: restart flanneld");
-        return clients;
-    }
+record ClientAdvice(
+        VerifiedSnapshot snapshot, Optional<ApplicationData> contents, List<String> restarted, List<String> others) {
 
     List<String> lines() {
         List<String> lines = new ArrayList<>(aboutKubernetes());
-        CLIENTS.forEach((prefix, advice) -> {
-            if (hasPrefix(snapshot, prefix)) {
-                lines.add(advice);
-            }
-        });
+        lines.addAll(ClientWarnings.advice(applications(), restarted));
         if (snapshot.authentication()) {
             lines.add("authentication is enabled, with the users and passwords from the restored data; if the"
                     + " root password is lost, set a new one with recover auth");
-            lines.add("restart all clients that log in with a password, because requests with a token from"
-                    + " before the recovery can hang");
+            lines.add(ClientWarnings.RESTART_LOGINS);
         }
         return lines;
+    }
+
+    private List<Application> applications() {
+        if (contents.isPresent()) {
+            return contents.get().applications();
+        }
+        var finder = new ApplicationFinder();
+        snapshot.prefixes().forEach(prefix -> finder.add(prefix.word()));
+        return finder.found().stream()
+                .map(FoundApplication::application)
+                .distinct()
+                .toList();
     }
 
     static boolean hasPrefix(VerifiedSnapshot snapshot, String prefix) {
@@ -51,9 +53,6 @@ record ClientAdvice(VerifiedSnapshot snapshot, List<String> restarted, List<Stri
         if (!restarted.isEmpty()) {
             lines.add("the API server is ready on %s; if the cluster has other nodes, restart their kubelets"
                     .formatted(String.join(", ", restarted)));
-        } else if (hasPrefix(snapshot, KubeValue.REGISTRY)) {
-            lines.add(
-                    "Kubernetes uses this data: restart every kube-apiserver, then kube-controller-manager, kube-scheduler and the kubelets");
         }
         if (!others.isEmpty()) {
             lines.add(("restart the API server at %s, and its controller manager and scheduler; Quorate could not"

@@ -4,6 +4,9 @@ import dev.quorate.backup.snapshot.HostRestoreTools;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.recovery.clients.ApplicationData;
+import dev.quorate.change.recovery.clients.ClientWarnings;
+import dev.quorate.change.recovery.clients.PresentState;
 import dev.quorate.change.stages.RecordCluster;
 import dev.quorate.change.step.host.CheckBinaries;
 import dev.quorate.change.step.host.PrepareLogDirectory;
@@ -24,6 +27,7 @@ import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.MemberSettings.State;
 import dev.quorate.model.spec.NodeSpec;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -63,6 +67,7 @@ public record ForceInPlace(KnownCluster cluster, NodeSpec survivor, Recovery rec
                 Stage.of(new CheckBinaries(member.node())),
                 Stage.of(new CheckInPlace(
                         cluster, member.node(), nodes, context.all().size())),
+                recovery.clients().check(context.name(), () -> aboutClients(member.node())),
                 CheckPreconditions.of(
                         context.name(),
                         List.of(PrepareLogDirectory.of(context.reached().stream()
@@ -80,6 +85,13 @@ public record ForceInPlace(KnownCluster cluster, NodeSpec survivor, Recovery rec
                         new HostRestoreTools(context.tools().binaries()))),
                 Stage.of(context.remember(List.of(survivor.name()))),
                 Stage.of(RejoinMembers.announce(context, survivor)));
+    }
+
+    /** The member starts on its own files, so nothing can be changed in them before clients connect. */
+    private List<String> aboutClients(Node member) throws InterruptedException {
+        Optional<ApplicationData> keys = recovery.clients().inPlace(member);
+        return new ClientWarnings(keys, keys.map(ApplicationData::cluster), PresentState.UNKNOWN, false)
+                .forSameCluster(recovery.apiServers().names());
     }
 
     @Override

@@ -11,11 +11,16 @@ import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.recovery.clients.ApplicationData;
+import dev.quorate.change.recovery.clients.ClientWarnings;
+import dev.quorate.change.recovery.clients.PresentState;
 import dev.quorate.cluster.advice.Loss;
 import dev.quorate.cluster.data.KnownMembership;
 import dev.quorate.cluster.data.MemberData;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.Node;
+import dev.quorate.format.datadir.MemberDatabase;
+import dev.quorate.format.store.StoredCluster;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
@@ -46,6 +51,7 @@ public final class ForceNewCluster implements RecoveryOperation {
     /** What the last survey has read, if anything. Reading the logs again would take long on a slow link. */
     private Optional<Survivors> surveyed = Optional.empty();
 
+    private Optional<Survivor> chosen = Optional.empty();
     private Optional<SurvivingData> data = Optional.empty();
 
     /**
@@ -137,11 +143,36 @@ public final class ForceNewCluster implements RecoveryOperation {
         data = Optional.of(surviving);
         SalvageData step = new SalvageData(choice, surviving, stages.tools(), this::found);
         Path journal = RecoveryRecord.file(context.clusterDirectory());
-        Stage check = Stage.of(new CheckSurvivors(choice, surviving, journal, surveyed));
+        Stage check =
+                Stage.of(new CheckSurvivors(choice, surviving, journal, surveyed, best -> chosen = Optional.of(best)));
         return Stage.sequence(
                 context.inspectedTogether(List.of(
                         recovery.excluded(context).check(), check.onlyIf(!record.verified()), checkRoom(context))),
+                List.of(recovery.clients()
+                        .check(context.name(), () -> aboutClients(context, file))
+                        .onlyIf(!recovery.hasReplacedAll())),
                 stages.all(Stage.sequence(stages.stopForReading(), List.of(Stage.of(step))), surviving));
+    }
+
+    /**
+     * Only if the operator has chosen the survivor can other members have newer data.
+     *
+     * @param file the surviving data, if an interrupted recovery has saved it
+     */
+    private List<String> aboutClients(OperationContext context, Path file) throws InterruptedException {
+        Optional<ApplicationData> keys =
+                recovery.clients().contents(file, context.clusterDirectory(), recovery.record());
+        if (keys.isEmpty() && chosen.isPresent()) {
+            keys = chosen.get().applicationData();
+        }
+        Optional<StoredCluster> users = keys.map(ApplicationData::cluster)
+                .or(() -> chosen.flatMap(best -> best.data().database()).map(MemberDatabase::cluster));
+        List<Node> others = OperationContext.nodes(context.reached()).stream()
+                .filter(node -> from.isPresent() && !from.get().equals(node.name()) && !recovery.continues())
+                .toList();
+        PresentState present = others.isEmpty() ? PresentState.UNKNOWN : PresentState.of(others, context::etcd, keys);
+        return new ClientWarnings(keys, users, present, recovery.record().pauses())
+                .forNewCluster(recovery.apiServers().names());
     }
 
     /** The size of the data is known only after the hosts were checked. An interrupted recovery has used the room already. */

@@ -8,6 +8,7 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.kubernetes.ApiServers;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.PlanOptions;
+import dev.quorate.change.recovery.clients.ApplicationData;
 import dev.quorate.cluster.advice.Loss;
 import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.cluster.home.KnownCluster;
@@ -55,6 +56,9 @@ public final class Recovery {
     private Optional<String> firstRefused = Optional.empty();
     private final ApiServers apiServers = new ApiServers();
     private final OtherApiServers otherApiServers = new OtherApiServers();
+    private final RecoveryClients clients = new RecoveryClients();
+    private boolean pauses = true;
+
     /** Of the interrupted recovery that this one continues. */
     private Optional<RecoveryPhase> continued = Optional.empty();
 
@@ -69,6 +73,15 @@ public final class Recovery {
         this.token = token;
         this.without = Set.copyOf(without);
         this.clock = clock;
+    }
+
+    /** Does not pause Patroni. An interrupted recovery continues as it began, because all members must get the same data. */
+    public void leaveKeysUnchanged() {
+        pauses = false;
+    }
+
+    RecoveryClients clients() {
+        return clients;
     }
 
     PlanOptions options() {
@@ -169,9 +182,17 @@ public final class Recovery {
 
     /** What else the recovery of the last {@link #survey} costs. */
     List<String> warnings() {
-        return Stream.of(revision.flatMap(RevisionBump::warning), splitWarning, firstRefused)
+        return Stream.of(revision.flatMap(RevisionBump::warning), splitWarning, firstRefused, aboutKeys())
                 .flatMap(Optional::stream)
                 .toList();
+    }
+
+    private Optional<String> aboutKeys() {
+        String what = record().pauses() ? "Patroni is paused in the restored data" : "the keys are restored unchanged";
+        if (record().pauses() != pauses) {
+            return Optional.of(what + ", because the interrupted recovery began that way");
+        }
+        return pauses ? Optional.empty() : Optional.of(what);
     }
 
     /** What the recovery of the last {@link #survey} loses, in the words of the advice. */
@@ -232,7 +253,8 @@ public final class Recovery {
                 request,
                 highest,
                 Map.of(),
-                Optional.empty());
+                Optional.empty(),
+                pauses && request.inPlace().isEmpty());
     }
 
     /**
@@ -262,6 +284,7 @@ public final class Recovery {
     /** A recovery of several operations begins with the first. */
     void begin() {
         begun = Optional.of(begun.orElseGet(clock::instant));
+        clients.confirmed();
     }
 
     /** Records that the hosts match the cluster file, and tells the operator what is left to do. */
@@ -274,10 +297,12 @@ public final class Recovery {
             invocation.note(Loss.NONE.with(v2).text(""));
         }
         UsableHints hints = UsableHints.of(cluster.spec());
-        new ClientAdvice(data, apiServers.names(), otherApiServers.besides(apiServers, data))
+        Optional<ApplicationData> contents = clients.contents(data.file(), cluster.clusterDirectory(), record());
+        new ClientAdvice(data, contents, apiServers.names(), otherApiServers.besides(apiServers, data))
                 .lines()
                 .forEach(line -> invocation.note(hints.in(line)));
         noteExcluded(invocation, cluster);
+        contents.ifPresent(known -> known.aboutPatroniAfter(record().pauses()).forEach(invocation::note));
         RecoveryRecord.delete(cluster.clusterDirectory());
     }
 

@@ -4,6 +4,7 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.recovery.clients.PauseFiles;
 import dev.quorate.change.step.host.KeepRecord;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.node.Node;
@@ -37,6 +38,7 @@ import java.util.stream.Stream;
  * @param highest the highest revision that the old cluster was known to have; all members must get the same new one
  * @param directories the data directory and that of the log, by member; empty in the records of earlier releases
  * @param first the only member that gets the data, so that the others copy it from that one; empty if all get it
+ * @param pauses whether Patroni is paused in the new data, which must be the same on all members; false in the records of earlier releases
  */
 public record RecoveryRecord(
         Instant begun,
@@ -47,8 +49,10 @@ public record RecoveryRecord(
         RecoveryRequest request,
         long highest,
         Map<String, List<Path>> directories,
-        Optional<String> first) {
+        Optional<String> first,
+        boolean pauses) {
     private static final String FIRST = "first ";
+    private static final String PAUSES = "pause patroni";
 
     /** After this time, a recovery begins again: the hosts may have changed too much. */
     private static final Duration VALID = Duration.ofHours(24);
@@ -72,6 +76,7 @@ public record RecoveryRecord(
     /** Ends the recovery: the next one begins anew. Belongs after the operator was told that it is complete. */
     public static void delete(ClusterDirectory clusterDirectory) {
         delete(file(clusterDirectory));
+        PauseFiles.deleteAll(clusterDirectory);
     }
 
     public static void delete(Path journal) {
@@ -110,16 +115,17 @@ public record RecoveryRecord(
                                 .skip(11)
                                 .filter(line -> line.matches(FIRST + "\\S+"))
                                 .map(line -> line.substring(FIRST.length()))
-                                .findFirst()))
+                                .findFirst(),
+                        lines.stream().skip(11).anyMatch(PAUSES::equals)))
                 : Optional.empty();
     }
 
     RecoveryRecord afterVerification() {
-        return new RecoveryRecord(begun, subject, mark, token, true, request, highest, directories, first);
+        return new RecoveryRecord(begun, subject, mark, token, true, request, highest, directories, first, pauses);
     }
 
     RecoveryRecord withFirst(Optional<String> member) {
-        return new RecoveryRecord(begun, subject, mark, token, verified, request, highest, directories, member);
+        return new RecoveryRecord(begun, subject, mark, token, verified, request, highest, directories, member, pauses);
     }
 
     /** Whether {@code member} gets no data from the recovery, and joins the {@link #first} member instead. */
@@ -148,7 +154,7 @@ public record RecoveryRecord(
     RecoveryRecord of(List<Node> nodes) {
         Map<String, List<Path>> all = new TreeMap<>();
         nodes.forEach(node -> all.put(node.name(), List.of(node.dataDirectory(), node.logDirectory())));
-        return new RecoveryRecord(begun, subject, mark, token, verified, request, highest, all, first);
+        return new RecoveryRecord(begun, subject, mark, token, verified, request, highest, all, first, pauses);
     }
 
     /** {@code node} with the directories that the recovery worked on, whatever the cluster file says now. */
@@ -174,6 +180,7 @@ public record RecoveryRecord(
                                 .map(path -> URLEncoder.encode(path.toString(), StandardCharsets.UTF_8))
                                 .collect(Collectors.joining(" ", member.getKey() + " ", "\n")))
                         .collect(Collectors.joining())
-                + first.map(member -> FIRST + member + "\n").orElse("");
+                + first.map(member -> FIRST + member + "\n").orElse("")
+                + (pauses ? PAUSES + "\n" : "");
     }
 }

@@ -13,6 +13,7 @@ import dev.quorate.change.step.member.StartMember;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.node.Node;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
@@ -77,6 +78,11 @@ public record RejoinMembers(NodeSpec survivor, Recovery recovery, boolean asks) 
     public void survey(OperationContext context) throws InterruptedException {
         recovery.surveyExcluded(context);
         recovery.apiServers().survey(context);
+        for (Node node : OperationContext.nodes(context.reached())) {
+            if (node.name().equals(survivor.name())) {
+                recovery.clients().inPlace(node);
+            }
+        }
     }
 
     @Override
@@ -118,6 +124,7 @@ public record RejoinMembers(NodeSpec survivor, Recovery recovery, boolean asks) 
         invocation.note("%s, with the data of %s; writes that only the others had are lost"
                 .formatted(recovery.servesAgain(cluster), survivor.name()));
         recovery.noteExcluded(invocation, cluster);
+        recovery.clients().afterInPlace().forEach(invocation::note);
         RecoveryRecord.delete(cluster.clusterDirectory());
         RecoveryRecord.delete(journal(cluster.clusterDirectory(), survivor));
     }

@@ -8,10 +8,14 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.PointInTime;
 import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.recovery.clients.ApplicationData;
+import dev.quorate.change.recovery.clients.ClientWarnings;
+import dev.quorate.change.recovery.clients.PresentState;
 import dev.quorate.cluster.advice.Loss;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.format.snapshot.SnapshotFile;
+import dev.quorate.format.store.StoredCluster;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
@@ -124,8 +128,24 @@ public final class RestoreCluster implements RecoveryOperation, AutoCloseable {
         return Stage.sequence(
                 List.of(
                         checkRoom.onlyIf(beginsAgain),
-                        recovery.excluded(context).check()),
+                        recovery.excluded(context).check(),
+                        recovery.clients()
+                                .check(context.name(), () -> aboutClients(context))
+                                .onlyIf(!recovery.hasReplacedAll())),
                 stages.all(List.of(), data()));
+    }
+
+    /** The members of an interrupted recovery may have their new data already, which says nothing about the old. */
+    private List<String> aboutClients(OperationContext context) throws InterruptedException {
+        Optional<ApplicationData> data =
+                recovery.clients().contents(source.snapshot().file(), context.clusterDirectory(), recovery.record());
+        Optional<StoredCluster> users = data.map(ApplicationData::cluster)
+                .or(() -> source.remote().map(remote -> remote.snapshot().cluster()));
+        PresentState present = recovery.continues()
+                ? PresentState.UNKNOWN
+                : PresentState.of(OperationContext.nodes(context.reached()), context::etcd, data);
+        return new ClientWarnings(data, users, present, recovery.record().pauses())
+                .forNewCluster(recovery.apiServers().names());
     }
 
     /** @throws OperatorException if the snapshot is from a newer minor version: etcd {@code version} would not start with it */

@@ -177,7 +177,11 @@ final class RestoreStages {
     List<Stage> all(List<Stage> salvage, RecoveryData snapshot) {
         return record.verified()
                 ? finish(snapshot)
-                : Stage.sequence(prepare(), salvage, replaceData(snapshot), finish(snapshot));
+                : Stage.sequence(prepare(), salvage, replaceData(asRestored(snapshot)), finish(snapshot));
+    }
+
+    private RecoveryData asRestored(RecoveryData snapshot) {
+        return recovery.clients().asRestored(snapshot, cluster.clusterDirectory(), record);
     }
 
     /** Makes every host fit to run its member, without touching data. */

@@ -2,12 +2,15 @@ package dev.quorate.change.recovery;
 
 import dev.quorate.backup.salvage.SalvageSource;
 import dev.quorate.base.concurrent.ParallelWork;
+import dev.quorate.change.recovery.clients.ApplicationData;
 import dev.quorate.cluster.data.MemberCopy;
 import dev.quorate.cluster.data.MemberData;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.format.datadir.UsablePart;
+import dev.quorate.format.snapshot.SnapshotFile;
 import dev.quorate.format.store.Integrity;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
@@ -33,6 +36,18 @@ public record Survivor(Node node, DataDirectory data) implements MemberCopy {
 
     SalvageSource files() {
         return SalvageSource.of(node, data);
+    }
+
+    /** What its database has, without the rest of its log; empty if that is large, or will not be used. */
+    Optional<ApplicationData> applicationData() throws InterruptedException {
+        Optional<Path> rebuilt = data.part().flatMap(UsablePart::rebuilt);
+        if (rebuilt.isPresent()) {
+            return Optional.of(ApplicationData.of(new SnapshotFile(rebuilt.get())));
+        }
+        boolean usesOwn = data.part()
+                .map(part -> part.usesDatabase() && part.other().isEmpty())
+                .orElse(true);
+        return usesOwn ? ApplicationData.of(node) : Optional.empty();
     }
 
     /** What is wrong with its data, or may be. */

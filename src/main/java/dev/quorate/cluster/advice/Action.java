@@ -191,7 +191,11 @@ public enum Action {
             "for {members}, run this as the user that runs etcd, with ETCD_DATA_DIR set to its data"
                     + " directory, and ETCD_WAL_DIR to its WAL directory if it has a separate one{1}",
             "{0}"),
-    START_RESTORED("start etcd on {members} with the usual settings, then restart the clients that watch keys"),
+    START_RESTORED(
+            "if Patroni uses this data, first stop it on every node, because it may promote a former leader and lose"
+                    + " transactions. Start etcd on {members} with the usual settings, then restart the clients that watch keys, hold"
+                    + " locks or log in with a password. Before you start Patroni, pause it with 'patronictl edit-config SCOPE --set"
+                    + " pause=true --force' and delete its key failover; resume it only when the most advanced node is the primary"),
     VERIFY_REPAIR(onEither("recover"), "checks that the cluster is healthy"),
     DELETE_K3S_NODE(
             "delete the node, which removes {members} from etcd; if 'member list' still shows it, or a join fails with 'duplicate node name found', run 'member remove' for it; {loss}",

@@ -73,6 +73,11 @@ public final class RebuiltSnapshot {
         } catch (UncheckedIOException e) {
             throw Objects.requireNonNull(e.getCause());
         }
+        appendDigest(target);
+    }
+
+    /** Makes a snapshot of the database {@code target}. */
+    static void appendDigest(Path target) throws IOException {
         MessageDigest digest = Sha256.digest();
         Files.copy(target, new DigestOutputStream(OutputStream.nullOutputStream(), digest));
         Files.write(target, digest.digest(), StandardOpenOption.APPEND);
@@ -115,7 +120,7 @@ public final class RebuiltSnapshot {
     }
 
     /** The key of an entry of the bucket {@code key} ({@code mvcc/revision.go} of etcd). */
-    private static ByteBuffer revisionKey(long main, long sub, boolean deleted) {
+    static ByteBuffer revisionKey(long main, long sub, boolean deleted) {
         ByteBuffer key = ByteBuffer.allocate(deleted ? 18 : 17)
                 .putLong(main)
                 .put((byte) '_')
@@ -123,7 +128,7 @@ public final class RebuiltSnapshot {
         return deleted ? key.put((byte) 't') : key;
     }
 
-    private static byte[] stored(WatchEvent event) {
+    static byte[] stored(WatchEvent event) {
         KeyValue key = event.keyValue();
         ProtobufMessage message = new ProtobufMessage().bytes(1, key.key().unsafeArray());
         if (event.type() == WatchEvent.Type.PUT) {

@@ -14,7 +14,7 @@ class ClientAdviceTest {
 
     @Test
     void namesWhatMustBeRestartedByTheKeys() {
-        assertThat(advice(false, "/registry/pods/", "/service/db/"))
+        assertThat(advice(false, "/registry/pods/", "/calico/ipam/"))
                 .hasSize(2)
                 .first()
                 .asString()
@@ -42,6 +42,7 @@ class ClientAdviceTest {
                                 Optional.empty(),
                                 authentication,
                                 List.of(prefixes).stream().map(Bytes::of).toList()),
+                        Optional.empty(),
                         List.of(),
                         List.of())
                 .lines();

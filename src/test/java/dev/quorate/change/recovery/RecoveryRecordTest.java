@@ -47,11 +47,11 @@ class RecoveryRecordTest {
 
     @Test
     void aRecordWithoutTheHighestRevisionIsContinued() throws IOException {
-        keep(fresh(NOW, "restore a.db", "first").text().replaceFirst("16\n$", ""));
+        keep(fresh(NOW, "restore a.db", "first").text().replaceFirst("16\npause patroni\n$", ""));
 
         assertThat(of(fresh(NOW, "restore a.db", "second")))
-                .extracting(RecoveryRecord::token, RecoveryRecord::highest)
-                .containsExactly("first", 0L);
+                .extracting(RecoveryRecord::token, RecoveryRecord::highest, RecoveryRecord::pauses)
+                .containsExactly("first", 0L, false);
     }
 
     @Test
@@ -111,7 +111,8 @@ class RecoveryRecordTest {
                         Set.of("etcd3", "etcd2")),
                 16,
                 Map.of(),
-                Optional.empty());
+                Optional.empty(),
+                true);
     }
 
     private void keep(String text) throws IOException {

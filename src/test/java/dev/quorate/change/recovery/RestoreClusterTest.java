@@ -83,7 +83,8 @@ class RestoreClusterTest {
                                 new RecoveryRequest(Optional.of(FILE), Optional.empty(), Optional.empty(), 0, Set.of()),
                                 0,
                                 Map.of(),
-                                Optional.empty())
+                                Optional.empty(),
+                                true)
                         .text());
 
         assertThat(restore.size()).isZero();

@@ -5,6 +5,8 @@ import dev.quorate.backup.history.ClusterPast;
 import dev.quorate.backup.history.SnapshotPast;
 import dev.quorate.backup.salvage.LossList;
 import dev.quorate.backup.snapshot.RestoreRequest;
+import dev.quorate.change.recovery.clients.ApplicationData;
+import dev.quorate.change.recovery.clients.ClientWarnings;
 import dev.quorate.kernel.command.Invocation;
 import java.util.function.Supplier;
 
@@ -25,6 +27,8 @@ record LocalRestore(Supplier<SnapshotRestorer> restorer, Supplier<ClusterPast> p
                             request.withFile(snapshot.file().path()),
                             snapshot.file().shown());
             LossList.of(snapshot.file()).ifPresent(loss -> loss.warning().forEach(invocation::note));
+            ClientWarnings.forLocalRestore(ApplicationData.of(snapshot.file()))
+                    .forEach(warning -> invocation.note("warning: " + warning));
             if (invocation.dryRun()) {
                 invocation.note("would restore " + restore.described());
                 return;

@@ -34,6 +34,8 @@ class RecoverE2E {
         try (HostedCluster built = HostedCluster.onFreshHosts(builder, 3)) {
             TestHosts hosts = built.hosts();
             built.up(HostedCluster.etcd(EtcdBinaries.V3_5).replace("[etcd]", "[etcd, etcdctl]"));
+            built.run("put /service/shop/initialize 7301");
+            built.run("put /service/shop/config {}");
             built.run("put kept 1");
             allowSsh(hosts);
             HostedCluster found = new HostedCluster(stranger, hosts, 3);
@@ -58,7 +60,10 @@ class RecoverE2E {
             assertThat(found.refused("recover force-new-cluster --without etcd3 --in-place etcd2 --yes"))
                     .contains("etcd2 has no data");
             String inPlace = "recover force-new-cluster --without etcd3 --in-place etcd1";
-            found.run(inPlace + " --yes --approve " + hashOf(found, inPlace));
+            assertThat(found.run(inPlace + " --dry-run").output()).contains("Quorate does not pause Patroni");
+            assertThat(found.run(inPlace + " --yes --approve " + hashOf(found, inPlace))
+                            .errorText())
+                    .contains("patronictl edit-config shop --set pause=true");
             hosts.run("etcd3", "systemctl", "start", "ssh");
 
             assertThat(found.run("get kept").output()).isEqualTo("kept\n1\n");

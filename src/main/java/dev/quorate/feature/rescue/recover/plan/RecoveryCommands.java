@@ -84,6 +84,10 @@ record RecoveryCommands(SharedServices shared, ClusterChoice choice) implements 
                     + " others as learners; the cluster keeps its ID and revisions. Refused for etcd releases in"
                     + " which this is unsafe");
 
+    private static final Flag<Boolean> KEYS_UNCHANGED = Flag.bool(
+            "keys-unchanged",
+            "do not pause Patroni in the restored data; it may then promote a former leader, and lose transactions");
+
     private static final String AUTH = """
     Logs in as root with a temporary certificate from the cluster's CA, sets the password that you enter, and tests it. No member is restarted, no data is lost, and authentication stays enabled.
       recover auth
@@ -94,7 +98,7 @@ record RecoveryCommands(SharedServices shared, ClusterChoice choice) implements 
         return List.of(
                 command("recover restore", "Rebuilds a cluster from a snapshot")
                         .details("""
-                            Verifies the snapshot, and restores it next to the old data on every host in the cluster file. Then stops all members, moves the old data aside, and starts the members together as a new cluster. Missing binaries, certificates and units are installed again.
+                            Verifies the snapshot, and restores it next to the old data on every host in the cluster file. Then stops all members, moves the old data aside, and starts the members together as a new cluster. Missing binaries, certificates and units are installed again. Patroni clusters are paused in the restored data.
 
                             Old data is never deleted. If the command is interrupted, run it again.
 
@@ -106,7 +110,7 @@ record RecoveryCommands(SharedServices shared, ClusterChoice choice) implements 
                         .runs(this::restore),
                 command("recover force-new-cluster", "Rebuilds a cluster from a surviving member")
                         .details("""
-                            Use this command for a cluster that has permanently lost its quorum. It selects the surviving member with the most recent data, and first shows what may be lost. It then copies that member's data, lets etcd apply the entire write-ahead log to the copy, and starts all members as a new cluster with the result. If the data is damaged, it uses the undamaged parts of the database and the log. A result with lost or uncertain keys needs --salvage. This also works for a single-member cluster.
+                            Use this command for a cluster that has permanently lost its quorum. It selects the surviving member with the most recent data, and first shows what may be lost. It then copies that member's data, lets etcd apply the entire write-ahead log to the copy, and starts all members as a new cluster with the result. If the data is damaged, it uses the undamaged parts of the database and the log. A result with lost or uncertain keys needs --salvage. This also works for a single-member cluster. Patroni clusters are paused in the new data, except with --in-place.
 
                             Old data is never changed or deleted. If the command is interrupted, run it again. Use --without to exclude members whose hosts are lost.
 
@@ -131,7 +135,7 @@ record RecoveryCommands(SharedServices shared, ClusterChoice choice) implements 
     private CommandSpec.Builder command(String words, String summary) {
         return common(words, summary)
                 .effect(Effect.DESTROYS)
-                .flags(WITHOUT, HOST, BUMP, SudoFlags.FILE, SudoFlags.ENVIRONMENT, PlanHash.APPROVE);
+                .flags(WITHOUT, HOST, BUMP, KEYS_UNCHANGED, SudoFlags.FILE, SudoFlags.ENVIRONMENT, PlanHash.APPROVE);
     }
 
     private CommandSpec.Builder common(String words, String summary) {
@@ -241,7 +245,11 @@ record RecoveryCommands(SharedServices shared, ClusterChoice choice) implements 
                 .withPark(true)
                 .withOutage(true)
                 .asRecovery();
-        return new Recovery(options, invocation.get(BUMP), RandomToken.next(), gone, shared.clock());
+        var recovery = new Recovery(options, invocation.get(BUMP), RandomToken.next(), gone, shared.clock());
+        if (invocation.get(KEYS_UNCHANGED)) {
+            recovery.leaveKeysUnchanged();
+        }
+        return recovery;
     }
 
     /** The upper limit leaves room for the revisions of the snapshot and for later ones. */

@@ -1,0 +1,107 @@
+package dev.quorate.change.recovery;
+
+import dev.quorate.backup.snapshot.RestoreInput;
+import dev.quorate.base.concurrent.Pending;
+import dev.quorate.change.recovery.clients.ApplicationData;
+import dev.quorate.change.recovery.clients.PauseFiles;
+import dev.quorate.change.recovery.clients.PausedInput;
+import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.format.snapshot.SnapshotFile;
+import dev.quorate.kernel.plan.CheckStep;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.kernel.plan.StepLabel;
+import dev.quorate.kernel.plan.StepState;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** What one command has found out about the clients of a recovery. Its plan is built several times, but the data is read once. */
+final class RecoveryClients {
+
+    private final Map<Path, ApplicationData> read = new HashMap<>();
+    private Optional<ApplicationData> inPlace = Optional.empty();
+    private @Nullable List<String> warnings;
+    private boolean confirmed;
+
+    synchronized ApplicationData contents(SnapshotFile file) {
+        return read.computeIfAbsent(file.path(), _ -> ApplicationData.of(file));
+    }
+
+    /** Of {@code file}, or of the copy that was made to pause Patroni; empty if neither is on this machine. */
+    Optional<ApplicationData> contents(Path file, ClusterDirectory cluster, RecoveryRecord record) {
+        Optional<SnapshotFile> local = Files.exists(file)
+                ? Optional.of(new SnapshotFile(file))
+                : files(cluster, record).downloaded();
+        return local.map(this::contents);
+    }
+
+    /** Of the database of the member that continues with its own data; empty if that is large. */
+    Optional<ApplicationData> inPlace(Node member) throws InterruptedException {
+        inPlace = inPlace.isPresent() ? inPlace : ApplicationData.of(member);
+        return inPlace;
+    }
+
+    /** What is left to do for Patroni, as far as {@link #inPlace(Node)} has found it. */
+    List<String> afterInPlace() {
+        return inPlace.map(data -> data.aboutPatroniAfter(false)).orElse(List.of());
+    }
+
+    private PauseFiles files(ClusterDirectory cluster, RecoveryRecord record) {
+        return new PauseFiles(cluster, record.token(), this::contents);
+    }
+
+    /** The data that the members get. */
+    RecoveryData asRestored(RecoveryData source, ClusterDirectory cluster, RecoveryRecord record) {
+        return record.pauses() ? new Paused(source, files(cluster, record)) : source;
+    }
+
+    private record Paused(RecoveryData source, PauseFiles files) implements RecoveryData {
+        @Override
+        public String name() {
+            return source.name();
+        }
+
+        @Override
+        public Optional<RestoreInput> input() throws InterruptedException {
+            return source.input().map(input -> new PausedInput(input, files));
+        }
+    }
+
+    /** From now on, warnings that a plan has shown are not repeated. */
+    void confirmed() {
+        confirmed = warnings != null;
+    }
+
+    /** The stage that warns. Warnings are no part of a plan's hash, so a lock may change hands between a dry run and its approval. */
+    Stage check(String cluster, Pending.Work<List<String>> finder) {
+        return Stage.of(new CheckApplications(cluster, finder));
+    }
+
+    private final class CheckApplications implements CheckStep {
+        private final String cluster;
+        private final Pending.Work<List<String>> finder;
+
+        CheckApplications(String cluster, Pending.Work<List<String>> finder) {
+            this.cluster = cluster;
+            this.finder = finder;
+        }
+
+        @Override
+        public StepLabel label() {
+            return new StepLabel("check applications", cluster);
+        }
+
+        @Override
+        public StepState inspect() throws InterruptedException {
+            if (warnings == null) {
+                warnings = finder.run();
+            }
+            return StepState.done("", confirmed ? List.of() : warnings);
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package dev.quorate.change.recovery.clients;
+
+import dev.quorate.format.store.StoredCluster;
+import dev.quorate.model.application.Application;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What clients will notice of a recovery and what they must do, for its plan.
+ *
+ * @param data empty if its keys were not read
+ * @param users as in the data; empty if they were not read
+ * @param pauses whether the recovery pauses Patroni
+ */
+public record ClientWarnings(
+        Optional<ApplicationData> data, Optional<StoredCluster> users, PresentState present, boolean pauses) {
+
+    /** etcd waits for the Raft index in a simple token before it judges the token, and a new cluster begins at index 1. */
+    public static final String RESTART_LOGINS =
+            "restart all clients that log in with a password, because requests with a token from before the recovery can hang";
+
+    /**
+     * For a recovery that makes a new cluster.
+     *
+     * @param apiServers the members on whose hosts the recovery restarts an API server of Kubernetes
+     */
+    public List<String> forNewCluster(List<String> apiServers) {
+        List<String> lines = forSameCluster(apiServers);
+        if (users.filter(StoredCluster::authentication).isPresent()) {
+            lines.add("Afterwards, " + RESTART_LOGINS + ".");
+        }
+        return lines;
+    }
+
+    /** For data that is restored into a directory, and started by the operator. */
+    public static List<String> forLocalRestore(ApplicationData data) {
+        List<String> lines = new ArrayList<>(data.leased().aboutLocks(Optional.empty()));
+        lines.addAll(data.aboutPatroniBefore(false));
+        return lines;
+    }
+
+    /** What to do for each of {@code applications}, except those that have steps of their own. */
+    public static List<String> advice(List<Application> applications, List<String> apiServers) {
+        return toRestart(applications, apiServers)
+                .map(application -> "%s uses this data: %s".formatted(application.title(), application.afterRecovery()))
+                .toList();
+    }
+
+    private static Stream<Application> toRestart(List<Application> applications, List<String> apiServers) {
+        return applications.stream()
+                .filter(application -> application != Application.PATRONI)
+                .filter(application -> application != Application.KUBERNETES || apiServers.isEmpty());
+    }
+
+    /** For a recovery after which the cluster keeps its ID and its Raft log. */
+    public List<String> forSameCluster(List<String> apiServers) {
+        List<String> lines = new ArrayList<>();
+        if (data.isPresent()) {
+            lines.addAll(data.get().describe(present));
+            lines.addAll(data.get().aboutPatroniBefore(pauses));
+        } else {
+            lines.add("Quorate has not read the keys of this data yet, so it cannot name the applications, or the locks"
+                    + " and leader keys that come back. " + PatroniAdvice.ifFound(pauses));
+        }
+        users.ifPresent(restored -> lines.addAll(UserChanges.lines(restored, present.cluster())));
+        toRestart(data.map(ApplicationData::applications).orElse(List.of()), apiServers)
+                .forEach(application -> lines.add(
+                        "Afterwards, for %s, %s.".formatted(application.title(), application.afterRecovery())));
+        return lines;
+    }
+}
