@@ -12,6 +12,7 @@ import dev.quorate.cluster.node.MemberDefinition;
 import dev.quorate.cluster.node.MemberPrograms;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.node.TrialProgram;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
 import java.nio.file.Path;
@@ -51,8 +52,8 @@ public abstract class InstalledRuntime extends AbstractRuntime {
     }
 
     @Override
-    public Optional<String> obstacleToTrial() {
-        return Optional.empty();
+    public TrialProgram trialProgram(TrialProgram onHost) {
+        return onHost;
     }
 
     private record InstalledPrograms(Node node) implements MemberPrograms {

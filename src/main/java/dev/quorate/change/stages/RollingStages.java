@@ -10,6 +10,7 @@ import dev.quorate.cluster.home.ClientSettings;
 import dev.quorate.cluster.node.JoiningMember;
 import dev.quorate.cluster.node.NodeFile;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.node.TrialProgram;
 import dev.quorate.kernel.plan.Postponed;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
@@ -61,7 +62,8 @@ final class RollingStages {
                     ? member.equals(members.getFirst()) && source.isFile() && replacesProgram(member)
                     : member.changesProgram() || member.changesSettings();
             if (layout.joined() && due) {
-                return Optional.of(new TrialStart.Candidate(layout, program(member), certificates(member)));
+                TrialProgram program = layout.runtime().settings().trialProgram(program(member));
+                return Optional.of(new TrialStart.Candidate(layout, program, certificates(member)));
             }
         }
         return Optional.empty();
@@ -71,20 +73,16 @@ final class RollingStages {
         return member.changesProgram() && member.layout().node().status().alive();
     }
 
-    private TrialStart.Program program(MemberSteps member) {
+    private TrialProgram program(MemberSteps member) {
         NodeLayout layout = member.layout();
         Path installed = layout.node().program().etcd();
-        Optional<String> obstacle = layout.runtime().settings().obstacleToTrial();
-        if (obstacle.isPresent()) {
-            return new TrialStart.Program.Unavailable(obstacle.get());
-        }
         if (member.program().last() instanceof StepState.Done) {
-            return new TrialStart.Program.OnHost(installed);
+            return new TrialProgram.OnHost(installed);
         }
         Path copy = installed.resolveSibling(installed.getFileName() + ".trial");
         return source.areOurs()
-                ? new TrialStart.Program.Copied(copy, source.stepFor(layout, copy))
-                : new TrialStart.Program.Unavailable("etcd is not installed on %s yet".formatted(layout.name()));
+                ? new TrialProgram.Copied(copy, source.stepFor(layout, copy))
+                : new TrialProgram.Unavailable("etcd is not installed on %s yet".formatted(layout.name()));
     }
 
     private List<NodeFile> certificates(MemberSteps member) throws InterruptedException {

@@ -17,6 +17,7 @@ import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.OwnerTask;
+import dev.quorate.cluster.node.TrialProgram;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.model.spec.EtcdSpec;
@@ -97,9 +98,9 @@ public final class VersionStages {
     private Optional<TrialStart.Candidate> candidate() throws InterruptedException {
         for (NodeLayout layout : members) {
             if (steps(layout).changesProgram()) {
-                TrialStart.Program program = packages(layout).isPresent()
-                        ? new TrialStart.Program.Unavailable("the new etcd is in a package that is not installed yet")
-                        : new TrialStart.Program.OnHost(aside(layout));
+                TrialProgram program = packages(layout).isPresent()
+                        ? new TrialProgram.Unavailable("the new etcd is in a package that is not installed yet")
+                        : new TrialProgram.OnHost(aside(layout));
                 return Optional.of(new TrialStart.Candidate(layout, program, List.of()));
             }
         }

@@ -32,9 +32,9 @@ public interface SettingsEdits {
         return files;
     }
 
-    /** Why new settings cannot be tried by starting the binary of a member a second time; empty if they can. */
-    default Optional<String> obstacleToTrial() {
-        return Optional.of("etcd runs from a container image");
+    /** The binary with which new settings are tried: {@code onHost}, if members run a binary of their host. */
+    default TrialProgram trialProgram(TrialProgram onHost) {
+        return new TrialProgram.Unavailable("etcd runs from a container image");
     }
 
     /** What {@link #writeService} writes, for messages: {@code its manifest}. */

@@ -5,8 +5,8 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeFile;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.node.TrialProgram;
 import dev.quorate.kernel.plan.InformedStep;
-import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.nio.file.Path;
@@ -33,18 +33,7 @@ public final class TrialStart extends InformedStep<Optional<TrialStart.Candidate
      *
      * @param certificates the files that its host does not have yet
      */
-    public record Candidate(NodeLayout layout, Program program, List<NodeFile> certificates) {}
-
-    /** Where the binary for the trial is. */
-    public sealed interface Program {
-
-        record OnHost(Path path) implements Program {}
-
-        /** It is put at {@code path} for the trial, and deleted afterwards. */
-        record Copied(Path path, Step installation) implements Program {}
-
-        record Unavailable(String reason) implements Program {}
-    }
+    public record Candidate(NodeLayout layout, TrialProgram program, List<NodeFile> certificates) {}
 
     /** Finds the member whose host is used; none if there is nothing to try. */
     @FunctionalInterface
@@ -78,7 +67,7 @@ public final class TrialStart extends InformedStep<Optional<TrialStart.Candidate
         if (found.isEmpty()) {
             return result.orElseGet(StepState::done);
         }
-        if (found.get().program() instanceof Program.Unavailable(String reason)) {
+        if (found.get().program() instanceof TrialProgram.Unavailable(String reason)) {
             return notTried(reason);
         }
         Node node = found.get().layout().node();
@@ -97,13 +86,13 @@ public final class TrialStart extends InformedStep<Optional<TrialStart.Candidate
         Candidate candidate = found.orElseThrow();
         result = Optional.of(
                 switch (candidate.program()) {
-                    case Program.OnHost(Path path) -> start(candidate, path);
-                    case Program.Copied copied -> startCopy(candidate, copied);
-                    case Program.Unavailable(String reason) -> notTried(reason);
+                    case TrialProgram.OnHost(Path path) -> start(candidate, path);
+                    case TrialProgram.Copied copied -> startCopy(candidate, copied);
+                    case TrialProgram.Unavailable(String reason) -> notTried(reason);
                 });
     }
 
-    private static StepState startCopy(Candidate candidate, Program.Copied copy) throws InterruptedException {
+    private static StepState startCopy(Candidate candidate, TrialProgram.Copied copy) throws InterruptedException {
         try {
             if (copy.installation().inspect() instanceof StepState.Needed) {
                 copy.installation().apply();

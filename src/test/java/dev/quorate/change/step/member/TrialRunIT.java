@@ -8,6 +8,7 @@ import dev.quorate.cluster.binary.InstalledEtcd;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeFile;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.node.TrialProgram;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.ConfigurationForm;
@@ -93,7 +94,7 @@ class TrialRunIT {
     void aFailureThatTheFormerSettingsShareRefusesNothing() throws Exception {
         NodeLayout layout = cluster.layout("etcd1");
         Node former = layout.node().with(layout.node().settings().with(Setting.AUTH_TOKEN, "nonsense"));
-        var program = new TrialStart.Program.OnHost(directory.resolve("missing"));
+        var program = new TrialProgram.OnHost(directory.resolve("missing"));
         Step trial = new TrialStart(
                 "lab",
                 () -> Optional.of(new TrialStart.Candidate(layout.after(Optional.of(former)), program, List.of())));
