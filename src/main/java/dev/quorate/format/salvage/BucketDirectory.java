@@ -5,6 +5,7 @@ import dev.quorate.format.bolt.DamagedException;
 import dev.quorate.format.bolt.PageScan;
 import dev.quorate.format.store.StoredCluster;
 import dev.quorate.format.store.StoredClusterReader;
+import dev.quorate.format.store.StoredEntry;
 import dev.quorate.format.store.StoredMessage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -101,12 +102,13 @@ final class BucketDirectory {
 
     /** The page may belong to another bucket by now. */
     private boolean accepts(String name, PageScan.Cell cell) {
+        if (!StoredEntry.isReadable(name, cell.key(), cell.value())) {
+            return false;
+        }
         try {
             boolean fits = switch (name) {
                 case "lease" ->
-                    cell.key().length() == Long.BYTES
-                            && StoredMessage.of(cell.value()).number(1)
-                                    == cell.key().number();
+                    StoredMessage.of(cell.value()).number(1) == cell.key().number();
                 case "authUsers", "authRoles" ->
                     StoredMessage.of(cell.value()).bytes(1).equals(StoredMessage.bytes(cell.key()));
                 default -> !cell.bucket() && !FoundChange.isRevision(cell.key());

@@ -30,6 +30,9 @@ final class ProtobufFields {
             return false;
         }
         tag = varint();
+        if (field() <= 0) { // as in a sector of zeros
+            throw damaged();
+        }
         switch ((int) tag & 7) {
             case NUMBER -> number = varint();
             case 1 -> skip(Long.BYTES);

@@ -39,8 +39,10 @@ public record StoredChange(
             int field = fields.field();
             if (fields.isBytes() && (field == 1 || field == 5)) {
                 parts[field / 5] = fields.bytes();
-            } else if (fields.isNumber() && field > 0 && field < numbers.length) {
+            } else if (fields.isNumber() && field != 1 && field != 5 && field < numbers.length) {
                 numbers[field] = fields.number();
+            } else {
+                throw new DamagedException("has an entry that cannot be read");
             }
         }
         return new StoredChange(

@@ -16,6 +16,7 @@ public final class StoredHistory implements BoltDatabase.Visitor {
     private final ObjIntConsumer<Slice> liveChanges;
     private final StoredRevisions revisions = new StoredRevisions();
     private final LiveKeys live = new LiveKeys();
+    private String bucket = "";
     private boolean amongKeys;
     private long bytes;
     private long deletions;
@@ -40,6 +41,7 @@ public final class StoredHistory implements BoltDatabase.Visitor {
 
     @Override
     public void bucket(Slice name) {
+        bucket = name.text();
         amongKeys = name.is("key");
         revisions.bucket(name);
     }
@@ -48,6 +50,9 @@ public final class StoredHistory implements BoltDatabase.Visitor {
     public void entry(Slice key, Slice value) {
         revisions.entry(key, value);
         if (!amongKeys) {
+            if (malformed.isEmpty() && !StoredEntry.isReadable(bucket, key, value)) {
+                malformed = "has an entry in the bucket %s that cannot be read".formatted(bucket);
+            }
             return;
         }
         bytes += key.length() + value.length();

@@ -292,7 +292,7 @@ class LogCheckTest {
     @Test
     void checksALargeDatabaseWhoseKeysFitOnOnePage() throws Exception {
         index = 0;
-        database.set("lease", "large", new byte[2 << 20]);
+        database.set("other", "large", new byte[2 << 20]);
         logged(put("a", "1"));
         check();
 

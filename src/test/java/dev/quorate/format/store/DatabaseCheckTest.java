@@ -11,9 +11,12 @@ import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DatabaseCheckTest {
 
@@ -36,6 +39,33 @@ class DatabaseCheckTest {
     void passesAWholeHistoryAndAnEmptyOne() throws Exception {
         assertThat(check(database)).isEqualTo(SOUND);
         assertThat(check(new WrittenDatabase())).isEqualTo(SOUND);
+    }
+
+    /** The entry of the key {@code a} at revision 2, with a lease whose bytes are zeros, and with a number for its value. */
+    @ParameterizedTest
+    @CsvSource({"0a016110021802200100000000", "0a01611002180220012801"})
+    void findsAChangeThatEtcdCannotDecode(String entry) throws Exception {
+        String revision = "\0".repeat(7) + "\2_" + "\0".repeat(8);
+
+        assertThat(check(database.set("key", revision, HexFormat.of().parseHex(entry))))
+                .isEqualTo(damaged("has an entry that cannot be read"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "lease, 12345678, 0807103c, 08070000",
+        "authUsers, app, 0a016122020801, 0a016122020000",
+        "authRoles, app, 0a016112020801, 0a016112020a00",
+        "members, 7f, 7b7d, 7b7d0000",
+        "meta, confState, 7b7d, 7b00",
+        "meta, consistent_index, 0000000000000007, 07",
+        "cluster, clusterVersion, 332e352e30, 332e000000"
+    })
+    void decodesTheEntriesOfEveryBucket(String bucket, String key, String good, String bad) throws Exception {
+        assertThat(check(database.set(bucket, key, HexFormat.of().parseHex(good))))
+                .isEqualTo(SOUND);
+        assertThat(check(database.set(bucket, key, HexFormat.of().parseHex(bad))))
+                .isEqualTo(damaged("has an entry in the bucket " + bucket + " that cannot be read"));
     }
 
     @Test
