@@ -5,6 +5,7 @@ import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.format.datadir.MemberDatabase;
 import dev.quorate.format.datadir.NewestChanges;
 import dev.quorate.format.datadir.OtherDatabase;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -60,7 +61,17 @@ public record CombinedData(List<SalvageSource> members, BaseSnapshots snapshots)
                 .orElseThrow();
     }
 
-    private SalvageSource onOtherMember(SalvageSource member) throws InterruptedException {
+    /** These members, with {@code changed} in place of the one with its name. */
+    public CombinedData with(SalvageSource changed) {
+        return new CombinedData(
+                members.stream()
+                        .map(each -> each.name().equals(changed.name()) ? changed : each)
+                        .toList(),
+                snapshots);
+    }
+
+    /** {@code member}, with the database of another member if its log keeps more on that. */
+    SalvageSource onOtherMember(SalvageSource member) throws InterruptedException {
         SalvageSource best = member;
         List<SalvageSource> owners = members.stream()
                 .sorted(Comparator.comparingLong(owner -> -owner.data().consistentIndex()))
@@ -72,10 +83,10 @@ public record CombinedData(List<SalvageSource> members, BaseSnapshots snapshots)
                             .database()
                             .filter(found -> mismatch(soFar, found).isEmpty())
                             .isPresent();
-            Optional<NewestChanges> base = fits ? owner.reader().newestChanges(owner.database()) : Optional.empty();
+            Optional<NewestChanges> base = fits ? owner.newestChanges() : Optional.empty();
             // The member that has the database may reach as far with its own log.
             if (base.isPresent()
-                    && attempt(best, base.get(), owner.name(), Optional.empty())
+                    && attempt(best, base.get(), owner.name(), Optional.empty(), owner.rebuilt())
                             instanceof Connected(DataDirectory data)
                     && data.kept().compareTo(owner.data().kept()) > 0) {
                 best = member.with(data);
@@ -113,10 +124,16 @@ public record CombinedData(List<SalvageSource> members, BaseSnapshots snapshots)
                 snapshots.read(snapshot, found -> mismatch(member, found).isEmpty());
         return base.isEmpty()
                 ? new Refused("it is damaged or cannot be read")
-                : attempt(member, base.get(), snapshot.snapshot().name(), Optional.of(snapshot.location()));
+                : attempt(
+                        member,
+                        base.get(),
+                        snapshot.snapshot().name(),
+                        Optional.of(snapshot.location()),
+                        Optional.empty());
     }
 
-    private Attempt attempt(SalvageSource member, NewestChanges base, String name, Optional<String> location)
+    private Attempt attempt(
+            SalvageSource member, NewestChanges base, String name, Optional<String> location, Optional<Path> rebuilt)
             throws InterruptedException {
         Optional<String> mismatch = mismatch(member, base.database());
         if (mismatch.isPresent()) {
@@ -127,7 +144,7 @@ public record CombinedData(List<SalvageSource> members, BaseSnapshots snapshots)
         return writes.isEmpty()
                 ? new Refused("its last changes were not found in the log")
                 : new Connected(member.data()
-                        .continuing(new OtherDatabase(name, location, base.database(), writes.getAsLong())));
+                        .continuing(new OtherDatabase(name, location, base.database(), writes.getAsLong()), rebuilt));
     }
 
     /** What can be seen without reading the log again. */

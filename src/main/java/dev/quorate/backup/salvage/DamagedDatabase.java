@@ -16,7 +16,6 @@ import dev.quorate.format.bolt.TextTransfer;
 import dev.quorate.format.datadir.DataDirectories;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.format.datadir.MemberDatabase;
-import dev.quorate.format.datadir.UsablePart;
 import dev.quorate.format.salvage.DatabaseSalvage;
 import dev.quorate.format.salvage.RebuiltDatabase;
 import dev.quorate.format.salvage.ScannedFile;
@@ -45,12 +44,16 @@ final class DamagedDatabase implements AutoCloseable {
     private static final int MAX_SNAPSHOTS = 2;
 
     private final SalvageSource member;
+    private final SalvageSource owner;
     private final Host here;
     private final Path work;
     private final List<FileChannel> open = new ArrayList<>();
     private final List<String> skipped = new ArrayList<>();
     private final SalvageMemory memory = new SalvageMemory(Runtime.getRuntime().maxMemory());
     private @Nullable DatabaseSalvage salvage;
+
+    /** The log of {@code member}, and the database of {@code owner}, which may be another member. */
+    record MemberFiles(SalvageSource member, SalvageSource owner) {}
 
     @FunctionalInterface
     private interface Reading<T> {
@@ -61,10 +64,15 @@ final class DamagedDatabase implements AutoCloseable {
      * @param here this machine; the files of any other host are downloaded
      * @param work an existing directory on it, for temporary files
      */
-    DamagedDatabase(SalvageSource member, Host here, Path work) {
+    DamagedDatabase(MemberFiles files, Host here, Path work) {
         this.here = here;
-        this.member = member;
+        this.member = files.member();
+        this.owner = files.owner();
         this.work = work;
+    }
+
+    MemberFiles files() {
+        return new MemberFiles(member, owner);
     }
 
     /** The member with its database as it was after a commit that the log continues; empty if none is certain. */
@@ -74,7 +82,7 @@ final class DamagedDatabase implements AutoCloseable {
             return Optional.empty();
         }
         SalvageSource rebuilt = written(member, exact.get(), work);
-        Path file = rebuilt.data().part().flatMap(UsablePart::rebuilt).orElseThrow();
+        Path file = rebuilt.rebuilt().orElseThrow();
         return reading(() -> isSound(file)) ? Optional.of(rebuilt) : Optional.empty();
     }
 
@@ -116,9 +124,12 @@ final class DamagedDatabase implements AutoCloseable {
         return reading(() -> {
             List<String> sources = new ArrayList<>();
             List<SnapshotManifest> manifests = new ArrayList<>();
+            if (!owner.name().equals(member.name())) {
+                sources.add("the database of " + owner.name());
+            }
             long id = member.data().memberId();
             for (SalvageSource other : others.members()) {
-                if (!other.name().equals(member.name())
+                if (!other.name().equals(owner.name())
                         && other.data().clusterId() == member.data().clusterId()
                         && addsMember(other, id)) {
                     sources.add("the database of " + other.name());
@@ -136,7 +147,7 @@ final class DamagedDatabase implements AutoCloseable {
                 }
             }
             return salvage()
-                    .partial()
+                    .partial(member.reader().endsCleanly(member.data().log()))
                     .map(database -> new InexactData(
                             member,
                             database.noting(LossTimes.of(database, manifests).stream()
@@ -193,9 +204,9 @@ final class DamagedDatabase implements AutoCloseable {
     private DatabaseSalvage salvage() throws IOException, DamagedException, InterruptedException {
         if (salvage == null) {
             DataDirectory data = member.data();
-            FileChannel file = databaseOf(member);
-            memory.require(member.name(), file, data.entries().count());
-            var log = new WriteLog(temporary());
+            FileChannel file = databaseOf(owner);
+            memory.require(owner.name(), file, data.entries().count());
+            var log = new WriteLog(temporary(), data.entries());
             try (Pending<Boolean> whole = Pending.of(true, () -> {
                 member.reader().requests(member.logDirectory(), data.entries(), log::add);
                 return data.log().exists() && data.log().damage().isEmpty() && log.lastIndex() == data.lastIndex();
@@ -208,6 +219,10 @@ final class DamagedDatabase implements AutoCloseable {
 
     /** One that is missing is empty. */
     private FileChannel databaseOf(SalvageSource source) throws IOException, InterruptedException {
+        Optional<Path> rebuilt = source.rebuilt();
+        if (rebuilt.isPresent()) {
+            return kept(FileChannel.open(rebuilt.get()));
+        }
         Optional<FileFacts> facts = source.host().files().stat(source.database());
         if (facts.isEmpty()) {
             return temporary();

@@ -1,18 +1,34 @@
 package dev.quorate.backup.salvage;
 
 import dev.quorate.adapter.remote.Host;
+import dev.quorate.backup.salvage.DamagedDatabase.MemberFiles;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.format.datadir.LogPosition;
+import dev.quorate.format.datadir.MemberLog;
+import dev.quorate.format.salvage.SalvageYield;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/** The members whose own database cannot be used, and whose log goes further than anything that can. */
+/**
+ * The members whose own database cannot be used, and whose log goes further than anything that can. The newest log decides what the
+ * data should be. Only then does it matter whose database gets closest to that.
+ */
 public final class DamagedDatabases implements AutoCloseable {
-    private final CombinedData all;
+
     private final List<SalvageSource> members;
-    private final List<DamagedDatabase> databases;
+    private final Host here;
+    private final Path work;
+
+    /** With the databases that have been rebuilt so far. */
+    private CombinedData all;
+
+    /** Only one is in memory at a time. */
+    private @Nullable DamagedDatabase open;
 
     /**
      * Reads nothing yet.
@@ -29,11 +45,12 @@ public final class DamagedDatabases implements AutoCloseable {
         this.members = all.members().stream()
                 .filter(each -> each.data().database().isEmpty() || each.data().mayGainByOtherDatabase())
                 .filter(each -> kept.isEmpty() || each.data().log().last().compareTo(kept.get()) > 0)
-                .sorted(Comparator.comparing(each -> each.data().log().last(), Comparator.reverseOrder()))
+                .sorted(Comparator.comparing(
+                                (SalvageSource each) -> each.data().log().last(), Comparator.reverseOrder())
+                        .thenComparing(each -> each.data().log().damage().isPresent()))
                 .toList();
-        this.databases = members.stream()
-                .map(member -> new DamagedDatabase(member, here, work))
-                .toList();
+        this.here = here;
+        this.work = work;
     }
 
     /** The longest log comes first. */
@@ -41,24 +58,116 @@ public final class DamagedDatabases implements AutoCloseable {
         return members;
     }
 
-    /** The first whose database can be rebuilt as it was after a commit that its log continues, with that database. */
-    public Optional<SalvageSource> exact() throws InterruptedException {
-        for (DamagedDatabase database : databases) {
-            Optional<SalvageSource> rebuilt = database.rebuildExactly();
-            if (rebuilt.isPresent()) {
-                return rebuilt;
-            }
-        }
-        return Optional.empty();
+    /** Whether {@code data} keeps all of the newest log. */
+    public boolean endWith(DataDirectory data) {
+        return members.isEmpty() || data.kept().compareTo(newest()) >= 0;
     }
 
-    /** As much as the first can give, with the help of the other members and the snapshots; empty if that is no key. */
+    /** Whether {@code data} would keep entries that the newest log may have replaced. */
+    public boolean supersede(DataDirectory data) {
+        return !members.isEmpty() && data.mayBeDeposedBy(members.getFirst().data());
+    }
+
+    /**
+     * A member with the newest log, and with a database that was rebuilt as it was after a commit that this log continues.
+     *
+     * @param orEarlier whether data that lacks only the last writes will do otherwise
+     */
+    public Optional<SalvageSource> exact(boolean orEarlier) throws InterruptedException {
+        List<SalvageSource> earlier = new ArrayList<>();
+        for (SalvageSource member : members) {
+            Optional<SalvageSource> rebuilt =
+                    open(new MemberFiles(member, member)).rebuildExactly();
+            if (rebuilt.isPresent()) {
+                SalvageSource best = continued(rebuilt.get());
+                if (endWith(best.data())) {
+                    return Optional.of(best);
+                }
+                earlier.add(best);
+            }
+        }
+        return earlier.stream()
+                .filter(each -> orEarlier && !supersede(each.data()))
+                .max(Comparator.comparing(each -> each.data().kept()));
+    }
+
+    /** {@code rebuilt}, or the member whose log goes furthest on its database. */
+    private SalvageSource continued(SalvageSource rebuilt) throws InterruptedException {
+        all = all.with(rebuilt);
+        SalvageSource best = rebuilt;
+        for (SalvageSource member : members) {
+            if (member.data().log().last().compareTo(best.data().kept()) > 0) {
+                SalvageSource joined = all.onOtherMember(member);
+                if (joined.rebuilt().isPresent()
+                        && joined.data().kept().compareTo(best.data().kept()) > 0) {
+                    best = joined;
+                }
+            }
+        }
+        return best;
+    }
+
+    private LogPosition newest() {
+        return members.getFirst().data().log().last();
+    }
+
+    /** As much as the newest log can give, with the help of all databases and the snapshots; empty if that is no key. */
     public Optional<InexactData> inexact() throws InterruptedException {
-        return databases.isEmpty() ? Optional.empty() : databases.getFirst().partial(all);
+        if (members.isEmpty()) {
+            return Optional.empty();
+        }
+        List<MemberFiles> candidates = candidates();
+        MemberFiles best = candidates.getFirst();
+        Optional<SalvageYield> most = Optional.empty();
+        for (MemberFiles each : candidates.size() > 1 ? candidates : List.<MemberFiles>of()) {
+            Optional<SalvageYield> found = yieldOf(each);
+            if (found.isPresent() && (most.isEmpty() || found.get().compareTo(most.get()) > 0)) {
+                most = found;
+                best = each;
+            }
+        }
+        return open(best).partial(all);
+    }
+
+    /** Each database of the cluster with its own log if that is the newest, and otherwise with the newest. */
+    private List<MemberFiles> candidates() {
+        SalvageSource first = members.getFirst();
+        List<MemberFiles> candidates = new ArrayList<>(List.of(new MemberFiles(first, first)));
+        for (SalvageSource other : all.members()) {
+            if (!other.name().equals(first.name())
+                    && other.data().clusterId() == first.data().clusterId()) {
+                MemberLog log = other.data().log();
+                boolean current = log.last().equals(newest()) && log.damage().isEmpty();
+                candidates.add(new MemberFiles(current ? other : first, other));
+            }
+        }
+        return candidates;
+    }
+
+    /** Empty if they cannot be read, because other files may do. */
+    private Optional<SalvageYield> yieldOf(MemberFiles files) throws InterruptedException {
+        try {
+            return open(files).partial(all).map(data -> data.database().yielded());
+        } catch (OperatorException _) {
+            return Optional.empty();
+        } finally {
+            close();
+        }
+    }
+
+    private DamagedDatabase open(MemberFiles files) {
+        if (open == null || !open.files().equals(files)) {
+            close();
+            open = new DamagedDatabase(files, here, work);
+        }
+        return open;
     }
 
     @Override
     public void close() {
-        databases.forEach(DamagedDatabase::close);
+        if (open != null) {
+            open.close();
+            open = null;
+        }
     }
 }

@@ -58,7 +58,7 @@ record PartialSalvage(LogReplay replay, UsablePart part, CombinedData others) {
             replay.applyLog(0);
             return;
         }
-        Path database = part.other().isPresent()
+        Path database = part.other().isPresent() && part.rebuilt().isEmpty()
                 ? fetch(part.other().get(), local, directory.resolve("other.db"))
                 : ownDatabase();
         replay.tools()

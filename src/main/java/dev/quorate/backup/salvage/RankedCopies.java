@@ -12,8 +12,10 @@ import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.format.datadir.MemberDatabase;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -98,17 +100,19 @@ public record RankedCopies(DataRanking<SalvageSource> copies, CombinedData other
     }
 
     /** etcd acknowledges a write only when a majority has it in its log, so the complete logs of any majority have every such write. */
-    public String loss() {
+    public String loss() throws InterruptedException {
         DataDirectory best = best().data();
-        long complete = Stream.concat(
+        Set<Long> complete = new HashSet<>();
+        for (SalvageSource member : Stream.concat(
                         copies.usable().stream(), copies.excluded().stream().map(DataRanking.Excluded::copy))
-                .filter(copies::isCurrent)
-                .map(SalvageSource::data)
-                .filter(this::isKeptCompletely)
-                .mapToLong(DataDirectory::memberId)
-                .distinct()
-                .count();
-        if (best.voters() > 0 && complete >= Quorum.majorityOf(best.voters())) {
+                .toList()) {
+            if (copies.isCurrent(member)
+                    && isKeptCompletely(member.data())
+                    && member.reader().endsCleanly(member.data().log())) {
+                complete.add(member.data().memberId());
+            }
+        }
+        if (best.voters() > 0 && complete.size() >= Quorum.majorityOf(best.voters())) {
             return "no acknowledged write is lost, provided that etcd had stopped before its files were copied";
         }
         if (!best.log().exists()) {
@@ -117,6 +121,9 @@ public record RankedCopies(DataRanking<SalvageSource> copies, CombinedData other
         }
         String lost = "warning: any writes after log index %d are lost"
                 .formatted(best.kept().index());
+        if (best.log().damage().isEmpty() && !best().reader().endsCleanly(best.log())) {
+            lost += "; the write-ahead log does not end as etcd leaves it, so its end may be missing";
+        }
         // The number is not given, because after a restore the database of etcd 3.4 also lists the old members.
         return best.voters() == 1
                 ? lost
@@ -126,9 +133,8 @@ public record RankedCopies(DataRanking<SalvageSource> copies, CombinedData other
 
     private boolean isKeptCompletely(DataDirectory data) {
         DataDirectory best = best().data();
-        return data.log().exists()
-                && data.log().damage().isEmpty()
-                && !data.logEndsBefore(data)
+        return !data.logEndsBefore(data)
+                && !data.hasSupersededLog()
                 && data.log().last().compareTo(best.kept()) <= 0
                 && best.database().stream()
                         .flatMap(found -> found.cluster().members().stream())

@@ -8,6 +8,7 @@ import dev.quorate.cluster.node.Node;
 import dev.quorate.format.datadir.DataDirectories;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.format.datadir.NewestChanges;
+import dev.quorate.format.datadir.UsablePart;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -47,6 +48,19 @@ public record SalvageSource(
 
     public Path database() {
         return DataDirectories.databaseIn(directory);
+    }
+
+    /** The file on this machine that is used in place of its database. */
+    Optional<Path> rebuilt() {
+        return data.part().flatMap(UsablePart::rebuilt);
+    }
+
+    /** Of its rebuilt database, or else of its own. */
+    Optional<NewestChanges> newestChanges() throws InterruptedException {
+        Optional<Path> rebuilt = rebuilt();
+        return rebuilt.isPresent()
+                ? DataDirectories.local().newestChanges(rebuilt.get())
+                : reader().newestChanges(database());
     }
 
     /** Whether its log has the entry at which the own database of {@code other} ends, but has not led to that database. */

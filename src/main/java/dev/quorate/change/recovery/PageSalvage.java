@@ -66,7 +66,7 @@ public final class PageSalvage {
     }
 
     private Optional<Rescued> rescue(DamagedDatabases damaged) throws InterruptedException {
-        Optional<SalvageSource> exact = damaged.exact();
+        Optional<SalvageSource> exact = damaged.exact(!lossAccepted);
         Optional<InexactData> inexact = exact.isEmpty() && lossAccepted
                 ? damaged.inexact().map(data -> data.without(omitted))
                 : Optional.empty();

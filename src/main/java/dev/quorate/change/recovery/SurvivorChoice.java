@@ -128,6 +128,25 @@ record SurvivorChoice(
                             ? Hint.diagnose("to see the data of each member, run: recover " + name() + otherwise)
                             : Hint.fix("restore a snapshot: recover restore FILE " + name() + otherwise)));
         }
-        return from.isPresent() ? Optional.empty() : found.refusal(name(), FailureAdvice.forIntactMajority(cluster));
+        return from.isPresent()
+                ? Optional.empty()
+                : found.refusal(name(), FailureAdvice.forIntactMajority(cluster))
+                        .or(() -> deposed(found));
+    }
+
+    /** The best data that is left may be that of a leader which was cut off, while a damaged member has what was committed instead. */
+    private Optional<StepState> deposed(Survivors found) {
+        Survivor best = found.found().getFirst();
+        return found.ranking().excluded().stream()
+                .filter(each -> each.reason() == Exclusion.DAMAGED)
+                .map(DataRanking.Excluded::copy)
+                .filter(newer -> newer.data().clusterId() == best.data().clusterId()
+                        && best.data().mayBeDeposedBy(newer.data()))
+                .findFirst()
+                .map(newer -> StepState.blocked(
+                        "the last writes of %s may never have been committed, because the damaged member %s has followed a later leader"
+                                .formatted(best.member(), newer.member()),
+                        Hint.fix("add --salvage to use the newer log, or --from %s to use the older data"
+                                .formatted(best.member()))));
     }
 }

@@ -190,6 +190,17 @@ public final class DataDirectories {
                 }));
     }
 
+    /** Whether {@code log} ends as etcd leaves it, so that nothing suggests that it had later entries. */
+    public boolean endsCleanly(MemberLog log) throws InterruptedException {
+        return log.exists()
+                && log.damage().isEmpty()
+                && reading(log.end().file(), () -> {
+                    try (SeekableByteChannel channel = files.open(log.end().file())) {
+                        return log.end().isClean(channel);
+                    }
+                });
+    }
+
     /** Whether {@code name} is that of a file of a write-ahead log. */
     public static boolean isLogFile(String name) {
         return LogReader.isLogFile(name);

@@ -63,7 +63,15 @@ public record DataDirectory(
 
     /** Whether its log has entries that cannot be applied to its own database. */
     public boolean mayGainByOtherDatabase() {
-        return !startable() && entries.runs().stream().anyMatch(run -> run.last() > usableIndex());
+        return !startable()
+                && !hasSupersededLog()
+                && entries.runs().stream().anyMatch(run -> run.last() > usableIndex());
+    }
+
+    /** Whether its database has followed a later leader than its log. */
+    public boolean hasSupersededLog() {
+        return database.filter(found -> entries.areSupersededBy(found.cluster()))
+                .isPresent();
     }
 
     private long usableIndex() {
@@ -89,11 +97,15 @@ public record DataDirectory(
         return same ? Optional.empty() : Optional.of("its last entry is not in the log");
     }
 
-    /** It with {@code other} as its database, to which it must have no {@linkplain #gapTo gap}. */
-    public DataDirectory continuing(OtherDatabase other) {
+    /**
+     * It with {@code other} as its database, to which it must have no {@linkplain #gapTo gap}.
+     *
+     * @param rebuilt the file of that database on this machine, if the original is damaged
+     */
+    public DataDirectory continuing(OtherDatabase other, Optional<Path> rebuilt) {
         long applied = other.database().cluster().consistentIndex();
-        var found = new UsablePart(
-                applied, entries.endAfter(applied).orElseThrow(), entries, Optional.of(other), Optional.empty());
+        var found =
+                new UsablePart(applied, entries.endAfter(applied).orElseThrow(), entries, Optional.of(other), rebuilt);
         return new DataDirectory(
                 log, Optional.of(other.database()), damage, Optional.of(found), entries, Optional.empty(), integrity);
     }
@@ -164,6 +176,11 @@ public record DataDirectory(
     /** The last entry that a cluster made from it has. */
     public LogPosition kept() {
         return part.map(UsablePart::last).orElse(log.last());
+    }
+
+    /** Whether it would keep entries that {@code newer}, which has followed a later leader, may have replaced. */
+    public boolean mayBeDeposedBy(DataDirectory newer) {
+        return kept().term() < newer.lastTerm() && kept().index() > knownCommitted() && !newer.entries.has(kept());
     }
 
     /** Whether its log lacks entries that were applied to the database of {@code other}. */

@@ -76,7 +76,7 @@ final class LogCheck {
     }
 
     /** 0 for etcd 3.4, which does not update a term that a newer release has stored. */
-    private static long term(StoredCluster cluster) {
+    static long term(StoredCluster cluster) {
         return cluster.clusterVersion().filter(version -> version.minor() < 5).isPresent() ? 0 : cluster.term();
     }
 

@@ -2,10 +2,15 @@ package dev.quorate.format.datadir;
 
 import dev.quorate.format.bolt.Slice;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.channels.Channels;
+import java.nio.channels.SeekableByteChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.stream.Stream;
 
 /**
@@ -23,6 +28,32 @@ public record LogEnd(Path file, long position, int checksum) {
     private static final int CONFIGURATION_CHANGE = 1;
     private static final int ADD_VOTER = 0;
     private static final int MAX_VARINT_BYTES = 10;
+
+    /**
+     * Whether {@code content}, which is that of the file, ends as etcd leaves it: with the zeros that were allocated in advance, after
+     * at most one unfinished record. Otherwise, the file was cut off, the next one is missing, or records follow a lost sector.
+     */
+    boolean isClean(SeekableByteChannel content) throws IOException {
+        InputStream rest = Channels.newInputStream(content.position(position));
+        byte[] frame = rest.readNBytes(Long.BYTES);
+        if (frame.length < Long.BYTES) {
+            return false;
+        }
+        long unfinished = ByteBuffer.wrap(frame).order(ByteOrder.LITTLE_ENDIAN).getLong() & LogFile.LENGTH;
+        long next = position + Long.BYTES + (unfinished + 7 & ~7L);
+        if (next > content.size()) {
+            return false;
+        }
+        content.position(next);
+        byte[] zeros = new byte[1 << 18];
+        byte[] part = new byte[zeros.length];
+        for (int read = rest.read(part); read >= 0; read = rest.read(part)) {
+            if (!Arrays.equals(part, 0, read, zeros, 0, read)) {
+                return false;
+            }
+        }
+        return true;
+    }
 
     /** A record with this state, followed by the zeros that end a log. */
     byte[] record(long term, long vote, long commitIndex) {

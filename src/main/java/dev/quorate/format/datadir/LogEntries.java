@@ -1,5 +1,6 @@
 package dev.quorate.format.datadir;
 
+import dev.quorate.format.store.StoredCluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -72,6 +73,15 @@ public record LogEntries(List<Run> runs) {
                 .mapToLong(Run::term)
                 .max()
                 .orElse(0);
+    }
+
+    /**
+     * Whether {@code database} has applied an entry of a later leader in place of one of these. The entries from there on were never
+     * committed. The opposite is harmless: {@code --force-new-cluster} can replace entries that the database already has.
+     */
+    public boolean areSupersededBy(StoredCluster database) {
+        long applied = database.consistentIndex();
+        return hasIndex(applied) && termOf(applied) < LogCheck.term(database);
     }
 
     /** Takes the records in the order in which they were written. */

@@ -25,7 +25,7 @@ final class LogFile {
     static final int SNAPSHOT = 5;
 
     private static final int FRAME = Long.BYTES;
-    private static final long LENGTH = 0x00ff_ffff_ffff_ffffL;
+    static final long LENGTH = 0x00ff_ffff_ffff_ffffL;
     private static final int BUFFER = 1 << 20;
 
     /** A disk writes at least this many bytes at once. */

@@ -50,7 +50,7 @@ final class LogReader {
         for (int first = names.size() - 1; first >= 0; first--) {
             var reader = new LogReader(files, directory, false, Listener.NONE);
             reader.read(names.subList(first, names.size()));
-            if (first == 0 || reader.contents.hasEntry() || reader.damage.isPresent()) {
+            if (first == 0 || reader.contents.hasEntry() || (reader.damage.isPresent() && reader.end.position() > 0)) {
                 return Optional.of(reader.log());
             }
         }
@@ -99,6 +99,8 @@ final class LogReader {
                 end = new LogEnd(directory.resolve(name), file.position(), file.checksum());
                 if (file.torn() && !name.equals(names.getLast())) {
                     damaged(name, "is truncated, although the log continues in the next file");
+                } else if (file.position() == 0) { // etcd gives a file its name only after its first records
+                    damaged(name, "has lost all its records");
                 }
             }
         }

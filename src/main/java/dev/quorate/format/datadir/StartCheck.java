@@ -73,17 +73,19 @@ record StartCheck(DirectoryFiles files, Path snap, Path logDirectory) {
         if (applied > last) {
             return Optional.of("the log ends at index %d, but the database is at index %d".formatted(last, applied));
         }
+        LogEntries entries = reader.contents().entries();
+        if (entries.areSupersededBy(database.cluster())) {
+            return Optional.of(
+                    "the database and the write-ahead log do not belong together: entry %d is of term %d in the database, but of term %d in the log"
+                            .formatted(applied, database.cluster().term(), entries.termOf(applied)));
+        }
         RaftSnapshots snapshots = RaftSnapshots.undamaged(files, snap);
         long start = database.storageVersion()
                         .filter(version -> version.atLeast(WITHOUT_SNAPSHOT_FILES))
                         .isPresent()
                 ? reader.contents().snapshot().index()
                 : snapshots.newestIndex(log.commitIndex());
-        long reached = reader.contents()
-                .entries()
-                .endAfter(start)
-                .map(LogPosition::index)
-                .orElse(start);
+        long reached = entries.endAfter(start).map(LogPosition::index).orElse(start);
         return reached < last
                 ? Optional.of("log entry %d is missing, and no intact raft snapshot contains it".formatted(reached + 1))
                 : snapshots.mismatch(log, database);

@@ -12,7 +12,7 @@ import java.util.Optional;
  *     the first
  * @param last the last entry that is kept. Its term is 0 if only a database of etcd 3.4 is left
  * @param other the database that is used in place of its own
- * @param rebuilt the file on this machine that is used in its place, and was made from its undamaged pages
+ * @param rebuilt the file on this machine that is used in its place, and was made from its undamaged pages, or from those of {@code other}
  */
 public record UsablePart(
         long applied, LogPosition last, LogEntries entries, Optional<OtherDatabase> other, Optional<Path> rebuilt) {
@@ -32,7 +32,9 @@ public record UsablePart(
                 .filter(stored -> stored.consistentIndex() > 0)
                 .map(stored -> new UsablePart(
                         stored.consistentIndex(),
-                        entries.endAfter(stored.consistentIndex()).orElseGet(() -> end(stored, log)),
+                        entries.endAfter(stored.consistentIndex())
+                                .filter(_ -> !entries.areSupersededBy(stored))
+                                .orElseGet(() -> end(stored, log)),
                         entries));
         return fromDatabase.or(
                 () -> entries.endAfter(0).filter(_ -> !log.isRestored()).map(last -> new UsablePart(0, last, entries)));

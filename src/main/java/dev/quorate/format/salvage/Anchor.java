@@ -17,7 +17,7 @@ record Anchor(long revision, int position) {
         List<Anchor> found = new ArrayList<>();
         for (FoundChange change : history.all()) {
             int position = log.sourceOf(change);
-            if (position < 0) {
+            if (position < 0 || log.repeatsValueOf(change.key())) {
                 continue;
             }
             revisions.merge(position, change.revision(), (one, other) -> one.equals(other) ? one : -1);

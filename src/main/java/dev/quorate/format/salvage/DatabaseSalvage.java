@@ -27,7 +27,10 @@ public final class DatabaseSalvage {
 
     private final List<ScannedFile> files = new ArrayList<>();
     private final List<BucketDirectory> directories = new ArrayList<>();
-    private final List<BucketDirectory> otherDirectories = new ArrayList<>();
+    /** Those of other files, by whether the log has led to them. */
+    private final List<BucketDirectory> connected = new ArrayList<>();
+
+    private final List<BucketDirectory> unconnected = new ArrayList<>();
     private final WriteLog log;
     private final boolean logIsWhole;
 
@@ -78,8 +81,8 @@ public final class DatabaseSalvage {
             return false;
         }
         files.add(file);
-        if (sameMembers) {
-            otherDirectories.addAll(found);
+        for (BucketDirectory directory : sameMembers ? found : List.<BucketDirectory>of()) {
+            (LogAgreement.of(directory, file, log).connects() ? connected : unconnected).add(directory);
         }
         return true;
     }
@@ -105,6 +108,7 @@ public final class DatabaseSalvage {
         int attempts = 0;
         for (BucketDirectory directory : directories) {
             if (!logIsWhole
+                    || log.isSupersededBy(directories.getFirst())
                     || !directory.isWhole()
                     || !log.continues(directory.index())
                     || !log.continues(directories.getFirst().index())
@@ -152,8 +156,12 @@ public final class DatabaseSalvage {
                         .allMatch(lease -> directory.hasLease(lease.getKey()) == lease.getValue());
     }
 
-    /** As much as can be had, with its loss; empty if that is no key. */
-    public Optional<RebuiltDatabase> partial() throws IOException, DamagedException {
+    /**
+     * As much as can be had, with its loss; empty if that is no key.
+     *
+     * @param logEndsCleanly false if the log may have had later entries, although none of its records is damaged
+     */
+    public Optional<RebuiltDatabase> partial(boolean logEndsCleanly) throws IOException, DamagedException {
         RevisionTree best = RevisionTree.none(files.getFirst());
         for (BucketDirectory directory : directories) {
             if (directory.horizon() == horizon()) {
@@ -162,25 +170,43 @@ public final class DatabaseSalvage {
             }
         }
         Reconstruction keys = reconstruct(best, files, Long.MAX_VALUE - 1);
-        if (!logIsWhole || (!directories.isEmpty() && directories.getFirst().index() > log.lastIndex())) {
+        if (!logIsWhole
+                || !logEndsCleanly
+                || (!directories.isEmpty() && directories.getFirst().index() > log.lastIndex())) {
             keys.lostChanges().add(Math.min(keys.revision(), best.lastRevision()) + 1, RevisionRanges.OPEN);
         }
-        List<BucketDirectory> all = Stream.concat(directories.stream(), otherDirectories.stream())
+        List<BucketDirectory> own = Stream.concat(directories.stream(), connected.stream())
                 .sorted(Comparator.comparingLong(BucketDirectory::index).reversed())
                 .toList();
-        return Optional.of(new PartialDatabase(all, log, keys)
-                        .build(files.getFirst().namesOnly()))
-                .filter(database -> database.keys() > 0);
+        var partial = new PartialDatabase(own, unconnected, log, keys);
+        if (isMixed()) {
+            partial.markAsMixed();
+        }
+        return Optional.of(partial.build(files.getFirst().namesOnly())).filter(database -> database.keys() > 0);
+    }
+
+    private boolean isMixed() throws IOException, DamagedException {
+        ScannedFile file = files.getFirst();
+        return !directories.isEmpty()
+                && (log.isSupersededBy(directories.getFirst())
+                        || LogAgreement.of(directories.getFirst(), file, log).isForeign(file));
     }
 
     private Reconstruction reconstruct(RevisionTree tree, List<ScannedFile> sources, long index) {
         boolean refusals = log.hasRefusals()
-                || directories.isEmpty()
+                || directories.stream().noneMatch(this::showsRefusals)
                 || directories.stream()
                         .map(BucketDirectory::cluster)
                         .anyMatch(cluster ->
                                 cluster.authentication() || !cluster.alarms().isEmpty());
         return new Reconstruction(tree, sources, log, refusals, index);
+    }
+
+    /** Whether authentication or an alarm would be either in {@code directory} or in the log. */
+    private boolean showsRefusals(BucketDirectory directory) {
+        return log.continues(directory.index())
+                && directory.bucket("auth").isPresent()
+                && directory.bucket("alarm").isPresent();
     }
 
     private long horizon() {

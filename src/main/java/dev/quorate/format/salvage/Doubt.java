@@ -4,7 +4,8 @@ package dev.quorate.format.salvage;
 public enum Doubt {
     STALE_PAGE("is from a page that may be out of date, so it may have been changed or deleted"),
     DAMAGED_VALUE("may have a damaged value"),
-    GUESSED_REQUEST("depends on a logged request whose result is not known");
+    GUESSED_REQUEST("depends on a logged request whose result is not known"),
+    MIXED_FILES("is from a database and a log that do not belong together");
 
     private final String text;
 

@@ -13,6 +13,16 @@ sealed interface LoggedWrite {
         return Stream.of(this);
     }
 
+    default boolean mayChangeKeys() {
+        return parts().anyMatch(
+                        part -> part instanceof PutKey || part instanceof DeleteKeys || part instanceof RevokeLease);
+    }
+
+    /** The conditions of a transaction, and of those within it. */
+    default Stream<KeyTest> conditions() {
+        return Stream.empty();
+    }
+
     /** @param keepsValue and {@code keepsLease} are {@code ignore_value} and {@code ignore_lease} of the request */
     record PutKey(Bytes key, ValueLocation value, long lease, boolean keepsValue, boolean keepsLease)
             implements LoggedWrite {}
@@ -31,6 +41,13 @@ sealed interface LoggedWrite {
         public Stream<LoggedWrite> parts() {
             return Stream.concat(success.stream(), failure.stream()).flatMap(LoggedWrite::parts);
         }
+
+        @Override
+        public Stream<KeyTest> conditions() {
+            return Stream.concat(
+                    tests.stream(),
+                    Stream.concat(success.stream(), failure.stream()).flatMap(LoggedWrite::conditions));
+        }
     }
 
     /** A {@code Compare} of {@code rpc.proto}, with its numbers for the target and the result. */
@@ -40,6 +57,12 @@ sealed interface LoggedWrite {
         static final int MODIFIED = 2;
         static final int VALUE = 3;
         static final int EQUAL = 0;
+
+        /** The revision that its client has seen; 0 if it names none. */
+        long seenRevision() {
+            boolean names = result == EQUAL && (target == CREATED || target == MODIFIED);
+            return names && number < FoundChange.HIGHEST_REVISION ? number : 0;
+        }
 
         /** @param key null if there is none */
         boolean holdsFor(@Nullable FoundChange key) {

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -20,14 +21,19 @@ final class PartialDatabase {
     private static final List<String> ACCESS = List.of("auth", "authUsers", "authRoles");
 
     private final List<BucketDirectory> directories;
+    private final Set<BucketDirectory> unconnected;
     private final WriteLog log;
     private final Reconstruction keys;
     private final Map<String, NavigableMap<Bytes, byte[]>> buckets = new HashMap<>();
     private final List<String> others = new ArrayList<>();
 
-    /** @param directories newest first */
-    PartialDatabase(List<BucketDirectory> directories, WriteLog log, Reconstruction keys) {
-        this.directories = directories;
+    /**
+     * @param own those of the member, and those of other files to which its log connects; newest first
+     * @param unconnected those of other files, whose index may be from before a restore. They only replace a bucket that is lost
+     */
+    PartialDatabase(List<BucketDirectory> own, List<BucketDirectory> unconnected, WriteLog log, Reconstruction keys) {
+        this.directories = Stream.concat(own.stream(), unconnected.stream()).toList();
+        this.unconnected = Set.copyOf(unconnected);
         this.log = log;
         this.keys = keys;
         for (String name : BucketDirectory.NAMES) {
@@ -42,6 +48,19 @@ final class PartialDatabase {
                 .findFirst();
     }
 
+    /** Whether the log has every request after {@code directory}. */
+    private boolean isContinued(BucketDirectory directory) {
+        return !unconnected.contains(directory) && log.continues(directory.index());
+    }
+
+    /** Puts every key in doubt, because the database and the log are of different histories. */
+    void markAsMixed() {
+        others.add(
+                "the database and the write-ahead log do not belong together, so the result is a mixture; check where each is from, and salvage them separately");
+        keys.state().all().forEach(key -> keys.state().doubts().put(key.key(), Doubt.MIXED_FILES));
+        keys.lostChanges().add(2, RevisionRanges.OPEN);
+    }
+
     private NavigableMap<Bytes, byte[]> bucket(String name) {
         return Objects.requireNonNull(buckets.get(name));
     }
@@ -54,7 +73,8 @@ final class PartialDatabase {
         List<FoundChange> changes =
                 state.all().stream().sorted(FoundChange.IN_ORDER).toList();
         long revision = Math.max(
-                keys.revision(), changes.isEmpty() ? 1 : changes.getLast().revision());
+                keys.highestRevision(),
+                changes.isEmpty() ? 1 : changes.getLast().revision());
         bucket("meta").put(Bytes.of("scheduledCompactRev"), FoundChange.revisionKey(revision, 0, false));
         bucket("meta").put(Bytes.of("finishedCompactRev"), FoundChange.revisionKey(revision, 0, false));
         bucket("meta").put(Bytes.of("consistent_index"), new byte[Long.BYTES]); // no raft log fits this data
@@ -62,6 +82,11 @@ final class PartialDatabase {
             others.add("any later writes that only the other members have are lost");
         }
         others.add("the history of the keys is lost, as after a compaction at revision " + revision);
+        if (!keys.isAligned() || keys.lostChanges().overlaps(RevisionRanges.OPEN, RevisionRanges.OPEN)) {
+            others.add(
+                    "clients may have seen a higher revision than %d; restore with --bump-revision and --mark-compacted"
+                            .formatted(revision));
+        }
         List<SalvageLoss.UncertainKey> uncertain = new ArrayList<>();
         state.doubts().forEach((key, doubt) -> {
             FoundChange kept = state.get(key);
@@ -97,9 +122,7 @@ final class PartialDatabase {
             others.add("leases whose TTL is lost get one of %d seconds: %s"
                     .formatted(UNKNOWN_TTL, String.join(" ", unknown)));
         }
-        if (newestWith("lease")
-                .filter(directory -> log.continues(directory.index()))
-                .isEmpty()) {
+        if (newestWith("lease").filter(this::isContinued).isEmpty()) {
             others.add("leases without keys may be lost, and revoked ones may exist again");
         }
     }
@@ -126,18 +149,21 @@ final class PartialDatabase {
             others.add("all roles are lost, if there were any");
         }
         int later = log.accessChanges(index, Long.MAX_VALUE);
-        if (index > 0 && (later > 0 || !log.continues(index) || mayHaveStaleAccess(source.orElseThrow(), log))) {
+        if (ACCESS.stream().flatMap(name -> newestWith(name).stream()).anyMatch(unconnected::contains)) {
+            others.add(
+                    "users and roles are from another file, to which the log does not connect; later changes may be lost");
+        } else if (index > 0 && (later > 0 || !log.continues(index) || mayHaveStaleAccess(source.orElseThrow(), log))) {
             others.add("users and roles are those of log index %d or earlier; %s"
                     .formatted(
                             index, later > 0 ? "later changes that are lost: " + later : "later changes may be lost"));
         }
         if (!enabled
-                && log.enablesAuthenticationAfter(
-                        source.map(BucketDirectory::index).orElse(0L))) {
+                && log.enablesAuthenticationAfter(source.filter(found -> !unconnected.contains(found))
+                        .map(BucketDirectory::index)
+                        .orElse(0L))) {
             others.add(
                     "authentication was ENABLED, but is DISABLED in the result; enable it again before clients connect");
-        } else if (!enabled
-                && source.filter(found -> log.continues(found.index())).isEmpty()) {
+        } else if (!enabled && source.filter(this::isContinued).isEmpty()) {
             others.add("authentication is DISABLED in the result, and the files do not say whether it was enabled");
         } else if (enabled && newestWith("authUsers").isEmpty()) {
             others.add("authentication stays enabled, but the users are lost, so nobody can log in");

@@ -78,6 +78,26 @@ public final class RebuiltDatabase {
                                 change.lease()));
     }
 
+    /** Only if it has a {@link #loss}. */
+    public SalvageYield yielded() {
+        SalvageLoss lost = loss.orElseThrow();
+        SalvageLoss.Revisions last = lost.lostChanges().isEmpty()
+                ? new SalvageLoss.Revisions(0, 0)
+                : lost.lostChanges().getLast();
+        long later =
+                changes.stream().filter(key -> key.revision() > last.last()).count();
+        return new SalvageYield(
+                later
+                        - lost.uncertain().stream()
+                                .filter(key -> key.revision() > last.last())
+                                .count(),
+                last.last() == RevisionRanges.OPEN ? last.first() - 1 : RevisionRanges.OPEN,
+                changes.size()
+                        - lost.uncertain().stream()
+                                .filter(key -> key.revision() > 0)
+                                .count());
+    }
+
     /** @param target must not exist; it is incomplete if this fails */
     public void write(Path target) throws IOException {
         try (BoltWriter writer = new BoltWriter(PrivateFiles.open(target))) {

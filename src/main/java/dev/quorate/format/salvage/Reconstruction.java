@@ -15,6 +15,19 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Up to the last compaction, the entries say what exists, and the log can only suggest what a hole had. After it, each logged write
  * is evaluated and compared with the entries of its revision. That fills holes and replaces damaged values.
+ *
+ * <p>The log also has requests that etcd refused, and does not mark them. These invariants hold after each stretch between two anchors:
+ *
+ * <ol>
+ *   <li>{@link #state} has the revisions up to {@link #revision} and the writes before {@link #position}. Neither number ever falls.
+ *   <li>Up to the log index {@link #firstDoubt}, only one history fits the entries and the log, and {@link #history} is that one. The
+ *       index never rises.
+ *   <li>A write that etcd may have refused, and that no whole revision confirms, is a guess. Guesses are certain only if the next anchor
+ *       needs a revision of each, and no later write of the stretch could have made one in their place.
+ *   <li>A key that may differ from the original has a doubt in {@link #state}, or its last write may be in {@link #lostKeys} or
+ *       {@link #lostChanges}. Only a later entry of the key that is itself certain removes a doubt.
+ *   <li>A contradiction that no guess explains means that a page is out of date. Every key up to {@link #distrusted} is then in doubt.
+ * </ol>
  */
 final class Reconstruction {
     private static final long NEVER = Long.MAX_VALUE;
@@ -24,6 +37,7 @@ final class Reconstruction {
     private final WriteLog log;
     private final boolean refusals;
     private final long index;
+    private final Optional<Anchor> lastAnchor;
     private final KeyState state = new KeyState();
     private final Map<Bytes, Long> guesses = new HashMap<>();
     private final List<FoundChange> history = new ArrayList<>();
@@ -55,7 +69,9 @@ final class Reconstruction {
         this.log = log;
         this.refusals = refusals;
         this.index = index;
-        run(Anchor.allOf(found, log));
+        List<Anchor> anchors = Anchor.allOf(found, log);
+        this.lastAnchor = anchors.reversed().stream().findFirst();
+        run(anchors);
         if (state.all().stream()
                 .anyMatch(key -> key.doubt() == null && files.getFirst().isRemoved(key))) {
             distrust(tree.horizon());
@@ -195,8 +211,16 @@ final class Reconstruction {
         private long guessed = NEVER;
 
         private boolean filled;
-        private boolean skippedAfterGuess;
+        /** What its writes have changed so far, and would not have if etcd had refused them. */
+        private final ChangedState changed = new ChangedState();
+
+        /** Whether another write may have made a revision in place of a guess. */
+        private boolean ambiguous;
+
         private boolean contradicted;
+
+        /** Whether it was contradicted before the first guess. */
+        private boolean refuted;
 
         Stretch(Anchor end) {
             this.end = end;
@@ -208,14 +232,15 @@ final class Reconstruction {
                 passIndex(next.index());
                 state.reachOf(next.write()).forEach(reached::add);
                 follow(next);
+                refuted |= contradicted && guessed == NEVER;
                 state.noteLease(next.write());
+                changed.addLeaseOf(next.write());
             }
             boolean open = end.revision() == RevisionRanges.OPEN;
             List<FoundChange> rest = found.between(revision + 1, end.revision());
             boolean arrived = open ? rest.isEmpty() : revision == end.revision();
-            boolean confirmed =
-                    isPrecise() && arrived && !contradicted && (guessed == NEVER || (!open && !skippedAfterGuess));
-            if (isPrecise() && !confirmed && guessed == NEVER) {
+            boolean confirmed = isPrecise() && arrived && !contradicted && (guessed == NEVER || (!open && !ambiguous));
+            if (isPrecise() && !confirmed && (guessed == NEVER || refuted)) {
                 distrust(start);
             }
             if (!confirmed) {
@@ -247,6 +272,7 @@ final class Reconstruction {
             boolean mayFail = refusals || effect.mayFail();
             if (!sound.isEmpty() && effect.agreesWith(sound, whole)) {
                 filled |= effect.changes().size() > sound.size();
+                guessed = mayFail && !whole ? Math.min(guessed, next.index()) : guessed;
                 accept(effect.changes());
             } else if (!sound.isEmpty() && !isPrecise() && mayCause(next.write(), sound.getFirst())) {
                 accept(stored.stream()
@@ -259,11 +285,14 @@ final class Reconstruction {
                 accept(isPrecise() ? effect.changes() : withUnknownRevision(effect.changes()));
             } else if (!effect.changes().isEmpty()) {
                 contradicted |= !mayFail;
-                skippedAfterGuess |= guessed != NEVER;
+                ambiguous |= guessed != NEVER;
                 if (filled && (!isPrecise() || guessed != NEVER)) {
                     // An earlier write may have taken its place in the hole.
                     effect.changes().forEach(change -> state.apply(change.with(Doubt.GUESSED_REQUEST)));
                 }
+            } else {
+                // It has no effect here, but it may be the retry of a guess.
+                ambiguous |= guessed != NEVER && changed.mayAffect(next.write());
             }
         }
 
@@ -295,7 +324,7 @@ final class Reconstruction {
         }
 
         private void accept(List<FoundChange> changes) {
-            changes.forEach(state::apply);
+            changes.forEach(change -> changed.add(change, state.apply(change)));
             history.addAll(changes);
             revision++;
         }
@@ -315,6 +344,35 @@ final class Reconstruction {
 
     long revision() {
         return revision;
+    }
+
+    /**
+     * A revision that is not below any that the files prove. If the history is not certain, each write after the last known revision
+     * counts, because a revision that is too high does no harm.
+     */
+    long highestRevision() {
+        long stored = Math.max(Math.max(revision, found.lastRevision()), tree.highestRevision());
+        if (isPrecise()) {
+            return stored;
+        }
+        long highest = lastAnchor.map(Anchor::revision).orElse(stored);
+        int first = lastAnchor.map(anchor -> anchor.position() + 1).orElse(0);
+        for (WriteLog.IndexedWrite each :
+                log.writes().subList(first, log.writes().size())) {
+            if (lastAnchor.isEmpty()) {
+                highest = each.write()
+                        .conditions()
+                        .mapToLong(LoggedWrite.KeyTest::seenRevision)
+                        .reduce(highest, Math::max);
+            }
+            highest += each.write().mayChangeKeys() ? 1 : 0;
+        }
+        return Math.max(stored, lastAnchor.isEmpty() ? Math.max(highest, log.highestCompaction()) : highest);
+    }
+
+    /** Whether it is known which revision some write of the log has made. */
+    boolean isAligned() {
+        return lastAnchor.isPresent();
     }
 
     RevisionRanges lostKeys() {

@@ -26,6 +26,8 @@ final class RevisionTree {
     /** Where the hole begins that the walk is in; 0 outside of one. */
     private long holeStart;
 
+    private long highestSeparator;
+
     private RevisionTree(ScannedFile file, long compacted, long horizon) {
         this.file = file;
         this.compacted = compacted;
@@ -123,6 +125,7 @@ final class RevisionTree {
 
     /** A hole can split a transaction. A separator only shows whether it does, by either of its numbers, because it may be damaged itself. */
     private void hole(@Nullable Slice low) {
+        highestSeparator = Math.max(highestSeparator, low == null ? 0 : low.number());
         if (holeStart == 0) {
             boolean splits =
                     last != null && (low == null || low.number() <= last.revision() || FoundChange.subOf(low) > 0);
@@ -137,6 +140,25 @@ final class RevisionTree {
 
     long lastRevision() {
         return last == null ? 1 : last.revision();
+    }
+
+    /** The highest revision that it mentions, even in a hole. */
+    long highestRevision() {
+        return Math.max(Math.max(lastRevision(), horizon), highestSeparator);
+    }
+
+    /** Whether its last leaf was found. */
+    boolean hasItsEnd() {
+        return last != null && holeStart == 0;
+    }
+
+    /** The newest first. */
+    List<FoundChange> lastPuts(int limit) {
+        return leaves.reversed().stream()
+                .flatMap(leaf -> leaf.changes().reversed().stream())
+                .filter(change -> !change.isDeletion() && !change.key().isEmpty())
+                .limit(limit)
+                .toList();
     }
 
     Stream<FoundChange> changes() {

@@ -67,8 +67,8 @@ public final class ScannedFile {
                 change(page, cell).ifPresent(changes::add);
             }
         }
-        changes.forEach(change ->
-                newest.merge(change.key(), change, (one, other) -> one.revision() < other.revision() ? other : one));
+        changes.forEach(change -> newest.merge(
+                change.key(), change, (one, other) -> FoundChange.IN_ORDER.compare(one, other) < 0 ? other : one));
         return new Leaf(changes, page.whole() && changes.size() == page.cells().size());
     }
 

@@ -1,13 +1,16 @@
 package dev.quorate.format.salvage;
 
 import dev.quorate.adapter.etcd.Bytes;
+import dev.quorate.adapter.etcd.KeyRange;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** What a logged write does to the keys if etcd does not refuse it ({@code server/etcdserver/txn} of etcd). */
@@ -16,7 +19,9 @@ final class WriteEffect {
     private final long revision;
     private final @Nullable Map<Bytes, Long> guesses;
     private final List<FoundChange> changes = new ArrayList<>();
-    private final Set<Bytes> changed = new HashSet<>();
+    /** The last of {@link #changes} for each key. */
+    private final NavigableMap<Bytes, FoundChange> changed = new TreeMap<>();
+
     private boolean fails;
     private boolean mayFail;
     private boolean conditional;
@@ -33,11 +38,11 @@ final class WriteEffect {
         add(write);
     }
 
-    /** The state is not changed meanwhile, because etcd evaluates all conditions of a request first. */
+    /** etcd evaluates all conditions first, on the state before the request. Each operation then sees those before it. */
     private void add(LoggedWrite write) {
         switch (write) {
             case LoggedWrite.PutKey put -> put(put);
-            case LoggedWrite.DeleteKeys delete -> state.in(delete.range()).forEach(found -> delete(found.key()));
+            case LoggedWrite.DeleteKeys delete -> delete(delete.range());
             case LoggedWrite.RevokeLease revoke ->
                 state.keysOfLease(revoke.id()).forEach(this::delete);
             case LoggedWrite.Branches branches ->
@@ -49,16 +54,15 @@ final class WriteEffect {
     }
 
     private void put(LoggedWrite.PutKey put) {
-        FoundChange before = state.get(put.key());
+        FoundChange before = current(put.key());
         fails |= before == null && (put.keepsValue() || put.keepsLease());
-        mayFail |= !changed.add(put.key());
         if (put.lease() != 0) {
             fails |= state.hasLease(put.lease()).equals(Optional.of(false))
                     && state.keysOfLease(put.lease()).isEmpty();
             mayFail |= state.hasLease(put.lease()).isEmpty()
                     && state.keysOfLease(put.lease()).isEmpty();
         }
-        changes.add(new FoundChange(
+        make(new FoundChange(
                 revision,
                 changes.size(),
                 put.key(),
@@ -70,10 +74,33 @@ final class WriteEffect {
         conditional |= put.keepsValue() || put.keepsLease() || put.lease() != 0;
     }
 
+    private void delete(KeyRange range) {
+        NavigableSet<Bytes> keys = new TreeSet<>();
+        state.in(range).forEach(found -> keys.add(found.key()));
+        changed.tailMap(range.key(), true).keySet().stream()
+                .takeWhile(range::contains)
+                .forEach(keys::add);
+        keys.forEach(this::delete);
+    }
+
     private void delete(Bytes key) {
-        if (changed.add(key)) {
-            changes.add(FoundChange.deletion(revision, changes.size(), key));
+        if (current(key) != null) {
+            make(FoundChange.deletion(revision, changes.size(), key));
         }
+    }
+
+    private void make(FoundChange change) {
+        changes.add(change);
+        changed.put(change.key(), change);
+    }
+
+    /** Null if it does not exist after the operations so far. */
+    private @Nullable FoundChange current(Bytes key) {
+        FoundChange own = changed.get(key);
+        if (own == null) {
+            return state.get(key);
+        }
+        return own.isDeletion() ? null : own;
     }
 
     private boolean holds(LoggedWrite.KeyTest test) {

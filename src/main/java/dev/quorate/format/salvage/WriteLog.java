@@ -4,6 +4,7 @@ import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.adapter.etcd.KeyRange;
 import dev.quorate.format.bolt.DamagedException;
 import dev.quorate.format.bolt.Slice;
+import dev.quorate.format.datadir.LogEntries;
 import dev.quorate.format.store.StoredMessage;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -32,6 +33,7 @@ public final class WriteLog {
     private static final long MAX_TTL = 9_000_000_000L;
 
     private final FileChannel values;
+    private final LogEntries entries;
     private final OutputStream appended;
     private final List<IndexedWrite> writes = new ArrayList<>();
     private final Map<KeyAndValue, Integer> puts = new HashMap<>();
@@ -42,14 +44,19 @@ public final class WriteLog {
     private long last;
     private long enabled;
     private long disabled;
+    private long compaction;
     private boolean alarms;
 
     record IndexedWrite(long index, LoggedWrite write) {}
 
     private record KeyAndValue(Bytes key, long fingerprint) {}
 
-    /** @param values an empty file, in which the values are kept */
-    public WriteLog(FileChannel values) {
+    /**
+     * @param values an empty file, in which the values are kept
+     * @param entries has the terms of the entries
+     */
+    public WriteLog(FileChannel values, LogEntries entries) {
+        this.entries = entries;
         this.values = values;
         this.appended = new BufferedOutputStream(Channels.newOutputStream(values), 1 << 18);
     }
@@ -79,6 +86,8 @@ public final class WriteLog {
         StoredMessage body = StoredMessage.of(request.all(kind).getLast());
         switch (kind) {
             case 4, 5, 6 -> add(index, operation(kind - 2, body, 0));
+            case 7 ->
+                compaction = Math.max(compaction, body.number(1) < FoundChange.HIGHEST_REVISION ? body.number(1) : 0);
             case 8 -> {
                 if (body.number(1) <= MAX_TTL) {
                     add(index, new LoggedWrite.GrantLease(body.number(2), body.number(1)));
@@ -188,6 +197,21 @@ public final class WriteLog {
     /** Whether it has every entry after {@code index}, and does not end before it. */
     boolean continues(long index) {
         return first != 0 && first <= index + 1 && index <= last;
+    }
+
+    /** Whether {@code directory} has followed a later leader, so that the last entries of this log were never committed. */
+    boolean isSupersededBy(BucketDirectory directory) {
+        return entries.areSupersededBy(directory.cluster());
+    }
+
+    /** Whether some put takes its value from {@code key}, so that a value does not tell which write has stored it. */
+    boolean repeatsValueOf(Bytes key) {
+        return keptValues.contains(key);
+    }
+
+    /** The highest revision at which a client has asked for a compaction. */
+    long highestCompaction() {
+        return compaction;
     }
 
     public long lastIndex() {

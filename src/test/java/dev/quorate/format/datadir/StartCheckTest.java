@@ -3,9 +3,11 @@ package dev.quorate.format.datadir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.format.snapshot.TinyDatabase;
+import dev.quorate.format.store.WrittenDatabase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
@@ -106,6 +108,49 @@ class StartCheckTest {
                 .entry(2, 2)
                 .end();
         assertThat(examine().part()).as("after a restore").isEmpty();
+    }
+
+    @Test
+    void findsAnEmptyLastFile() throws Exception {
+        log.entry(2, 1).entry(2, 2).entry(2, 3).cut();
+        Files.write(log.entry(2, 4).end(), new byte[0]);
+
+        assertThat(examine().damage().orElseThrow()).endsWith(".wal has lost all its records");
+        assertThat(examine().kept().index()).isEqualTo(3);
+        assertThat(DataDirectories.local().read(data).orElseThrow().memberId()).isEqualTo(CraftedLog.MEMBER);
+    }
+
+    @Test
+    void knowsWhetherALogEndsAsEtcdLeavesIt() throws Exception {
+        int third = log.entry(2, 1).entry(2, 2).size();
+        int fourth = log.entry(2, 3, 2000).size();
+        Path file = log.entry(2, 4).end();
+        byte[] whole = Files.readAllBytes(file);
+        byte[] lostSector = whole.clone();
+        Arrays.fill(lostSector, 1024, 1536, (byte) 0);
+        byte[] unfinished = lostSector.clone();
+        Arrays.fill(unfinished, fourth, whole.length, (byte) 0);
+
+        assertThat(endsCleanly(file, whole)).isTrue();
+        assertThat(endsCleanly(file, unfinished)).isTrue();
+        assertThat(endsCleanly(file, lostSector)).isFalse();
+        assertThat(endsCleanly(file, Arrays.copyOf(whole, third))).isFalse();
+        assertThat(endsCleanly(file, Arrays.copyOf(whole, third + 100))).isFalse();
+    }
+
+    private boolean endsCleanly(Path file, byte[] content) throws Exception {
+        Files.write(file, content);
+        return DataDirectories.local().endsCleanly(examine().log());
+    }
+
+    @Test
+    void doesNotApplyTheLogOfADeposedLeaderToTheDatabaseOfAnotherMember() throws Exception {
+        log.entry(2, 1).entry(2, 2).entry(2, 3).entry(2, 4).end();
+        new WrittenDatabase().change("a=1").applied(3, 3).write(data.resolve("member/snap/db"));
+
+        assertThat(examine().damage().orElseThrow()).contains("do not belong together: entry 3 is of term 3");
+        assertThat(examine().kept()).isEqualTo(new LogPosition(3, 3));
+        assertThat(examine().mayGainByOtherDatabase()).isFalse();
     }
 
     private void database(long index) throws IOException {

@@ -4,6 +4,7 @@ import dev.quorate.adapter.etcd.KeyRange;
 import dev.quorate.format.bolt.BoltDatabase;
 import dev.quorate.format.bolt.DamagedException;
 import dev.quorate.format.bolt.Slice;
+import dev.quorate.format.datadir.LogEntries;
 import dev.quorate.format.datadir.Requests;
 import dev.quorate.format.store.DatabaseCheck;
 import dev.quorate.format.store.StoredKey;
@@ -35,6 +36,9 @@ final class CraftedMember implements AutoCloseable {
     private final Path directory;
     private final List<FileChannel> open = new ArrayList<>();
     private int files;
+
+    /** The database is of term 2. */
+    long logTerm = 2;
 
     CraftedMember(Path directory) {
         this.directory = directory;
@@ -86,7 +90,9 @@ final class CraftedMember implements AutoCloseable {
     }
 
     DatabaseSalvage salvage(byte[] file, boolean logIsWhole) throws IOException, DamagedException {
-        var log = new WriteLog(channel(new byte[0]));
+        var log = new WriteLog(
+                channel(new byte[0]),
+                new LogEntries(List.of(new LogEntries.Run(logTerm, 1001, 1000 + requests.size()))));
         for (int index = 0; index < requests.size(); index++) {
             byte[] request = requests.get(index);
             log.add(1001 + index, Optional.of(StoredMessage.of(new Slice(request, 0, request.length))));

@@ -6,12 +6,15 @@ import static dev.quorate.format.salvage.CraftedMember.value;
 import static dev.quorate.format.salvage.CraftedMember.zeroPageOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.format.bolt.BoltDatabase;
 import dev.quorate.format.datadir.Requests;
+import dev.quorate.format.store.StoredRevisions;
 import dev.quorate.kernel.output.ProtobufMessage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -73,7 +76,7 @@ class DatabaseSalvageTest {
         DatabaseSalvage salvage = member.salvage(member.commit(), false);
 
         assertThat(salvage.exact()).isEmpty();
-        assertThat(salvage.partial().orElseThrow().loss().orElseThrow().lostChanges())
+        assertThat(salvage.partial(true).orElseThrow().loss().orElseThrow().lostChanges())
                 .containsExactly(new SalvageLoss.Revisions(47, RevisionRanges.OPEN));
     }
 
@@ -82,7 +85,7 @@ class DatabaseSalvageTest {
         DatabaseSalvage salvage = member.salvage(zeroPageOf(member.commit(), "old4"));
 
         assertThat(salvage.exact()).isEmpty();
-        RebuiltDatabase partial = salvage.partial().orElseThrow();
+        RebuiltDatabase partial = salvage.partial(true).orElseThrow();
         assertThat(member.keysOf(partial)).hasSize(42).doesNotContainKeys("old3", "old4", "old5");
         assertThat(partial.loss().orElseThrow().lostKeys()).containsExactly(new SalvageLoss.Revisions(5, 7));
         assertThat(partial.loss().orElseThrow().uncertain()).isEmpty();
@@ -96,7 +99,7 @@ class DatabaseSalvageTest {
         member.update("new3", "first").log(Requests.update("new3", outdated, value("conflict")));
         member.update("new5", "first").update("new5", "second");
 
-        RebuiltDatabase partial = member.salvage(damaged).partial().orElseThrow();
+        RebuiltDatabase partial = member.salvage(damaged).partial(true).orElseThrow();
 
         assertThat(member.keysOf(partial).get("new5")).startsWith("<second>");
         assertThat(member.keysOf(partial).get("new3")).startsWith("<first>");
@@ -114,7 +117,7 @@ class DatabaseSalvageTest {
             String separator = new String(FoundChange.revisionKey(2, 3, false), StandardCharsets.ISO_8859_1);
             file[new String(file, StandardCharsets.ISO_8859_1).lastIndexOf(separator) + 7] ^= 1;
 
-            RebuiltDatabase partial = split.salvage(file).partial().orElseThrow();
+            RebuiltDatabase partial = split.salvage(file).partial(true).orElseThrow();
 
             assertThat(split.keysOf(partial)).containsKeys("d", "e");
             assertThat(partial.loss().orElseThrow().lostKeys()).containsExactly(new SalvageLoss.Revisions(2, 3));
@@ -129,7 +132,7 @@ class DatabaseSalvageTest {
 
         assertThat(salvage.add(member.channel(whole), 7)).isTrue();
 
-        RebuiltDatabase partial = salvage.partial().orElseThrow();
+        RebuiltDatabase partial = salvage.partial(true).orElseThrow();
         assertThat(member.keysOf(partial)).hasSize(45).containsEntry("old4", value("old4"));
         assertThat(uncertain(partial)).containsExactly("old3", "old4", "old5");
     }
@@ -151,7 +154,7 @@ class DatabaseSalvageTest {
         DatabaseSalvage salvage = member.salvage(member.commit());
 
         assertThat(salvage.exact()).isEmpty();
-        assertThat(uncertain(salvage.partial().orElseThrow())).containsExactly("forbidden");
+        assertThat(uncertain(salvage.partial(true).orElseThrow())).containsExactly("forbidden");
     }
 
     @Test
@@ -161,7 +164,9 @@ class DatabaseSalvageTest {
         DatabaseSalvage salvage = member.updates("last", 3).salvage(member.commit());
 
         assertThat(salvage.exact()).isEmpty();
-        assertThat(uncertain(salvage.partial().orElseThrow())).contains("old9").doesNotContain("last1");
+        assertThat(uncertain(salvage.partial(true).orElseThrow()))
+                .contains("old9")
+                .doesNotContain("last1");
     }
 
     @Test
@@ -174,7 +179,7 @@ class DatabaseSalvageTest {
 
     @Test
     void saysThatAuthenticationIsOffIfNoPageHasIt() throws Exception {
-        RebuiltDatabase partial = member.salvage(new byte[0]).partial().orElseThrow();
+        RebuiltDatabase partial = member.salvage(new byte[0]).partial(true).orElseThrow();
 
         assertThat(member.keysOf(partial)).hasSize(15);
         assertThat(uncertain(partial)).hasSize(15);
@@ -189,7 +194,7 @@ class DatabaseSalvageTest {
         member.log(new ProtobufMessage().message(1100, new ProtobufMessage().text(1, "reader")));
 
         assertThat(member.salvage(damaged)
-                        .partial()
+                        .partial(true)
                         .orElseThrow()
                         .loss()
                         .orElseThrow()
@@ -205,7 +210,7 @@ class DatabaseSalvageTest {
         member.database.set("members", "7", "{\"id\":7}".getBytes(StandardCharsets.UTF_8));
         salvage.add(member.channel(zeroPageOf(member.commit(), "later")), 7);
 
-        assertThat(member.keysOf(salvage.partial().orElseThrow()))
+        assertThat(member.keysOf(salvage.partial(true).orElseThrow()))
                 .containsEntry("old4", value("old4"))
                 .containsEntry("new1", value("later"));
     }
@@ -219,10 +224,84 @@ class DatabaseSalvageTest {
                 .orElseThrow();
         file.putLong(branch * PAGE + 24, branch);
 
-        RebuiltDatabase partial = member.salvage(file.array()).partial().orElseThrow();
+        RebuiltDatabase partial = member.salvage(file.array()).partial(true).orElseThrow();
 
         assertThat(member.keysOf(partial)).hasSize(45);
         assertThat(uncertain(partial)).containsExactly("old0", "old1", "old2");
+    }
+
+    @Test
+    void doesNotTakeARefusedWriteForItsRetry() throws Exception {
+        member.database.set("auth", "authEnabled", new byte[] {1});
+        member.log(Requests.update("lock", 0, value("refused"))).update("lock", "retry");
+        DatabaseSalvage salvage =
+                member.salvage(zeroPageOf(member.updates("last", 6).commit(), "retry"));
+
+        assertThat(salvage.exact()).isEmpty();
+        assertThat(uncertain(salvage.partial(true).orElseThrow())).contains("lock");
+    }
+
+    @Test
+    void staysExactIfNoOtherWriteCanHaveMadeALostRevision() throws Exception {
+        member.database.set("auth", "authEnabled", new byte[] {1});
+        member.update("lock", "first").log(Requests.update("old1", 1, value("conflict")));
+        byte[] whole = member.updates("last", 6).commit();
+
+        assertThat(member.bytesOf(member.salvage(zeroPageOf(whole.clone(), "first"))
+                        .exact()
+                        .orElseThrow()))
+                .isEqualTo(whole);
+    }
+
+    @Test
+    void keepsTheRevisionThatTheConditionsInTheLogProve(@TempDir Path directory) throws Exception {
+        member.update("old29", "later");
+        RebuiltDatabase partial = member.salvage(new byte[0]).partial(true).orElseThrow();
+
+        var revisions = new StoredRevisions();
+        try (var written = BoltDatabase.open(Files.write(directory.resolve("db"), member.bytesOf(partial)))) {
+            written.walk(revisions);
+        }
+        assertThat(revisions.current()).isGreaterThanOrEqualTo(32);
+        assertThat(partial.loss().orElseThrow().others()).anyMatch(line -> line.contains("--bump-revision"));
+    }
+
+    @Test
+    void prefersItsOwnUsersToThoseOfASnapshotFromBeforeARestore(@TempDir Path directory) throws Exception {
+        byte[] self = "{\"id\":7}".getBytes(StandardCharsets.UTF_8);
+        member.database.set("members", "7", self).set("auth", "authEnabled", new byte[] {1});
+        DatabaseSalvage salvage = member.salvage(zeroPageOf(member.commit(), "old4"));
+        try (var before = new CraftedMember(directory).earlier("old", 30)) {
+            Path snapshot =
+                    before.database.set("members", "7", self).applied(2, 90_000).write(directory.resolve("db"));
+
+            assertThat(salvage.add(member.channel(Files.readAllBytes(snapshot)), 7))
+                    .isTrue();
+        }
+
+        assertThat(new String(member.bytesOf(salvage.partial(true).orElseThrow()), StandardCharsets.ISO_8859_1))
+                .contains("authEnabled\1");
+    }
+
+    @Test
+    void namesTheDatabaseOfAnotherCluster(@TempDir Path directory) throws Exception {
+        try (var other = new CraftedMember(directory).earlier("old", 30).updates("foreign", 12)) {
+            RebuiltDatabase partial =
+                    member.salvage(other.commit()).partial(true).orElseThrow();
+
+            assertThat(partial.loss().orElseThrow().others()).anyMatch(line -> line.contains("do not belong together"));
+            assertThat(uncertain(partial)).containsAll(member.keysOf(partial).keySet());
+        }
+    }
+
+    @Test
+    void isNotExactWithTheLogOfADeposedLeader() throws Exception {
+        member.logTerm = 1;
+        DatabaseSalvage salvage = member.salvage(zeroPageOf(member.commit(), "new7"));
+
+        assertThat(salvage.exact()).isEmpty();
+        assertThat(salvage.partial(true).orElseThrow().loss().orElseThrow().others())
+                .anyMatch(line -> line.contains("do not belong together"));
     }
 
     private static List<String> uncertain(RebuiltDatabase partial) {

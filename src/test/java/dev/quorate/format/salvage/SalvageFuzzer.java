@@ -42,7 +42,7 @@ public final class SalvageFuzzer implements Fuzzer {
             for (RebuiltDatabase exact : salvage.exact().stream().toList()) {
                 assertThat(member.bytesOf(exact)).isNotEmpty();
             }
-            for (RebuiltDatabase partial : salvage.partial().stream().toList()) {
+            for (RebuiltDatabase partial : salvage.partial(true).stream().toList()) {
                 assertThat(member.keysOf(partial)).isNotEmpty();
                 round.shown(
                         String.join("\n", new SalvageReport(partial.loss().orElseThrow(), partial.keys()).summary()));

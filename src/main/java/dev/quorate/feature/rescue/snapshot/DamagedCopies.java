@@ -11,6 +11,7 @@ import dev.quorate.backup.snapshot.VerifiedSnapshot;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.data.Exclusion;
+import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Confirmation;
@@ -42,18 +43,20 @@ record DamagedCopies(Invocation invocation, CombinedData all, Host here, Path wo
     Outcome examine() throws InterruptedException {
         List<SalvageSource> combined = all.best();
         try (var damaged = new DamagedDatabases(all, combined, here, work)) {
-            Optional<SalvageSource> exact = damaged.exact();
-            if (exact.isPresent() || damaged.members().isEmpty()) {
-                return new Whole(all.members().stream()
-                        .map(each -> exact.filter(rebuilt -> rebuilt.name().equals(each.name()))
-                                .orElse(each))
-                        .toList());
+            Optional<SalvageSource> exact = damaged.exact(!invocation.get(SALVAGE));
+            CombinedData whole = exact.map(all::with).orElse(all);
+            Optional<DataDirectory> best = exact.or(
+                            () -> DataDirectory.byKeptData(combined, SalvageSource::data).stream()
+                                    .findFirst())
+                    .map(SalvageSource::data);
+            if (damaged.members().isEmpty() || best.filter(damaged::endWith).isPresent()) {
+                return new Whole(whole.members());
             }
             if (!invocation.get(SALVAGE)
-                    && combined.stream().anyMatch(each -> each.data().knowsRevision())) {
+                    && best.filter(data -> !damaged.supersede(data)).isPresent()) {
                 invocation.note("with --salvage, later writes may be had from %s, but not exactly"
                         .formatted(damaged.members().getFirst().name()));
-                return new Whole(all.members());
+                return new Whole(whole.members());
             }
             return damaged.inexact()
                     .map(data -> accepted(data.without(OmittedKeys.of(invocation)), combined))
