@@ -1,27 +1,18 @@
 package dev.quorate.feature.rescue.snapshot.copies;
 
-import static dev.quorate.feature.rescue.snapshot.copies.JournalWriter.done;
-import static dev.quorate.feature.rescue.snapshot.copies.RestoredEtcd.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.Program;
+import dev.quorate.feature.rescue.snapshot.copies.RecordedFiles.Commit;
+import dev.quorate.feature.rescue.snapshot.copies.RecordedFiles.Contents;
 import dev.quorate.testing.SeedList;
 import dev.quorate.testing.etcd.EtcdBinaries;
-import dev.quorate.testing.etcd.EtcdCluster;
-import io.etcd.jetcd.Client;
-import io.etcd.jetcd.KeyValue;
-import io.etcd.jetcd.options.LeaseOption;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,13 +38,17 @@ class GeneratedDamageIT {
     @TempDir
     private Path home;
 
-    /** With authentication: a stale root and recent leaves, which can be repaired exactly, and old leaves, which cannot. */
+    /** With authentication: a stale root and recent leaves, which can be repaired exactly, old leaves, which cannot, and the pages of retries. */
     static List<Long> fewSeeds() {
-        return SeedList.chosen("45,46,25");
+        return SeedList.chosen("26,28,27,49");
     }
 
     static List<Long> manySeeds() {
-        return SeedList.chosen("0-299");
+        return SeedList.chosen("0-324");
+    }
+
+    static List<Long> rollbackSeeds() {
+        return SeedList.chosen("325-374");
     }
 
     @AfterAll
@@ -76,51 +71,103 @@ class GeneratedDamageIT {
         record(seed / SEEDS_OF_HISTORY);
         var random = new SplittableRandom(seed);
         PageDamage damage = pick(List.of(PageDamage.values()), seed);
-        Optional<byte[]> damaged = damage.of(history, random);
-        Path data = history.withDatabase(damaged);
+        Path data = history.withDatabase(damage.of(history.files(), random));
         boolean restarted = random.nextBoolean();
         if (restarted) {
             history.crashLoop();
         }
         String left = database(data);
-        Path result = home.resolve("result.db");
 
-        StatedLoss loss = copy(data, result);
+        SalvageResult result = salvage(data);
 
         assertThat(database(data).equals(left)).as("the database is unchanged").isTrue();
-        judge(
-                "seed %d, etcd %s, %s, %s%s"
-                        .formatted(seed, history.version, history.variant, damage, restarted ? ", restarted" : ""),
-                damage,
-                loss,
-                served(result, loss),
-                new RecordedValues(left));
+        judge(title(seed) + ", " + damage + (restarted ? ", restarted" : ""), damage, result, new RecordedValues(left));
     }
 
-    private static void judge(
-            String seed, PageDamage damage, StatedLoss loss, Map<String, KeyValue> got, RecordedValues pages) {
-        RecordedValues log = history.log();
-        double right = share(key ->
-                got.containsKey(name(key)) && got.get(name(key)).getValue().equals(key.getValue()));
-        double inFiles = share(key -> log.has(key.getValue().toString())
-                || pages.hasOnPage(key.getValue().toString()));
-        boolean exact = loss.equals(StatedLoss.NONE);
-        boolean equal = right == 100 && unstated(got, StatedLoss.NONE, log).isEmpty();
+    private static String title(long seed) {
+        return "seed %d, etcd %s, %s".formatted(seed, history.version, history.variant);
+    }
+
+    private SalvageResult salvage(Path data) throws Exception {
+        List<Long> leases = history.files().commits().stream()
+                .flatMap(commit -> commit.contents().leases().stream())
+                .distinct()
+                .toList();
+        boolean login = history.variant == RecordedHistory.Variant.AUTHENTICATED;
+        return SalvageResult.of(List.of(data), home, new SalvageResult.Expected(history.version, login, leases));
+    }
+
+    private static void judge(String seed, PageDamage damage, SalvageResult result, RecordedValues pages) {
+        RecordedValues log = history.files().log();
+        Contents truth = history.files().last();
+        double right = result.right(truth);
+        double inFiles = SalvageResult.share(
+                truth,
+                key -> log.has(key.getValue().toString())
+                        || pages.hasOnPage(key.getValue().toString()));
+        boolean equal =
+                right == 100 && result.differences(truth, StatedLoss.NONE, log).isEmpty();
         String outcome = "%s: %s, %s, %.2f%% right of %.2f%% in the files"
-                .formatted(
-                        seed,
-                        exact ? "exact" : loss.uncertain() + " uncertain",
-                        equal ? "equal" : "different",
-                        right,
-                        inFiles);
-        RATES.add(damage, new SalvageRates.Outcome(right, inFiles, equal, exact));
+                .formatted(seed, result.verdict(), equal ? "equal" : "different", right, inFiles);
+        RATES.add(damage, new SalvageRates.Outcome(right, inFiles, equal, result.isExact()));
         System.out.println(outcome);
-        assertThat(unstated(got, loss, log))
-                .as("%s%n%s", outcome, loss.lines().stream().limit(6).toList())
+
+        assertThat(result.differences(truth, result.loss(), log))
+                .as("%s%n%s", outcome, result.said())
                 .isEmpty();
         assertThat(right)
                 .as(outcome)
                 .isGreaterThanOrEqualTo(Math.max(inFiles - 1, damage.varies() ? 0 : damage.required(inFiles)));
+    }
+
+    /** The database and the log each go back to a commit of their own, and half of the databases are damaged too. */
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("rollbackSeeds")
+    void statesWhatARollbackHasLost(long seed) throws Exception {
+        record(seed / SEEDS_OF_HISTORY);
+        var random = new SplittableRandom(seed);
+        List<Commit> commits = history.files().commits();
+        LogDamage logDamage = pick(List.of(LogDamage.values()), seed);
+        int logged = logDamage == LogDamage.NONE ? commits.size() - 1 : random.nextInt(commits.size() - 1);
+        int stored = random.nextInt(commits.size());
+        Optional<PageDamage> damage = random.nextBoolean()
+                ? Optional.empty()
+                : Optional.of(pick(List.of(PageDamage.values()), random.nextInt(1000)));
+        Path data = history.withDatabase(
+                damage.isEmpty()
+                        ? Optional.of(commits.get(stored).database())
+                        : damage.get().of(history.files().upTo(stored), random));
+        Path file = RecordedFiles.endOf(data).file();
+        int end = (int) commits.get(logged).logEnd();
+        var log = new RecordedValues(
+                Files.readString(file, StandardCharsets.ISO_8859_1).substring(0, end));
+        logDamage.apply(file, end);
+
+        SalvageResult result = salvage(data);
+
+        String outcome = "%s, log %s at commit %d, database %s at commit %d: %s"
+                .formatted(
+                        title(seed),
+                        logDamage,
+                        logged,
+                        damage.map(PageDamage::name).orElse("undamaged"),
+                        stored,
+                        result.verdict());
+        System.out.println(outcome);
+        boolean visible = logDamage != LogDamage.NONE && logDamage != LogDamage.ROLLED_BACK;
+        if (visible || (damage.isEmpty() && commits.get(stored).logEnd() > end)) {
+            assertThat(result.saysNothingIsLost())
+                    .as("%s%n%s", outcome, result.said())
+                    .isFalse();
+        }
+        // Nothing shows the writes that both files have lost, and damage can wipe out those that only the database had.
+        List<Commit> possible = visible && !result.isExact()
+                ? List.of(commits.getLast())
+                : commits.subList(damage.isEmpty() ? Math.max(logged, stored) : logged, Math.max(logged, stored) + 1);
+        assertThat(possible.stream().map(commit -> result.differences(commit.contents(), result.loss(), log)))
+                .as("%s%n%s", outcome, result.said())
+                .anyMatch(List::isEmpty);
     }
 
     @Tag("long")
@@ -136,6 +183,7 @@ class GeneratedDamageIT {
             history = new RecordedHistory(
                     pick(VERSIONS, number),
                     pick(List.of(RecordedHistory.Variant.values()), number),
+                    number,
                     Files.createTempDirectory(histories, "history"));
             recorded = number;
         }
@@ -148,72 +196,5 @@ class GeneratedDamageIT {
     private static String database(Path data) throws IOException {
         Path file = data.resolve("member/snap/db");
         return Files.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
-    }
-
-    /** Whatever needs no flag is taken for exact. */
-    private StatedLoss copy(Path data, Path result) throws IOException {
-        Program program = new Program(home).findingEtcd();
-        Program.Result plain = program.run("snapshot", "copy", data.toString(), result.toString());
-        if (plain.status() == 0 && !plain.errorText().contains("--salvage")) {
-            return StatedLoss.NONE;
-        }
-        assertThat(plain.errorText()).contains("--salvage");
-        Files.deleteIfExists(result);
-        Files.deleteIfExists(home.resolve("result.db.json"));
-        program.succeeds("snapshot", "copy", data.toString(), result.toString(), "--salvage", "--yes");
-        return new StatedLoss(Files.readAllLines(home.resolve("result.db.loss.txt")));
-    }
-
-    /** Also checks that leases, users and authentication are there, or are said to be lost. */
-    private static Map<String, KeyValue> served(Path result, StatedLoss loss) throws Exception {
-        boolean login = history.variant == RecordedHistory.Variant.AUTHENTICATED && !loss.mentions("DISABLED");
-        try (EtcdCluster etcd = RestoredEtcd.of(history.version, result).start();
-                Client client = history.connect(etcd, login ? "root" : "");
-                Client anonymous = history.connect(etcd, "")) {
-            if (login) {
-                assertThat(done(client.getAuthClient().userGet(bytes("reader"))).getRoles())
-                        .containsExactly("reader");
-                assertThat(anonymous.getKVClient().get(bytes("/"))).failsWithin(Duration.ofMinutes(1));
-            }
-            for (long lease : loss.mentions("leases without keys") ? List.<Long>of() : history.leases()) {
-                assertThat(done(client.getLeaseClient().timeToLive(lease, LeaseOption.DEFAULT))
-                                .getGrantedTTL())
-                        .isEqualTo(100_000);
-            }
-            return RecordedHistory.keysOf(client);
-        }
-    }
-
-    /** The keys that differ although {@code loss} does not allow it. Old values have no checksum. */
-    private static List<String> unstated(Map<String, KeyValue> got, StatedLoss loss, RecordedValues log) {
-        return Stream.concat(history.keys().keySet().stream(), got.keySet().stream())
-                .distinct()
-                .filter(name -> {
-                    KeyValue truth = history.keys().get(name);
-                    KeyValue key = got.get(name);
-                    boolean same = numbers(truth).equals(numbers(key))
-                            && (truth.getValue().equals(key.getValue())
-                                    || !log.has(truth.getValue().toString()));
-                    return !same && !loss.allows(name, truth, key);
-                })
-                .map(name -> name + " is " + numbers(got.get(name)) + ", was "
-                        + numbers(history.keys().get(name)))
-                .toList();
-    }
-
-    private static List<Long> numbers(KeyValue key) {
-        return key == null
-                ? List.of()
-                : List.of(key.getCreateRevision(), key.getModRevision(), key.getVersion(), key.getLease());
-    }
-
-    private static String name(KeyValue key) {
-        return key.getKey().toString();
-    }
-
-    private static double share(Predicate<KeyValue> which) {
-        return 100.0
-                * history.keys().values().stream().filter(which).count()
-                / history.keys().size();
     }
 }

@@ -1,6 +1,7 @@
 package dev.quorate.feature.rescue.snapshot.copies;
 
 import static dev.quorate.feature.rescue.snapshot.copies.RestoredEtcd.bytes;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.KV;
@@ -10,15 +11,22 @@ import io.etcd.jetcd.op.CmpTarget;
 import io.etcd.jetcd.op.Op;
 import io.etcd.jetcd.options.CompactOption;
 import io.etcd.jetcd.options.DeleteOption;
+import io.etcd.jetcd.options.GetOption;
 import io.etcd.jetcd.options.PutOption;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Writes as an API server does, with some requests of other shapes, and keeps a journal of what etcd has acknowledged. */
@@ -29,6 +37,7 @@ final class JournalWriter {
     private final NavigableMap<String, Written> journal = new TreeMap<>();
     private final List<Long> leases = new ArrayList<>();
     private final List<String> names = new ArrayList<>();
+    private final Set<String> retries = new TreeSet<>();
     private Client client;
     private long revision;
     private int values;
@@ -51,6 +60,15 @@ final class JournalWriter {
         return leases;
     }
 
+    /** The marks of the values that were written after etcd had refused another. */
+    Set<String> retries() {
+        return retries;
+    }
+
+    String nextMark() {
+        return "#%06d#".formatted(values);
+    }
+
     /** Many keys in few transactions. */
     void fill(int transactions) throws Exception {
         for (int count = 0; count < transactions; count++) {
@@ -71,10 +89,21 @@ final class JournalWriter {
     /** A fifth of the keys gets most of the writes. */
     private void writeAny() throws Exception {
         String key = names.get(names.size() - 1 - random.nextInt(names.size() / (random.nextInt(4) == 0 ? 1 : 5)));
-        Written known = journal.get(key);
-        List<Cmp> unchanged = List.of(modified(key, known == null ? 0 : known.revision()));
+        List<Cmp> unchanged = List.of(unchanged(key));
         int kind = random.nextInt(100);
-        if (kind < 50) {
+        if (kind < 2) {
+            retryAfterMissingLease();
+        } else if (kind < 3) {
+            retryAfter(name -> refuse(
+                    client,
+                    name,
+                    0,
+                    Op.get(
+                            bytes(name),
+                            GetOption.builder().withRevision(Long.MAX_VALUE).build())));
+        } else if (kind < 9) {
+            writeNested();
+        } else if (kind < 50) {
             write(unchanged, Map.of(key, value()), 0, List.of());
         } else if (kind < 58) {
             write(List.of(modified(key, 1)), Map.of(key, value()), 0, List.of());
@@ -108,6 +137,100 @@ final class JournalWriter {
     private void deletePrefix(String prefix) throws Exception {
         done(kv().delete(bytes(prefix), DeleteOption.builder().isPrefix(true).build()));
         journal.keySet().removeIf(key -> key.startsWith(prefix));
+    }
+
+    /** Makes etcd refuse a write of a key. */
+    interface Refusal {
+        void of(String key) throws Exception;
+    }
+
+    /** Writes a new key or an old one, with the condition under which {@code refusal} has failed. */
+    void retryAfter(Refusal refusal) throws Exception {
+        String key = random.nextBoolean() ? newName() : names.get(random.nextInt(names.size()));
+        refusal.of(key);
+        retries.add(nextMark());
+        write(List.of(unchanged(key)), Map.of(key, value(500)), 0, List.of());
+    }
+
+    void retryAfterMissingLease() throws Exception {
+        retryAfter(key -> refuse(client, key, random.nextInt(1, 1000)));
+    }
+
+    /** Sends a write that must fail although its condition holds. */
+    void refuse(Client sender, String key, long lease, Op... more) {
+        Op put = Op.put(
+                bytes(key),
+                bytes(value(500)),
+                PutOption.builder().withLeaseId(lease).build());
+        assertThat(sender.getKVClient()
+                        .txn()
+                        .If(unchanged(key))
+                        .Then(put)
+                        .Then(more)
+                        .commit())
+                .failsWithin(Duration.ofMinutes(1))
+                .withThrowableOfType(ExecutionException.class);
+    }
+
+    private Cmp unchanged(String key) {
+        return modified(key, journal.containsKey(key) ? journal.get(key).revision() : 0);
+    }
+
+    /** A request, and what it does to the journal. A transaction takes its response from those of its branch. */
+    private record Operation(Op request, Consumer<Iterator<TxnResponse>> effect) {}
+
+    /** Its keys come after all others, so that it can delete all from one of them on. */
+    private void writeNested() throws Exception {
+        Operation nested = transaction(2);
+        try {
+            TxnResponse response = done(kv().txn().Then(nested.request()).commit());
+            revision = response.getHeader().getRevision();
+            nested.effect().accept(response.getTxnResponses().iterator());
+        } catch (ExecutionException e) {
+            assertThat(e).hasMessageContaining("duplicate key");
+        }
+    }
+
+    private Operation transaction(int depth) {
+        List<Operation> success = Stream.generate(() -> operation(depth))
+                .limit(random.nextInt(1, 4))
+                .toList();
+        List<Operation> failure =
+                Stream.generate(() -> operation(depth)).limit(random.nextInt(3)).toList();
+        Cmp[] test = {
+            new Cmp(bytes(nestedKey()), random.nextBoolean() ? Cmp.Op.LESS : Cmp.Op.GREATER, CmpTarget.version(1))
+        };
+        return new Operation(Op.txn(test, requests(success), requests(failure)), responses -> {
+            TxnResponse own = responses.next();
+            Iterator<TxnResponse> inner = own.getTxnResponses().iterator();
+            (own.isSucceeded() ? success : failure)
+                    .forEach(each -> each.effect().accept(inner));
+        });
+    }
+
+    private Operation operation(int depth) {
+        String key = nestedKey();
+        int kind = random.nextInt(depth > 0 ? 6 : 4);
+        if (kind == 0) {
+            DeleteOption rest = DeleteOption.builder().withRange(bytes("\0")).build();
+            return new Operation(
+                    Op.delete(bytes(key), rest), _ -> journal.tailMap(key).clear());
+        }
+        if (kind < 4) {
+            String value = value(200);
+            return new Operation(
+                    Op.put(bytes(key), bytes(value), PutOption.DEFAULT),
+                    _ -> journal.put(key, new Written(value, revision, 0)));
+        }
+        return transaction(depth - 1);
+    }
+
+    private static Op[] requests(List<Operation> operations) {
+        return operations.stream().map(Operation::request).toArray(Op[]::new);
+    }
+
+    private String nestedKey() {
+        return "/zone/" + random.nextInt(10, 40);
     }
 
     /** A value that needs overflow pages. */
@@ -157,7 +280,8 @@ final class JournalWriter {
 
     /** Each begins with a number of its own, by which it can be found in a file. */
     private String value(int size) {
-        var value = new StringBuilder("#%06d#".formatted(values++));
+        var value = new StringBuilder(nextMark());
+        values++;
         random.ints(size, 'a', 'z' + 1).forEach(value::appendCodePoint);
         return value.toString();
     }

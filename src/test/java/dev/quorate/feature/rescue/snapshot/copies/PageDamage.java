@@ -7,6 +7,7 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -37,7 +38,10 @@ enum PageDamage {
     TRUNCATED_BY_1_PERCENT(99.7),
     TRUNCATED_BY_10_PERCENT(97.5),
     TRUNCATED_BY_HALF(74.8),
-    DELETED(20.4);
+    DELETED(20.4),
+    SECTORS_ZEROED(99.5),
+    SECTORS_OF_SIXTEEN_COMMITS_STALE(99.5),
+    PAGES_OF_RETRIES_ZEROED(99.8);
 
     private static final int PAGE = 4096;
     private static final int SECTOR = 512;
@@ -60,7 +64,7 @@ enum PageDamage {
     }
 
     /** The damaged database; empty if it is deleted. */
-    Optional<byte[]> of(RecordedHistory history, SplittableRandom random) {
+    Optional<byte[]> of(RecordedFiles history, SplittableRandom random) {
         var file = new Pages(history, random);
         int used = (int) file.bytes.getLong(file.meta + 56);
         switch (this) {
@@ -88,6 +92,9 @@ enum PageDamage {
             case TRUNCATED_BY_1_PERCENT -> file.bytes.limit(used * 99 / 100 * PAGE);
             case TRUNCATED_BY_10_PERCENT -> file.bytes.limit(used * 9 / 10 * PAGE + 1000);
             case TRUNCATED_BY_HALF -> file.bytes.limit(used / 2 * PAGE);
+            case SECTORS_ZEROED -> random.ints(12, 0, used * (PAGE / SECTOR)).forEach(file::zeroSector);
+            case SECTORS_OF_SIXTEEN_COMMITS_STALE -> file.undo(16, SECTOR, 4);
+            case PAGES_OF_RETRIES_ZEROED -> file.zeroRetries();
             case DELETED -> {
                 return Optional.empty();
             }
@@ -99,16 +106,16 @@ enum PageDamage {
     private static final class Pages {
         final ByteBuffer bytes;
         final int meta;
-        private final RecordedHistory history;
+        private final RecordedFiles history;
         private final SplittableRandom random;
         private final ByteBuffer original;
         private final List<Integer> leaves = new ArrayList<>();
         private final List<Integer> branches = new ArrayList<>();
 
-        Pages(RecordedHistory history, SplittableRandom random) {
+        Pages(RecordedFiles history, SplittableRandom random) {
             this.history = history;
             this.random = random;
-            original = ByteBuffer.wrap(history.commits.getLast()).order(ByteOrder.LITTLE_ENDIAN);
+            original = ByteBuffer.wrap(history.commits().getLast().database()).order(ByteOrder.LITTLE_ENDIAN);
             bytes = ByteBuffer.wrap(original.array().clone()).order(ByteOrder.LITTLE_ENDIAN);
             meta = original.getLong(64) > original.getLong(PAGE + 64) ? 0 : PAGE;
             walk(keyRoot());
@@ -160,7 +167,7 @@ enum PageDamage {
         /** The position of the current value of some key, in the tree. */
         int value(boolean inLog, int size) {
             String file = new String(original.array(), StandardCharsets.ISO_8859_1);
-            Set<String> current = history.keys().values().stream()
+            Set<String> current = history.last().keys().values().stream()
                     .filter(key -> key.getValue().size() > size)
                     .map(key -> key.getValue().toString().substring(0, 8))
                     .collect(Collectors.toSet());
@@ -182,6 +189,24 @@ enum PageDamage {
             Arrays.fill(bytes.array(), page * PAGE, (page + count) * PAGE, (byte) 0);
         }
 
+        void zeroSector(int sector) {
+            Arrays.fill(bytes.array(), sector * SECTOR, (sector + 1) * SECTOR, (byte) 0);
+        }
+
+        /** Every copy of the last values that were written after a refusal. */
+        void zeroRetries() {
+            Set<String> last = history.retries().stream()
+                    .filter(history.log()::hasMark)
+                    .sorted(Comparator.reverseOrder())
+                    .limit(4)
+                    .collect(Collectors.toSet());
+            RecordedValues.MARK
+                    .matcher(new String(original.array(), StandardCharsets.ISO_8859_1))
+                    .results()
+                    .filter(mark -> last.contains(mark.group()))
+                    .forEach(mark -> zero(mark.start() / PAGE, 1));
+        }
+
         void flip(int position) {
             bytes.array()[position] ^= (byte) (1 << random.nextInt(5));
         }
@@ -194,7 +219,9 @@ enum PageDamage {
         }
 
         void undo(int commits, int position, int length, boolean chosen) {
-            byte[] earlier = history.commits.get(history.commits.size() - 1 - commits);
+            byte[] earlier = history.commits()
+                    .get(Math.max(0, history.commits().size() - 1 - commits))
+                    .database();
             if (chosen) {
                 byte[] old = position < earlier.length
                         ? Arrays.copyOfRange(earlier, position, position + length)

@@ -4,19 +4,21 @@ import static dev.quorate.feature.rescue.snapshot.copies.JournalWriter.done;
 import static dev.quorate.feature.rescue.snapshot.copies.RestoredEtcd.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.format.datadir.DataDirectories;
-import dev.quorate.format.datadir.LogEnd;
+import dev.quorate.feature.rescue.snapshot.copies.RecordedFiles.Commit;
+import dev.quorate.feature.rescue.snapshot.copies.RecordedFiles.Contents;
 import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.EtcdCluster;
 import dev.quorate.testing.etcd.EtcdServer;
 import dev.quorate.testing.etcd.IndependentClient;
-import dev.quorate.testing.etcd.Shell;
 import io.etcd.jetcd.Client;
-import io.etcd.jetcd.KeyValue;
 import io.etcd.jetcd.auth.Permission;
+import io.etcd.jetcd.kv.GetResponse;
 import io.etcd.jetcd.options.GetOption;
 import java.io.IOException;
-import java.io.RandomAccessFile;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +30,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The files of a killed member whose log no longer reaches the start, with its database after each of the last commits. It has about
@@ -41,33 +42,40 @@ final class RecordedHistory implements AutoCloseable {
     final Variant variant;
 
     /** Oldest first. */
-    final List<byte[]> commits = new ArrayList<>();
+    private final List<Commit> commits = new ArrayList<>();
 
     private final JournalWriter writer;
-    private final Path files;
+
     private EtcdCluster etcd;
-    private Map<String, KeyValue> keys;
-    private RecordedValues log;
+    private RecordedFiles files;
 
     enum Variant {
-        /** The last commits include a compaction. */
+        /** The last commits include a compaction, and some requests were refused for lack of space. */
         COMPACTING,
-        /** Some requests in the log were refused. */
+        /** Some requests were refused for lack of a permission. */
         AUTHENTICATED,
         /** The log begins with a restore, which raises the revision where etcd can. */
         RESTORED
     }
 
-    RecordedHistory(String version, Variant variant, Path directory) throws Exception {
+    RecordedHistory(String version, Variant variant, long seed, Path directory) throws Exception {
         this.version = version;
         this.variant = variant;
-        this.writer = new JournalWriter(version.hashCode() + variant.name().hashCode());
-        this.files = directory.resolve("recorded");
+        this.writer = new JournalWriter(seed);
+
         etcd = start(EtcdCluster.of(version));
         try {
             writeEarlier(directory.resolve("earlier.db"));
             writeLogged();
-            keepFiles();
+            etcd.server(0).kill();
+            files = RecordedFiles.keep(
+                    etcd.server(0).dataDirectory(), directory.resolve("recorded"), commits, writer.retries());
+            assertThat(RecordedFiles.endOf(files.directory())
+                            .file()
+                            .getFileName()
+                            .toString()
+                            .startsWith("0000000000000000-"))
+                    .isEqualTo(variant == Variant.RESTORED);
         } catch (Exception | AssertionError e) {
             etcd.close();
             throw e;
@@ -75,7 +83,7 @@ final class RecordedHistory implements AutoCloseable {
     }
 
     /** With a batch limit of 1, each write is committed before it is acknowledged. */
-    private static EtcdCluster start(EtcdCluster.Builder cluster) {
+    static EtcdCluster start(EtcdCluster.Builder cluster) {
         EtcdCluster started = cluster.with(
                         "--snapshot-count=100", "--backend-batch-limit=1", "--unsafe-no-fsync", "--bcrypt-cost=4")
                 .start();
@@ -115,29 +123,31 @@ final class RecordedHistory implements AutoCloseable {
     }
 
     private void writeLogged() throws Exception {
-        try (Client client = connect(etcd, "root");
-                Client reader = connect(etcd, "reader")) {
+        boolean login = variant == Variant.AUTHENTICATED;
+        try (Client client = connect(etcd.server(0), login ? "root" : "");
+                Client reader = connect(etcd.server(0), login ? "reader" : "")) {
             writer.use(client);
             for (int round = 0; round < 6; round++) {
-                writer.writeAny(190);
+                writer.writeAny(180);
+                refuseAndRetry(reader);
+                writer.writeAny(10);
                 writer.writeLarge();
                 if (round == 2) {
                     writer.compact(40);
                 }
-                if (variant == Variant.AUTHENTICATED) {
-                    assertThat(reader.getKVClient().put(bytes("/refused"), bytes("round " + round)))
-                            .failsWithin(Duration.ofMinutes(1));
-                }
             }
             for (int commit = 0; commit < KEPT_COMMITS; commit++) {
                 writeOneCommit(commit);
-                commits.add(Files.readAllBytes(etcd.server(0).dataDirectory().resolve("member/snap/db")));
+                commits.add(Commit.of(etcd.server(0).dataDirectory(), contentsOf(client, writer.leases())));
             }
-            keys = keysOf(client);
         }
         Map<String, JournalWriter.Written> served = new TreeMap<>();
-        keys.forEach((name, key) -> served.put(
-                name, new JournalWriter.Written(key.getValue().toString(), key.getModRevision(), key.getLease())));
+        commits.getLast()
+                .contents()
+                .keys()
+                .forEach((name, key) -> served.put(
+                        name,
+                        new JournalWriter.Written(key.getValue().toString(), key.getModRevision(), key.getLease())));
         assertThat(served.equals(writer.journal()))
                 .as("etcd has what the journal has")
                 .isTrue();
@@ -153,62 +163,58 @@ final class RecordedHistory implements AutoCloseable {
         }
     }
 
-    /** Deletes the older file of the log, as etcd does when it has more than five, and the zeros at the end of the newer. */
-    private void keepFiles() throws Exception {
-        etcd.server(0).kill();
-        Files.move(etcd.server(0).dataDirectory(), files);
-        LogEnd end = DataDirectories.local().read(files).orElseThrow().log().end();
-        try (Stream<Path> all = Files.list(files.resolve("member/wal"));
-                var last = new RandomAccessFile(end.file().toFile(), "rw")) {
-            last.setLength(end.position() + 4096);
-            for (Path other : all.filter(file -> !file.equals(end.file())).toList()) {
-                Files.delete(other);
-            }
+    private void refuseAndRetry(Client reader) throws Exception {
+        switch (variant) {
+            case AUTHENTICATED -> writer.retryAfter(key -> writer.refuse(reader, key, 0));
+            case COMPACTING ->
+                writer.retryAfter(key -> {
+                    alarm("ACTIVATE");
+                    writer.refuse(reader, key, 0);
+                    alarm("DEACTIVATE");
+                });
+            case RESTORED -> writer.retryAfterMissingLease();
         }
-        log = new RecordedValues(Files.readString(end.file(), StandardCharsets.ISO_8859_1));
-        assertThat(end.file().getFileName().toString().startsWith("0000000000000000-"))
-                .isEqualTo(variant == Variant.RESTORED);
     }
 
-    /** Without a login unless the history has authentication. */
-    Client connect(EtcdCluster cluster, String user) {
-        var client = Client.builder()
-                .endpoints("http://" + cluster.server(0).authority())
-                .maxInboundMessageSize(Integer.MAX_VALUE);
-        return (variant == Variant.AUTHENTICATED && !user.isEmpty()
-                        ? client.user(bytes(user)).password(bytes("secret"))
-                        : client)
-                .build();
+    /** jetcd cannot raise one. */
+    private void alarm(String action) throws Exception {
+        var request = HttpRequest.newBuilder(
+                        URI.create("http://" + etcd.server(0).authority() + "/v3/maintenance/alarm"))
+                .timeout(Duration.ofMinutes(1))
+                .POST(HttpRequest.BodyPublishers.ofString(
+                        "{\"action\":\"%s\",\"memberID\":1,\"alarm\":\"NOSPACE\"}".formatted(action)));
+        try (var http =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+            assertThat(http.send(request.build(), HttpResponse.BodyHandlers.discarding())
+                            .statusCode())
+                    .isEqualTo(200);
+        }
     }
 
-    static Map<String, KeyValue> keysOf(Client client) throws Exception {
-        GetOption all = GetOption.builder().withRange(bytes("\0")).build();
-        return done(client.getKVClient().get(bytes("\0"), all)).getKvs().stream()
-                .collect(Collectors.toMap(key -> key.getKey().toString(), key -> key));
+    /** @param user empty for no login */
+    static Client connect(EtcdServer server, String user) {
+        var client =
+                Client.builder().endpoints("http://" + server.authority()).maxInboundMessageSize(Integer.MAX_VALUE);
+        return (user.isEmpty() ? client : client.user(bytes(user)).password(bytes("secret"))).build();
     }
 
-    Map<String, KeyValue> keys() {
-        return keys;
+    static Contents contentsOf(Client client, List<Long> leases) throws Exception {
+        GetResponse all = done(client.getKVClient()
+                .get(bytes("\0"), GetOption.builder().withRange(bytes("\0")).build()));
+        return new Contents(
+                all.getKvs().stream()
+                        .collect(Collectors.toMap(key -> key.getKey().toString(), key -> key)),
+                List.copyOf(leases),
+                all.getHeader().getRevision());
     }
 
-    List<Long> leases() {
-        return writer.leases();
-    }
-
-    RecordedValues log() {
-        return log;
+    RecordedFiles files() {
+        return files;
     }
 
     /** Gives the member its files again, with {@code database} in place of its own, and returns its data directory. */
     Path withDatabase(Optional<byte[]> database) throws IOException {
-        Path data = etcd.server(0).dataDirectory();
-        Shell.run(etcd.directory(), List.of("rm", "-rf", data.toString()));
-        Shell.run(etcd.directory(), List.of("cp", "-a", files.toString(), data.toString()));
-        Files.delete(data.resolve("member/snap/db"));
-        if (database.isPresent()) {
-            Files.write(data.resolve("member/snap/db"), database.get());
-        }
-        return data;
+        return files.copyTo(etcd.server(0).dataDirectory(), database);
     }
 
     /** Starts the member twice, as a supervisor would. Each time it ends, serves or hangs. */

@@ -27,6 +27,11 @@ record StatedLoss(List<String> lines) {
         return lines.stream().anyMatch(line -> line.contains(words));
     }
 
+    /** Whether some of its revisions have no last one. */
+    boolean isOpen() {
+        return ranges("").anyMatch(range -> range[1] == Long.MAX_VALUE);
+    }
+
     long uncertain() {
         return lines.stream().filter(line -> line.startsWith("uncertain\t")).count();
     }
