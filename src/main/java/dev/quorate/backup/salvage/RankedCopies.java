@@ -91,7 +91,18 @@ public record RankedCopies(DataRanking<SalvageSource> copies, CombinedData other
             lines.add((copies.usable().size() > 1 ? (lines.size() + 1) + ". " : "") + member.name() + " " + has
                     + data.unusedLog().map("; "::concat).orElse(""));
         }
-        copies.excluded().forEach(member -> lines.add(unused(member)));
+        for (DataRanking.Excluded<SalvageSource> member : copies.excluded()) {
+            String name = member.copy().name();
+            lines.add(
+                    best().data()
+                                    .part()
+                                    .filter(part -> part.isRebuiltFrom(name))
+                                    .isPresent()
+                            ? "%s is damaged (%s); its database was rebuilt from its undamaged pages"
+                                    .formatted(
+                                            name, member.copy().data().damage().orElse(""))
+                            : unused(member));
+        }
         return lines;
     }
 

@@ -6,6 +6,7 @@ import dev.quorate.cluster.data.DataRanking;
 import dev.quorate.cluster.data.KnownMembership;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.format.datadir.LogPosition;
+import dev.quorate.format.datadir.UsablePart;
 import dev.quorate.kernel.plan.StepState;
 import java.util.List;
 import java.util.Optional;
@@ -57,7 +58,11 @@ record Survivors(DataRanking<Survivor> ranking, int voters, Optional<SalvageRepo
     /** What is wrong with the data that is used, and why that of other members is not. */
     List<String> losses() {
         Optional<String> used = ranking.best().flatMap(Survivor::doubt);
+        Optional<UsablePart> part = ranking.best().flatMap(best -> best.data().part());
         Stream<String> unused = ranking.excluded().stream()
+                .filter(each -> part.filter(
+                                found -> found.isRebuiltFrom(each.copy().member()))
+                        .isEmpty())
                 .map(each -> "the data of %s, up to index %d, cannot be used: %s"
                         .formatted(each.copy().member(), each.copy().data().lastIndex(), each.text()));
         Stream<String> inexact =

@@ -54,6 +54,12 @@ public record UsablePart(
         return last.index() > applied;
     }
 
+    /** Whether its database was rebuilt from the damaged one of {@code member}, which is another member. */
+    public boolean isRebuiltFrom(String member) {
+        return rebuilt.isPresent()
+                && other.filter(found -> found.name().equals(member)).isPresent();
+    }
+
     /** {@code its database and its log up to index 812}. */
     public String text() {
         if (other.isPresent()) {

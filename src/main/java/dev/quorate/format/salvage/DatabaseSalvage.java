@@ -193,20 +193,7 @@ public final class DatabaseSalvage {
     }
 
     private Reconstruction reconstruct(RevisionTree tree, List<ScannedFile> sources, long index) {
-        boolean refusals = log.hasRefusals()
-                || directories.stream().noneMatch(this::showsRefusals)
-                || directories.stream()
-                        .map(BucketDirectory::cluster)
-                        .anyMatch(cluster ->
-                                cluster.authentication() || !cluster.alarms().isEmpty());
-        return new Reconstruction(tree, sources, log, refusals, index);
-    }
-
-    /** Whether authentication or an alarm would be either in {@code directory} or in the log. */
-    private boolean showsRefusals(BucketDirectory directory) {
-        return log.continues(directory.index())
-                && directory.bucket("auth").isPresent()
-                && directory.bucket("alarm").isPresent();
+        return new Reconstruction(tree, sources, log, new Refusals(directories, log), index);
     }
 
     private long horizon() {

@@ -11,6 +11,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,13 @@ final class KeyState {
 
     /** Whether each lease that the log has granted or revoked so far exists. */
     private final Map<Long, Boolean> leases = new HashMap<>();
+
+    private final LongPredicate lackedLease;
+
+    /** @param lackedLease whether a lease is known not to have existed when the log began */
+    KeyState(LongPredicate lackedLease) {
+        this.lackedLease = lackedLease;
+    }
 
     /** Returns the entry that it replaces. */
     @Nullable
@@ -56,9 +64,11 @@ final class KeyState {
         }
     }
 
-    /** Empty if the log has not mentioned it so far. */
+    /** Empty if it is not known. */
     Optional<Boolean> hasLease(long id) {
-        return Optional.ofNullable(leases.get(id));
+        return leases.containsKey(id) || !lackedLease.test(id)
+                ? Optional.ofNullable(leases.get(id))
+                : Optional.of(false);
     }
 
     NavigableSet<Bytes> keysOfLease(long id) {

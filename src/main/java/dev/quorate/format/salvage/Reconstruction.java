@@ -38,7 +38,7 @@ final class Reconstruction {
     private final boolean refusals;
     private final long index;
     private final Optional<Anchor> lastAnchor;
-    private final KeyState state = new KeyState();
+    private final KeyState state;
     private final Map<Bytes, Long> guesses = new HashMap<>();
     private final List<FoundChange> history = new ArrayList<>();
     private final RevisionRanges lostKeys = new RevisionRanges();
@@ -60,14 +60,14 @@ final class Reconstruction {
 
     /**
      * @param files the one with {@code tree} first
-     * @param refusals whether etcd may have refused writes
      * @param index of the log entry after which the history is wanted
      */
-    Reconstruction(RevisionTree tree, List<ScannedFile> files, WriteLog log, boolean refusals, long index) {
+    Reconstruction(RevisionTree tree, List<ScannedFile> files, WriteLog log, Refusals refusals, long index) {
         this.tree = tree;
         this.found = new FoundHistory(tree, files);
         this.log = log;
-        this.refusals = refusals;
+        this.refusals = refusals.arePossible();
+        this.state = new KeyState(refusals::lacksLease);
         this.index = index;
         List<Anchor> anchors = Anchor.allOf(found, log);
         this.lastAnchor = anchors.reversed().stream().findFirst();

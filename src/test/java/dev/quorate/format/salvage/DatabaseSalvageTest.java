@@ -242,6 +242,17 @@ class DatabaseSalvageTest {
     }
 
     @Test
+    void knowsThatAWriteWithAMissingLeaseWasRefused() throws Exception {
+        member.log(Requests.putWithLease("lock", value("refused"))).update("lock", "retry");
+        byte[] whole = member.updates("last", 6).commit();
+
+        assertThat(member.bytesOf(member.salvage(zeroPageOf(whole.clone(), "retry"))
+                        .exact()
+                        .orElseThrow()))
+                .isEqualTo(whole);
+    }
+
+    @Test
     void staysExactIfNoOtherWriteCanHaveMadeALostRevision() throws Exception {
         member.database.set("auth", "authEnabled", new byte[] {1});
         member.update("lock", "first").log(Requests.update("old1", 1, value("conflict")));

@@ -81,12 +81,12 @@ class WriteEffectIT {
         var log = new WriteLog(values, entries);
         DataDirectories.local().requests(wal, entries, log::add);
         log.flush();
-        var state = new KeyState();
+        var state = new KeyState(_ -> true);
         List<String> made = new ArrayList<>();
         long revision = 2;
         for (WriteLog.IndexedWrite each : log.writes()) {
             var effect = new WriteEffect(each.write(), state, revision, null);
-            if (!effect.mayFail() && !effect.changes().isEmpty()) {
+            if (!effect.changes().isEmpty()) {
                 effect.changes().forEach(state::apply);
                 effect.changes().forEach(change -> made.add(text(change)));
                 revision++;

@@ -11,7 +11,6 @@ import io.etcd.jetcd.op.CmpTarget;
 import io.etcd.jetcd.op.Op;
 import io.etcd.jetcd.options.CompactOption;
 import io.etcd.jetcd.options.DeleteOption;
-import io.etcd.jetcd.options.GetOption;
 import io.etcd.jetcd.options.PutOption;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -91,16 +90,8 @@ final class JournalWriter {
         String key = names.get(names.size() - 1 - random.nextInt(names.size() / (random.nextInt(4) == 0 ? 1 : 5)));
         List<Cmp> unchanged = List.of(unchanged(key));
         int kind = random.nextInt(100);
-        if (kind < 2) {
+        if (kind < 3) {
             retryAfterMissingLease();
-        } else if (kind < 3) {
-            retryAfter(name -> refuse(
-                    client,
-                    name,
-                    0,
-                    Op.get(
-                            bytes(name),
-                            GetOption.builder().withRevision(Long.MAX_VALUE).build())));
         } else if (kind < 9) {
             writeNested();
         } else if (kind < 50) {
@@ -156,18 +147,16 @@ final class JournalWriter {
         retryAfter(key -> refuse(client, key, random.nextInt(1, 1000)));
     }
 
-    /** Sends a write that must fail although its condition holds. */
-    void refuse(Client sender, String key, long lease, Op... more) {
+    /**
+     * Sends a write that must fail although its condition holds. A read of a future revision would do that too, but only on the member
+     * that answers: etcd skips the read on the others, and applies the write there.
+     */
+    void refuse(Client sender, String key, long lease) {
         Op put = Op.put(
                 bytes(key),
                 bytes(value(500)),
                 PutOption.builder().withLeaseId(lease).build());
-        assertThat(sender.getKVClient()
-                        .txn()
-                        .If(unchanged(key))
-                        .Then(put)
-                        .Then(more)
-                        .commit())
+        assertThat(sender.getKVClient().txn().If(unchanged(key)).Then(put).commit())
                 .failsWithin(Duration.ofMinutes(1))
                 .withThrowableOfType(ExecutionException.class);
     }

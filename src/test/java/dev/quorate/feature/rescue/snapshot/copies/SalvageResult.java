@@ -96,7 +96,7 @@ record SalvageResult(String said, StatedLoss loss, Contents served) {
                             && (was.getValue().equals(key.getValue())
                                     || !log.has(was.getValue().toString()));
                     if (!same && !allowed.allows(name, was, key)) {
-                        found.add(name + " is " + numbers(key) + ", was " + numbers(was));
+                        found.add(name + " is " + described(key) + ", was " + described(was));
                     }
                 });
         if (!served.leases().containsAll(truth.leases()) && !allowed.mentions("leases without keys")) {
@@ -106,6 +106,13 @@ record SalvageResult(String said, StatedLoss loss, Contents served) {
             found.add("the revision is " + served.revision() + ", was " + truth.revision());
         }
         return found;
+    }
+
+    private static String described(KeyValue key) {
+        return key == null
+                ? "absent"
+                : "%s %.8s, %d bytes"
+                        .formatted(numbers(key), key.getValue(), key.getValue().size());
     }
 
     private static List<Long> numbers(KeyValue key) {
