@@ -68,6 +68,15 @@ public interface EtcdClient extends AutoCloseable {
     }
 
     /**
+     * The hash that a member reports at its peer URL, where the others check it for corruption. A learner reports it only there.
+     *
+     * @return empty if the member cannot be asked from this machine, or does not have that revision
+     */
+    default Optional<HashKv> peerHash(Endpoint peerUrl, long revision, Duration timeout) {
+        return Optional.empty();
+    }
+
+    /**
      * Reads one key through the JSON gateway of {@code endpoint}, without a login.
      *
      * @throws dev.quorate.base.failure.OperatorException if there is no HTTP response

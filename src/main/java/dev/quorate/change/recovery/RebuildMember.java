@@ -1,5 +1,6 @@
 package dev.quorate.change.recovery;
 
+import dev.quorate.change.step.member.OwnWrites;
 import dev.quorate.change.kubernetes.ApiServers;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.MemberAccess;
@@ -28,7 +29,7 @@ import java.util.Set;
  * Replaces the data of a member by that of the majority. Unlike a plain replacement, it proves first that the others agree, and
  * stops the member at once, because clients can read wrong data from it.
  */
-public record RebuildMember(ReplaceMember replacement, ApiServers apiServers) implements ClusterOperation {
+public record RebuildMember(ReplaceMember replacement, ApiServers apiServers, OwnWrites ownWrites) implements ClusterOperation {
     @Override
     public String name() {
         return replacement.name();
@@ -71,7 +72,7 @@ public record RebuildMember(ReplaceMember replacement, ApiServers apiServers) im
     @Override
     public List<Stage> plan(OperationContext cluster) {
         boolean hasOldData = JoinedMembers.of(cluster.clusterDirectory()).has(member());
-        List<Stage> stages = replacement.stages(cluster, hasOldData ? isolate(cluster) : List.of());
+        List<Stage> stages = replacement.stages(cluster, hasOldData ? isolate(cluster) : List.of(), ownWrites);
         // An API server that uses only this member has cached its wrong data, or has crashed without it.
         Stage restart = apiServers.restartUsersOf(member());
         // Only the isolation reverts a manifest, and a member that has left already is not isolated.

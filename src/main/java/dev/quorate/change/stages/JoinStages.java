@@ -1,5 +1,9 @@
 package dev.quorate.change.stages;
 
+import dev.quorate.model.spec.ClusterAuthority;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.change.step.member.JoinedData;
+import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.MemberList;
 import dev.quorate.change.operation.OperationContext;
@@ -43,7 +47,20 @@ public record JoinStages(NodeLayout layout, RunningCluster cluster, OperationCon
                         Stage.of(new PromoteMember(
                                 newcomer,
                                 cluster.with(context.tools().polling(OperationTools.TO_CATCH_UP)),
-                                context.settings(List.of(layout)).endpoints()))));
+                                new JoinedData(
+                                        layout.name(),
+                                        context.settings(List.of(layout)).endpoints(),
+                                        peersTrustClients())))));
+    }
+
+    /** Of an adopted cluster, that is not known. */
+    private boolean peersTrustClients() {
+        ClusterSpec spec = context.spec();
+        return !layout.adopted()
+                && ClusterAuthority.of(spec).size() == 1
+                && spec.tls().clients() == spec.tls().peers()
+                && layout.node().settings().values().keySet().stream()
+                        .noneMatch(setting -> setting.flag().startsWith("peer-cert-allowed-"));
     }
 
     /** See {@link HostInstallation#riskyEdits}. */

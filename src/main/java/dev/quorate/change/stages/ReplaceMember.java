@@ -1,5 +1,6 @@
 package dev.quorate.change.stages;
 
+import dev.quorate.change.step.member.OwnWrites;
 import dev.quorate.adoption.CheckCertificates;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.MemberAccess;
@@ -105,7 +106,7 @@ public record ReplaceMember(
 
     @Override
     public List<Stage> plan(OperationContext cluster) {
-        List<Stage> stages = stages(cluster, List.of());
+        List<Stage> stages = stages(cluster, List.of(), old.equals(member) ? OwnWrites.KEEP : OwnWrites.KEEP_IF_RESPONDING);
         if (stages.isEmpty()) {
             return stages;
         }
@@ -120,7 +121,7 @@ public record ReplaceMember(
      *
      * @param isolation stages that stop a member with wrong data; they follow all checks, right before the member leaves
      */
-    public List<Stage> stages(OperationContext cluster, List<Stage> isolation) {
+    public List<Stage> stages(OperationContext cluster, List<Stage> isolation, OwnWrites ownWrites) {
         if (cluster.reached().stream().noneMatch(layout -> layout.member().equals(member))) {
             return List.of(); // its host is reported
         }
@@ -138,7 +139,8 @@ public record ReplaceMember(
         Step rejoin = new CheckRejoin(
                 new JoiningMember(cluster.layout(old, State.NEW).node()),
                 cluster.etcd(cluster.currentBut(member.name())),
-                !isolation.isEmpty());
+                !isolation.isEmpty(),
+ ownWrites);
         return Stage.sequence(
                 cluster.inspectedTogether(Stage.sequence(
                         List.of(checkJoin(cluster), Stage.of(rejoin).onlyIf(leaves)),

@@ -1,5 +1,6 @@
 package dev.quorate.change.stages;
 
+import dev.quorate.change.step.member.OwnWrites;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.base.failure.ExitCode;
@@ -71,7 +72,7 @@ public record ReplaceUnmanagedMember(
         var snapshot = new SaveSnapshot(tools.here(), file, staying, snapshots, LeaveStages.removalOf(former));
         return Stage.sequence(
                 List.of(
-                        Stage.of(new CheckRejoin(former, cluster, "recover" + flags, false)),
+                        Stage.of(new CheckRejoin(former, cluster, "recover" + flags, false, OwnWrites.KEEP_IF_RESPONDING)),
                         CheckPreconditions.of(former.name(), List.of(LeaveStages.removeMember(former, staying))),
                         keep("record the replacement", Optional.of(replacement.json()))),
                 LeaveStages.membership(former, snapshot, cluster),

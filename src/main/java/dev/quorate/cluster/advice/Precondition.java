@@ -17,6 +17,7 @@ public record Precondition(Kind kind, List<String> members) {
         VOLUMES_GONE("the volume of {members} is permanently lost", null),
         LOG_GONE("the write-ahead log of {members} is permanently lost", Action.MOUNT_LOG),
         MEMBER_GONE("{members} will never be started again", Action.START_ETCD),
+        MEMBER_UNWANTED("you no longer want {members} in the cluster", null),
         DATA_UNUSABLE(
                 "the data of {members} is lost or unusable (etcd then logs, for example, \"has already been bootstrapped\" or \"cluster ID mismatch\")",
                 Action.START_ETCD),

@@ -69,12 +69,16 @@ public record LogLine(Level level, String message, String error, Optional<Instan
 
     private static final Pattern NUMBER = Pattern.compile("\\p{XDigit}*\\d\\p{XDigit}*");
 
-    /** Only errors are quoted, so the many other messages are not searched for secrets. */
+    /**
+     * Only errors are quoted, so the many other messages are not searched for secrets. The texts are shortened afterwards, because
+     * the beginning of a secret may not look like one.
+     */
     public LogLine {
         if (level != Level.OTHER) {
             message = SecretLines.removedFromError(message);
         }
-        error = SecretLines.removedFromError(error);
+        message = Excerpt.of(message, MAX_LENGTH);
+        error = Excerpt.of(SecretLines.removedFromError(error), MAX_LENGTH);
     }
 
     private static Pattern field(String name) {
@@ -117,10 +121,7 @@ public record LogLine(Level level, String message, String error, Optional<Instan
                         && !NO_NEWS.matcher(message).find());
         return new LogLine(
                 level(LogReason.isGrave(line), failed),
-                Excerpt.of(
-                        TOKEN.matcher(message.lines().findFirst().orElse("").strip())
-                                .replaceFirst("$1"),
-                        MAX_LENGTH),
+                TOKEN.matcher(message.lines().findFirst().orElse("").strip()).replaceFirst("$1"),
                 "",
                 Optional.empty());
     }
@@ -134,7 +135,7 @@ public record LogLine(Level level, String message, String error, Optional<Instan
 
     private static String value(Pattern field, String line) {
         Matcher found = field.matcher(line);
-        return found.find() ? Excerpt.of(found.group(1).replace("\\\"", "\""), MAX_LENGTH) : "";
+        return found.find() ? found.group(1).replace("\\\"", "\"") : "";
     }
 
     private static Optional<Instant> time(String text) {

@@ -91,7 +91,7 @@ final class DataDetectors {
     private static RepairOptions chooseData(Repairs repairs, long majority, Holder holder) {
         RebuildAdvice rebuild = repairs.rebuild();
         Advice keep = rebuild.continueFrom(holder.name());
-        Advice giveUp = rebuild.ifHostsGone(repairs.members().rebuild(holder.name()));
+        Advice giveUp = rebuild.ifHostsGone(repairs.members().rebuildAhead(holder.name()));
         boolean startedEmpty =
                 repairs.evidence().fallenFrom().isPresent() || RevisionRecord.isFarLess(majority, holder.revision());
         return rebuild.startHosts()

@@ -123,7 +123,8 @@ final class ServingDetectors {
         return Optional.of(Problem.of(
                 damaged ? ProblemKind.MEMBER_DAMAGED : ProblemKind.MEMBER_DOWN,
                 removed,
-                Repair.of(repairs -> repairs.members().steps(broken))));
+                repairs -> RepairOptions.of(repairs.members().steps(broken))
+.or(repairs.members().shrink(broken))));
     }
 
     /** A member that is started with force-new-cluster removes the others, even if they have writes that it lacks. */

@@ -1,5 +1,9 @@
 package dev.quorate.diagnosis.repair;
 
+import dev.quorate.cluster.node.MemberOwner;
+import dev.quorate.change.step.member.OwnWrites;
+import dev.quorate.cluster.node.OwnerTask;
+import dev.quorate.cluster.advice.RepairOptions;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.KnownLogLine;
 import dev.quorate.adapter.etcd.Member;
@@ -265,6 +269,26 @@ public record MemberAdvice(Repairs repairs, ClusterEvidence evidence) {
 
     public Advice rebuild(String member) {
         return repairs.step(Action.REBUILD_MEMBER, List.of(member)).losing(Loss.of(Loss.Kind.OWN_WRITES));
+    }
+
+    /** For a member with a higher revision than the majority, whose rebuild is otherwise refused. */
+    public Advice rebuildAhead(String member) {
+        return repairs.step(Action.REBUILD_MEMBER, List.of(member), " --" + OwnWrites.FLAG)
+                .losing(Loss.of(Loss.Kind.OWN_WRITES));
+    }
+
+    /** The alternatives for members that only the cluster file still lists, as after {@code member remove}. */
+    public RepairOptions shrink(List<MemberEvidence> broken) {
+        boolean possible = evidence.subject().unknown().isEmpty()
+                && evidence.site().runs().cluster()
+                        .filter(cluster -> MemberOwner.of(cluster).allows(OwnerTask.REMOVE))
+                        .isPresent();
+        return broken.stream()
+                .filter(member -> possible && !member.listed())
+                .map(member -> List.of(member.name()))
+                .map(name -> RepairOptions.of(
+                        repairs.step(Action.SHRINK_CLUSTER, name).onlyIf(Precondition.Kind.MEMBER_UNWANTED, name)))
+                .reduce(RepairOptions.NONE, RepairOptions::or);
     }
 
     public List<Advice> rebuildEach(List<String> members) {

@@ -27,4 +27,13 @@ class QuotedSecretsTest {
 
         assertThat(LogReason.of(List.of(line))).isEqualTo(line);
     }
+
+    @Test
+    void aSecretIsRemovedBeforeTheLineIsShortened() {
+        String text = "failed " + "x".repeat(262) + " https://admin:hunter2hunter2hunter2hunter2@example.com";
+        String structured = "{\"level\":\"error\",\"msg\":\"%1$s\",\"error\":\"%1$s\"}".formatted(text);
+
+        assertThat(LogLine.of(text).text()).doesNotContain("hunter").contains("(removed)");
+        assertThat(LogLine.of(structured).text()).doesNotContain("hunter").contains("(removed)");
+    }
 }

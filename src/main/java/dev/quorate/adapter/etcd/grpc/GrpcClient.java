@@ -1,5 +1,7 @@
 package dev.quorate.adapter.etcd.grpc;
 
+import dev.quorate.adapter.etcd.HashKv;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.adapter.etcd.Access;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdClient;
@@ -99,6 +101,15 @@ record GrpcClient(Calls calls, Tunnels tunnels, boolean root) implements EtcdCli
     @Override
     public Optional<String> page(Endpoint endpoint, String path) {
         return calls.channels().pages().read(calls.channels().require(endpoint), path);
+    }
+
+    @Override
+    public Optional<HashKv> peerHash(Endpoint peerUrl, long revision, Duration timeout) {
+        try {
+            return calls.channels().pages().peerHash(calls.channels().require(peerUrl), revision, timeout);
+        } catch (OperatorException _) {
+            return Optional.empty();
+        }
     }
 
     @Override

@@ -1,5 +1,9 @@
 package dev.quorate.adapter.etcd.grpc;
 
+import dev.quorate.adapter.etcd.HashKv;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.GatewayAnswer;
 import dev.quorate.adapter.etcd.PagePorts;
@@ -47,6 +51,10 @@ final class PageReader implements AutoCloseable {
 
     /** A request of the JSON gateway that counts the key {@code health}, which is in Base64. */
     private static final String READ_HEALTH = "{\"key\":\"aGVhbHRo\",\"count_only\":true,\"serializable\":true}";
+
+    /** etcd omits a field that is 0. */
+    private static final Pattern PEER_HASH =
+            Pattern.compile("\"hash\":(\\d{1,10})(?:,\"compact_revision\":(-?\\d{1,18}))?[,}]");
 
     private record Page(int status, String text) {}
 
@@ -118,10 +126,27 @@ final class PageReader implements AutoCloseable {
         return GatewayAnswer.of(answer.status(), answer.text());
     }
 
+    Optional<HashKv> peerHash(Endpoint peerUrl, long revision, Duration toHash) {
+        URI page = pages.address(peerUrl, "/members/hashkv");
+        var request = BodyPublishers.ofString("{\"revision\":" + revision + "}");
+        Page answer = send(peerUrl, page, HttpRequest.newBuilder(page).method("GET", request), toHash);
+        Matcher hash = PEER_HASH.matcher(answer.text());
+        if (answer.status() != 200 || !hash.find()) {
+            return Optional.empty();
+        }
+        long compacted = hash.group(2) == null ? 0 : Long.parseLong(hash.group(2));
+        var header = new ResponseHeader(0, 0, revision, 0);
+        return Optional.of(new HashKv(header, (int) Long.parseLong(hash.group(1)), compacted, revision));
+    }
+
     private Page send(Endpoint endpoint, URI page, HttpRequest.Builder builder) {
+        return send(endpoint, page, builder, timeout);
+    }
+
+    private Page send(Endpoint endpoint, URI page, HttpRequest.Builder builder, Duration limit) {
         try {
             HttpRequest request =
-                    builder.timeout(timeout).header("Accept-Encoding", "gzip").build();
+                    builder.timeout(limit).header("Accept-Encoding", "gzip").build();
             HttpResponse<byte[]> answer =
                     client(endpoint).send(request, BodyHandlers.limiting(BodyHandlers.ofByteArray(), MAX_PAGE_BYTES));
             if (GRPC_ANSWERS.contains(answer.statusCode())) {

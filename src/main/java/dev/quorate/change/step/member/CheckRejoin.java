@@ -1,5 +1,7 @@
 package dev.quorate.change.step.member;
 
+import dev.quorate.session.health.ClusterState;
+import java.util.Optional;
 import dev.quorate.cluster.node.MemberIdentity;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.plan.CheckStep;
@@ -9,7 +11,7 @@ import dev.quorate.session.health.MemberState;
 import java.util.List;
 
 /**
- * Refuses to remove a member that could not join again afterwards. etcd takes one learner at a time, and its older releases
+ * Refuses to remove a member that is ahead of the majority, or could not join again afterwards. etcd takes one learner at a time, and its older releases
  * add no member while a voter is down ({@code mayAddMember} in {@code etcdserver/server.go}). A member that is down itself may
  * leave while other voters are down, as its removal costs no vote.
  *
@@ -17,11 +19,11 @@ import java.util.List;
  * @param recover the command that diagnoses this cluster
  * @param wrongData whether clients can read wrong data from the member, which therefore leaves even while other voters are down
  */
-public record CheckRejoin(MemberIdentity leaving, RunningCluster others, String recover, boolean wrongData)
+public record CheckRejoin(MemberIdentity leaving, RunningCluster others, String recover, boolean wrongData, OwnWrites ownWrites)
         implements CheckStep {
 
-    public CheckRejoin(MemberIdentity leaving, RunningCluster others, boolean wrongData) {
-        this(leaving, others, "recover " + others.name(), wrongData);
+    public CheckRejoin(MemberIdentity leaving, RunningCluster others, boolean wrongData, OwnWrites ownWrites) {
+        this(leaving, others, "recover " + others.name(), wrongData, ownWrites);
     }
 
     @Override
@@ -31,7 +33,12 @@ public record CheckRejoin(MemberIdentity leaving, RunningCluster others, String 
 
     @Override
     public StepState inspect() throws InterruptedException {
-        List<MemberState> members = others.probe().members();
+        ClusterState state = others.probe();
+        Optional<StepState.Blocked> ahead = ownWrites.refusal(leaving, state, others);
+        if (ahead.isPresent()) {
+            return ahead.get();
+        }
+        List<MemberState> members = state.members();
         boolean voterLeaves = members.stream().anyMatch(member -> leaves(member) && member.votes());
         boolean costsVote = members.stream().anyMatch(member -> leaves(member) && member.votes() && answers(member));
         for (MemberState member : members) {

@@ -1,5 +1,9 @@
 package dev.quorate.change.step.member;
 
+import dev.quorate.base.time.DataTime;
+import dev.quorate.cluster.node.DatabaseWait;
+import dev.quorate.adapter.etcd.HashKv;
+import dev.quorate.base.time.Polling;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.EtcdClient;
@@ -29,16 +33,25 @@ public final class JoinedData {
     private final String name;
     private final List<Endpoint> endpoints;
     private Optional<EndpointStatus> source = Optional.empty();
+    private final boolean trustsClients;
     private boolean seenBehind;
+    private boolean hashRequested;
+    private boolean sameHash;
 
     /** @param endpoints of the member; empty to use those that it advertises */
     public JoinedData(String name, List<Endpoint> endpoints) {
+        this(name, endpoints, false);
+    }
+
+    /** @param trustsClients whether its peer port accepts the certificate of this machine; a refusal would be an error in its log */
+    public JoinedData(String name, List<Endpoint> endpoints, boolean trustsClients) {
+        this.trustsClients = trustsClients;
         this.name = name;
         this.endpoints = endpoints;
     }
 
     /**
-     * Whether {@code learner} still has entries to apply. It reports no hash, so only its revision is checked, and only if it answers.
+     * Whether {@code learner} still has entries to apply. This is known only if it answers.
      * Once it has been seen with a lower revision, silence is not enough.
      *
      * @throws OperatorException if it has applied them, but lacks writes
@@ -68,7 +81,62 @@ public final class JoinedData {
         return revision.isEmpty();
     }
 
-    boolean votes(EtcdClient client, Member member) throws InterruptedException {
+    /**
+     * Compares the hash of {@code learner}, which must have applied the log, if its peer URL can be asked. It is asked only once.
+     *
+     * @throws OperatorException if no voting member has the same hash
+     */
+    public void requireSameHash(EtcdClient client, Member learner) throws InterruptedException {
+        Optional<Endpoint> peerUrl = learner.peerUrls().stream()
+                .filter(url -> url.startsWith("http://") || (trustsClients && url.startsWith("https://")))
+                .map(Endpoint::new)
+                .findFirst();
+        Optional<EndpointStatus> own = hashRequested || peerUrl.isEmpty()
+                ? Optional.empty()
+                : status(client, learner).flatMap(Reply::value);
+        if (own.isEmpty()) {
+            return;
+        }
+        hashRequested = true;
+        long revision = own.get().header().revision();
+        Duration timeout = TO_HASH.plus(DataTime.of(own.get().dbSize()));
+        Optional<HashKv> hash = client.peerHash(peerUrl.get(), revision, timeout);
+        if (hash.isEmpty()) {
+            return;
+        }
+        List<Integer> others = EndpointQuery.ask(
+                        client.endpoints(), timeout, at -> client.maintenance().hashKv(at, revision, timeout))
+                .stream()
+                .flatMap(reply -> reply.value().stream())
+                .filter(other -> other.header().memberId() != learner.id()
+                        && other.compactRevision() == hash.get().compactRevision())
+                .map(HashKv::hash)
+                .toList();
+        sameHash = others.contains(hash.get().hash());
+        if (!sameHash && !others.isEmpty()) {
+            throw refusal("has other data than the voting members at revision %d, so it remains a learner"
+                            .formatted(revision))
+                    .failure();
+        }
+    }
+
+    /** Whether the member answers this machine and follows a leader. */
+    boolean responds(EtcdClient client, Member member) throws InterruptedException {
+        return status(client, member)
+                .flatMap(Reply::value)
+                .filter(status -> status.leader() != 0)
+                .isPresent();
+    }
+
+    /** Waits until {@code voter} knows of its promotion, and compares its data unless that was done before. */
+    public StepState afterPromotion(EtcdClient client, Member voter, Polling polling, String found)
+            throws InterruptedException {
+        var brief = new Polling(polling.pause(), RunningCluster.PROBE_TIMEOUT, polling.interval());
+        DatabaseWait.toReceive(client, brief).until(() -> votes(client, voter));
+        return sameHash ? StepState.done(found) : compare(client, voter, found);
+    }
+
+    private boolean votes(EtcdClient client, Member member) throws InterruptedException {
         return status(client, member)
                 .flatMap(Reply::value)
                 .filter(status -> !status.learner())
@@ -92,7 +160,7 @@ public final class JoinedData {
                     compared.hashes().values(), compared.hashes().get(at));
             if (compared.gap().behind().containsKey(at)
                     || (equal == 1 && compared.hashes().size() > 1)) {
-                return refusal("has joined, but its data differs from that of the other members");
+                return refusal("has joined, but its data differs from that of the other members. It is a voting member now, and its clients can read wrong data");
             }
             if (equal > 1
                     && compared.uncompared().stream()

@@ -1,5 +1,7 @@
 package dev.quorate.change.step.member;
 
+import dev.quorate.session.health.PeerTraffic;
+import dev.quorate.session.health.ProbeResult;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.Member;
@@ -28,8 +30,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Promotes a learner to a voting member once it has caught up, and waits until it takes part. etcd itself decides when: the
- * learner must be connected and have nine tenths of the leader's log. The step is done only when the member's data has been compared.
+ * Promotes a learner to a voting member once it has caught up, and waits until it takes part. etcd only requires that the
+ * learner has nine tenths of the leader's log, so {@link QuorumPolicy} is asked too. The step is done only when the member's data has been compared.
  */
 public final class PromoteMember implements Step {
 
@@ -50,16 +52,16 @@ public final class PromoteMember implements Step {
     private final JoinedData data;
     private volatile Optional<StepState> compared = Optional.empty();
     private Optional<CatchUp> measured = Optional.empty();
+    private Optional<String> refused = Optional.empty();
     private long measuredAt;
     private volatile Optional<String> progress = Optional.empty();
 
     public PromoteMember(MemberIdentity newcomer, RunningCluster cluster) {
-        this(newcomer, cluster, List.of());
+        this(newcomer, cluster, new JoinedData(newcomer.name(), List.of()));
     }
 
-    /** @param endpoints at which this machine reaches the new member */
-    public PromoteMember(MemberIdentity newcomer, RunningCluster cluster, List<Endpoint> endpoints) {
-        this.data = new JoinedData(newcomer.name(), endpoints);
+    public PromoteMember(MemberIdentity newcomer, RunningCluster cluster, JoinedData data) {
+        this.data = data;
         this.newcomer = newcomer;
         this.cluster = cluster;
     }
@@ -109,9 +111,9 @@ public final class PromoteMember implements Step {
             if (!wait.until(() -> promoted(client))) {
                 throw OperatorException.of(
                         ExitCode.BAD_CONNECTION,
-                        ("the learner did not catch up with the leader within %d s. It remains a learner, which"
-                                        + " does not affect the quorum")
-                                .formatted(wait.limit().toSeconds()),
+                        refused.orElse("the learner did not catch up with the leader within %d s"
+                                        .formatted(wait.limit().toSeconds()))
+                                + ". It remains a learner, which does not affect the quorum",
                         newcomer.managed()
                                 .map(node -> "check its log: host logs --hosts "
                                         + node.host().name())
@@ -123,12 +125,7 @@ public final class PromoteMember implements Step {
                     members -> newcomer.among(members).filter(Member::learner).isEmpty());
             Optional<Member> voter = find(client);
             if (voter.isPresent()) {
-                var brief = new Polling(
-                        cluster.polling().pause(),
-                        RunningCluster.PROBE_TIMEOUT,
-                        cluster.polling().interval());
-                DatabaseWait.toReceive(client, brief).until(() -> data.votes(client, voter.get()));
-                compared = Optional.of(data.compare(client, voter.get(), VOTES));
+                compared = Optional.of(data.afterPromotion(client, voter.get(), cluster.polling(), VOTES));
             }
         }
     }
@@ -174,9 +171,28 @@ public final class PromoteMember implements Step {
             return false;
         }
         if (member.get().learner() && !data.isApplying(client, member.get())) {
-            promote(client, member.get().id());
+            data.requireSameHash(client, member.get());
+            refused = refusal(client, member.get());
+            if (refused.isEmpty()) {
+                promote(client, member.get().id());
+            }
         }
         return find(client).filter(known -> !known.learner()).isPresent();
+    }
+
+    /** A learner that responds cannot cost the quorum, so the others are asked only about one that does not. */
+    private Optional<String> refusal(EtcdClient client, Member learner) throws InterruptedException {
+        if (data.responds(client, learner)) {
+            return Optional.empty();
+        }
+        ProbeResult seen = ClusterProbe.probe(client, RunningCluster.PROBE_TIMEOUT);
+        if (!(PeerTraffic.addTo(seen, client, RunningCluster.PROBE_TIMEOUT) instanceof ClusterState state)) {
+            return Optional.of("no member reported the state of the cluster");
+        }
+        QuorumPolicy.Decision promotion = QuorumPolicy.mayPromote(state, learner.id());
+        return promotion.allowed()
+                ? Optional.empty()
+                : Optional.of("the learner is not responding, and " + promotion.reason());
     }
 
     /**

@@ -7,7 +7,7 @@ import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberState;
 
 /**
- * Answers whether a member may stop, leave or join. A voter counts if it is {@link MemberState#healthy}; one that cannot be
+ * Answers whether a member may stop, leave, join or get a vote. A voter counts if it is {@link MemberState#healthy}; one that cannot be
  * seen from here does not.
  */
 public final class QuorumPolicy {
@@ -82,6 +82,26 @@ public final class QuorumPolicy {
         Quorum meanwhile = learner ? now : now.afterAddingVoter();
         return new Decision(
                 now.present() && (meanwhile.present() || now.voters() == 1), meanwhile, "after adding this member");
+    }
+
+    /**
+     * A learner that does not take part raises the quorum without adding a vote, and etcd promotes it as long as its log was
+     * recent. Here a member also counts if the others {@linkplain ClusterState#heard hear from it}.
+     */
+    public static Decision mayPromote(ClusterState state, long id) {
+        int voters = state.votes().voters();
+        int seen = (int) state.members().stream()
+                .filter(each -> each.votes() && each.member().id() != id && takesPart(each, state))
+                .count();
+        Quorum now = new Quorum(voters, state.quorum() ? Math.max(seen, Quorum.majorityOf(voters)) : seen);
+        boolean adds = state.members().stream().anyMatch(each -> each.member().id() == id && takesPart(each, state));
+        Quorum after = adds ? now.afterPromoting() : now.afterAddingVoter();
+        return new Decision(after.present(), after, "after promoting this member");
+    }
+
+    /** Whether it is healthy, or hidden from this machine while it sends messages to the others. */
+    public static boolean takesPart(MemberState member, ClusterState state) {
+        return member.healthy() || state.heard().contains(member.member().id());
     }
 
     public static String counted(Quorum votes) {

@@ -1,5 +1,6 @@
 package dev.quorate.feature.admin.member;
 
+import dev.quorate.adapter.etcd.MemberList;
 import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.etcd.Membership;
@@ -22,7 +23,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** The commands {@code member …}. */
-record MemberCommands(Connections connections, boolean asEtcdctl, ManualStart start) implements CommandGroup {
+record MemberCommands(Connections connections, boolean asEtcdctl, ManualStart start, RemovedMember file) implements CommandGroup {
 
     private static final String GROUP = "Membership";
 
@@ -133,8 +134,11 @@ record MemberCommands(Connections connections, boolean asEtcdctl, ManualStart st
         long target = new MemberFinder(connections).find(invocation.get(WHICH));
         Membership staying =
                 new VoteGuard(connections).beforeRemoving(invocation, target).membership();
-        var removed = MembershipChangeView.removed(target, connected().change(() -> staying.remove(target)));
-        invocation.print(HexIds.ofMembers(removed, invocation.hex()));
+        MemberList left = connected().change(() -> staying.remove(target));
+        invocation.print(HexIds.ofMembers(MembershipChangeView.removed(target, left), invocation.hex()));
+        if (!invocation.dryRun()) {
+            file.advice(left.members()).ifPresent(invocation::note);
+        }
     }
 
     private void update(Invocation invocation) throws InterruptedException {
@@ -147,14 +151,11 @@ record MemberCommands(Connections connections, boolean asEtcdctl, ManualStart st
 
     private void promote(Invocation invocation) throws InterruptedException {
         long target = new MemberFinder(connections).find(invocation.get(WHICH));
-        invocation.print(HexIds.ofMembers(
-                MembershipChangeView.promoted(
-                        target,
-                        new VoteGuard(connections)
-                                .forPromotion(invocation, target)
-                                .membership()
-                                .promote(target)),
-                invocation.hex()));
+        var promotion = new Promotion(connections, target);
+        Membership leader = promotion.check(invocation).membership();
+        var promoted = MembershipChangeView.promoted(target, leader.promote(target));
+        invocation.print(HexIds.ofMembers(promoted, invocation.hex()));
+        promotion.compare(invocation);
     }
 
     private Membership membership() {

@@ -122,29 +122,26 @@ record VoteGuard(Connections connections) {
     }
 
     /**
-     * The client to send a promotion with: that of the leader, if there is a choice. With authentication, a follower may forward
-     * the request without its user, so that it times out.
-     *
-     * @throws OperatorException if the learner lacks writes, which etcd does not check
+     * Checks the quorum, also in scripts, because etcd promotes a learner that has died if its log is still recent. As for a removal,
+     * the operator can insist by typing the name, or with {@code --yes}.
      */
-    EtcdClient forPromotion(Invocation invocation, long id) throws InterruptedException {
-        EtcdClient client = connections.client();
-        Optional<ClusterState> state = probedIfUseful(invocation);
-        EtcdClient leader = state.flatMap(ClusterState::leader)
-                .filter(MemberState::healthy)
-                .flatMap(MemberState::endpoint)
-                .map(client::at)
-                .orElse(client);
-        Optional<MemberState> learner = member(state, id)
-                .filter(found -> found.member().learner() && found.status().isPresent());
-        if (learner.isPresent()) {
-            // Whether one that is still applying is close enough is for etcd to decide.
-            new JoinedData(
-                            learner.get().name(),
-                            learner.get().endpoint().stream().toList())
-                    .isApplying(leader, learner.get().member());
+    void beforePromoting(Invocation invocation, MemberState learner, ClusterState state) {
+        if (QuorumPolicy.takesPart(learner, state)) {
+            return;
         }
-        return leader;
+        QuorumPolicy.Decision promotion = QuorumPolicy.mayPromote(state, learner.member().id());
+        String consequence = "%s is not responding, but will count toward the quorum. After its promotion, %s"
+                .formatted(learner.name(), counted(promotion.votes()));
+        if (promotion.allowed()) {
+            invocation.note("warning: " + consequence);
+        } else if (invocation.interactive() || invocation.assumeYes() || invocation.dryRun()) {
+            new Confirmation(invocation).of(new Risk.Loss(consequence, learner.name()));
+        } else {
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    "%s is not responding, and %s; nothing was changed".formatted(learner.name(), promotion.reason()),
+                    "start the learner and run this command again; to promote it anyway, add --yes");
+        }
     }
 
     /** A script with one endpoint talks only to that, as with etcdctl. */
@@ -184,7 +181,7 @@ record VoteGuard(Connections connections) {
                 .formatted(votes.healthy(), votes.voters(), votes.needed(), meaning);
     }
 
-    private Optional<ClusterState> probed() throws InterruptedException {
+    Optional<ClusterState> probed() throws InterruptedException {
         if (ClusterProbe.probe(connections.client(), ProbeTimeouts.LONG) instanceof ClusterState state
                 && state.refusal().isEmpty()) {
             return Optional.of(RaftMembership.addTo(state, connections.client(), RunningCluster.PROBE_TIMEOUT));

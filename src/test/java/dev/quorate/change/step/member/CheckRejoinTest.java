@@ -1,5 +1,9 @@
 package dev.quorate.change.step.member;
 
+import dev.quorate.adapter.etcd.EndpointStatus;
+import dev.quorate.cluster.node.JoiningMember;
+import java.util.List;
+import dev.quorate.adapter.etcd.ResponseHeader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.kernel.plan.StepState;
@@ -54,12 +58,25 @@ class CheckRejoinTest {
         assertThat(check("etcd2", true)).isInstanceOf(StepState.Done.class);
     }
 
+    @Test
+    void aMemberThatIsAheadOfTheMajorityLeavesOnlyIfItsWritesAreGivenUp() throws Exception {
+        var header = new ResponseHeader(FakeCluster.CLUSTER, 3, 500, 3);
+        cluster.answering("http://e3", new EndpointStatus(header, "3.5.30", 1, 1, 1, 100, 3, 100, false, List.of()));
+        JoiningMember ahead = LivingMembers.newcomers("etcd3").getFirst();
+
+        assertThat(check("etcd3", true)).isInstanceOfSatisfying(StepState.Blocked.class, blocked -> assertThat(blocked.reason())
+                .startsWith("etcd3 is at revision 500, but the majority is only at revision 9"));
+        assertThat(check("etcd2", true)).isInstanceOf(StepState.Done.class);
+        assertThat(new CheckRejoin(ahead, LivingMembers.living(cluster), true, OwnWrites.DISCARD).inspect())
+                .isInstanceOf(StepState.Done.class);
+    }
+
     private StepState check(String leaving) throws InterruptedException {
         return check(leaving, false);
     }
 
     private StepState check(String leaving, boolean wrongData) throws InterruptedException {
-        return new CheckRejoin(LivingMembers.newcomers(leaving).getFirst(), LivingMembers.living(cluster), wrongData)
+        return new CheckRejoin(LivingMembers.newcomers(leaving).getFirst(), LivingMembers.living(cluster), wrongData, OwnWrites.KEEP_IF_RESPONDING)
                 .inspect();
     }
 }

@@ -261,6 +261,19 @@ class JoiningTest {
     }
 
     @Test
+    void aSilentLearnerGetsNoVoteThatTheQuorumWouldNeed() {
+        host.withService("etcd", State.RUNNING);
+        FakeCluster one = new FakeCluster("http://e1")
+                .member(1, "etcd1", "http://e1")
+                .startedLearner(4, "etcd4", PEER)
+                .answering("http://e1", 1, 1, 100);
+
+        assertThatThrownBy(new PromoteMember(newcomer(3, 5), LivingMembers.living(one))::apply)
+                .hasMessageStartingWith("the learner is not responding, and the cluster would have no quorum");
+        assertThat(one.changes()).isEmpty();
+    }
+
+    @Test
     void aNewcomerThatEndsIsToldWithItsReason() {
         host.withService("etcd", State.DEAD).withLog("{\"level\":\"fatal\",\"msg\":\"member count is unequal\"}");
         cluster.unstarted(4, PEER, true);

@@ -1,5 +1,6 @@
 package dev.quorate.feature.admin.member;
 
+import dev.quorate.base.failure.OperatorException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -66,7 +67,7 @@ class VoteGuardTest {
     void aPromotionIsSentToTheLeader() throws Exception {
         cluster.answering("m1", 1, 2, 9).answering("m2", 2, 2, 9);
 
-        assertThat(guard().forPromotion(line().atTerminal(), 4).endpoints()).containsExactly(new Endpoint("m2"));
+        assertThat(new Promotion(connections(), 4).check(line().atTerminal().typing("etcd4")).endpoints()).containsExactly(new Endpoint("m2"));
     }
 
     @Test
@@ -79,8 +80,39 @@ class VoteGuardTest {
                 .answering("m1", 1, 1, 9)
                 .answering("m2", lacking);
 
-        assertThatThrownBy(() -> guard().forPromotion(line().atTerminal(), 2))
+        assertThatThrownBy(() -> new Promotion(connections(), 2).check(line().atTerminal()))
                 .hasMessageContaining("has revision 5 instead of 9");
+    }
+
+    @Test
+    void refusesAScriptThePromotionOfASilentLearnerThatWouldCostTheQuorum() {
+        assertThatThrownBy(() -> new Promotion(connections(), 4).check(line()))
+                .hasMessage("etcd4 is not responding, and the cluster would have no quorum after promoting this member:"
+                        + " 2 of 4 voting members would be healthy, and 3 are required; nothing was changed");
+        assertThatThrownBy(() -> new Promotion(connections(), 4).check(line().atTerminal().typing("yes")))
+                .hasMessage("nothing was changed");
+    }
+
+    @Test
+    void onlyWarnsOfASilentLearnerThatTheQuorumDoesNotNeed() throws Exception {
+        cluster.answering("m3", 3, 1, 9);
+        FakeInvocation script = line();
+
+        new Promotion(connections(), 4).check(script);
+
+        assertThat(script.notes()).singleElement().asString().contains("etcd4 is not responding", "3 of 4 voting");
+    }
+
+    @Test
+    void saysSoIfAMemberDiffersAfterItsPromotion() throws Exception {
+        cluster.answering("m4", 4, 1, 9).hashing("m4", 7);
+        var promotion = new Promotion(connections(), 4);
+        promotion.check(line());
+
+        assertThatThrownBy(() -> promotion.compare(line()))
+                .isInstanceOfSatisfying(OperatorException.class, e -> assertThat(e.failure().hint())
+                        .contains("member remove etcd4"))
+                .hasMessageContaining("It is a voting member now");
     }
 
     @Test

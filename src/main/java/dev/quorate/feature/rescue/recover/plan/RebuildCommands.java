@@ -1,5 +1,7 @@
 package dev.quorate.feature.rescue.recover.plan;
 
+import dev.quorate.kernel.command.Flag;
+import dev.quorate.change.step.member.OwnWrites;
 import dev.quorate.change.kubernetes.ApiServers;
 import dev.quorate.change.recovery.RebuildMember;
 import dev.quorate.change.runner.MemberChanges;
@@ -24,6 +26,8 @@ public record RebuildCommands(MemberChanges changes) implements CommandGroup {
     private static final String NAME = "recover member";
     private static final Argument<String> MEMBER = Argument.required(
             "member", ValueTypes.TEXT.named("member").completing(CompletionKind.HOST), "the member to rebuild");
+    private static final Flag<Boolean> DISCARD =
+            Flag.bool(OwnWrites.FLAG, "rebuilds the member even if it has a higher revision than the majority");
 
     @Override
     public List<CommandSpec> commands() {
@@ -31,13 +35,14 @@ public record RebuildCommands(MemberChanges changes) implements CommandGroup {
                 .group("Recovery")
                 .longRunning()
                 .details("""
-    Use this command for a member whose data is damaged, differs from the others, or belongs to another cluster. It checks that the other members have a quorum and the same data, stops the member, disarms the CORRUPT alarm, and then works like member replace. The old data is moved aside, not deleted.
+    Use this command for a member whose data is damaged, differs from the others, or belongs to another cluster. It checks that the other members have a quorum and the same data, stops the member, disarms the CORRUPT alarm, and then works like member replace. It refuses a member that is ahead of the majority, unless you add --discard-writes.The old data is moved aside, not deleted.
     If the command is interrupted, run it again.
       recover member etcd2""")
                 .effect(Effect.DESTROYS)
                 .changes(changes.choice()::target)
                 .arguments(MEMBER, ClusterChoice.NAME)
                 .flags(
+                        DISCARD,
                         ClusterChoice.FILE,
                         PassphraseFlags.FILE,
                         PassphraseFlags.ENVIRONMENT,
@@ -51,7 +56,8 @@ public record RebuildCommands(MemberChanges changes) implements CommandGroup {
         KnownCluster cluster = changes.choice().cluster(invocation);
         NodeSpec member = cluster.member(invocation.get(MEMBER));
         var replacement = new ReplaceMember(NAME, member, member, changes.options(invocation), changes.snapshots());
-        changes.operations().get().run(invocation, cluster, new RebuildMember(replacement, new ApiServers()));
+        OwnWrites ownWrites = invocation.get(DISCARD) ? OwnWrites.DISCARD : OwnWrites.KEEP;
+        changes.operations().get().run(invocation, cluster, new RebuildMember(replacement, new ApiServers(), ownWrites));
         changes.backups().get().run(invocation, cluster, member.name());
     }
 }

@@ -1,0 +1,89 @@
+package dev.quorate.feature.admin.member;
+
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.Connections;
+import java.time.Duration;
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.change.step.member.JoinedData;
+import dev.quorate.adapter.etcd.Member;
+import dev.quorate.session.health.MemberState;
+import java.util.Optional;
+import dev.quorate.session.health.PeerTraffic;
+import dev.quorate.base.time.Polling;
+import dev.quorate.cluster.node.RunningCluster;
+import dev.quorate.base.time.Sleeper;
+import dev.quorate.kernel.plan.StepState;
+/** The promotion of one learner by {@code member promote}, with the checks that etcd lacks. */
+final class Promotion {
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+
+    private final Connections connections;
+    private final long id;
+    private Optional<Learner> learner = Optional.empty();
+
+    private record Learner(Member member, JoinedData data, EtcdClient leader) {}
+
+    Promotion(Connections connections, long id) {
+        this.connections = connections;
+        this.id = id;
+    }
+
+    /**
+     * Returns the client to send the promotion with: that of the leader, if there is a choice. With authentication, a follower may
+     * forward the request without its user, so that it times out.
+     *
+     * @throws OperatorException if the promotion would cost the quorum, or the learner has other data
+     */
+    EtcdClient check(Invocation invocation) throws InterruptedException {
+        EtcdClient client = connections.client();
+        VoteGuard guard = new VoteGuard(connections);
+        Optional<ClusterState> probed = guard.probed();
+        if (probed.isEmpty()
+                || !(PeerTraffic.addTo(probed.get(), client, RunningCluster.PROBE_TIMEOUT) instanceof ClusterState state)) {
+            return client;
+        }
+        EtcdClient leader = state.leader()
+                .filter(MemberState::healthy)
+                .flatMap(MemberState::endpoint)
+                .map(client::at)
+                .orElse(client);
+        // etcd itself refuses a voter, and a learner that has never started.
+        Optional<MemberState> found = state.members().stream()
+                .filter(each -> each.member().id() == id && !each.votes() && each.member().started())
+                .findFirst();
+        if (found.isPresent()) {
+            if (found.get().status().isPresent()) {
+                compareBefore(found.get(), leader);
+            }
+            guard.beforePromoting(invocation, found.get(), state);
+        }
+        return leader;
+    }
+
+    /** Whether one that is still applying is close enough is for etcd to decide. */
+    private void compareBefore(MemberState found, EtcdClient leader) throws InterruptedException {
+        var data = new JoinedData(found.name(), found.endpoint().stream().toList());
+        if (!data.isApplying(leader, found.member())) {
+            data.requireSameHash(leader, found.member());
+        }
+        learner = Optional.of(new Learner(found.member(), data, leader));
+    }
+
+    /** @throws OperatorException if the data could not be compared before the promotion, and differs */
+    void compare(Invocation invocation) throws InterruptedException {
+        if (learner.isEmpty() || invocation.dryRun()) {
+            return;
+        }
+        var polling = new Polling(Sleeper.real(), RunningCluster.PROBE_TIMEOUT, POLL_INTERVAL);
+        Learner promoted = learner.get();
+        StepState result = promoted.data().afterPromotion(promoted.leader(), promoted.member(), polling, "");
+        if (result instanceof StepState.Blocked blocked) {
+            throw blocked.failure();
+        }
+        if (result instanceof StepState.Done done) {
+            done.warnings().forEach(warning -> invocation.note("warning: " + warning));
+        }
+    }
+}
