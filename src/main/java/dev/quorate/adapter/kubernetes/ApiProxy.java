@@ -44,6 +44,8 @@ final class ApiProxy {
             "(event|limitrange|node|persistentvolume|persistentvolumeclaim|pod|resourcequota|service|statefulset)s";
     private static final List<String> ARGUMENTS = List.of(
             "proxy",
+            // Behind Rancher, the server without its path is another Kubernetes. kubectl before 1.23 exits instead.
+            "--append-server-path",
             "--reject-methods=^[^G]",
             "--accept-paths=^/(api|apis/apps)/v1/(namespaces/[^/]+/)?" + KINDS + "(/[^/]+)?$");
     private static final String LISTENING = "Starting to serve on ";

@@ -114,13 +114,18 @@ public record Kubectl(String program, Optional<Path> kubeconfig, String context,
 
     /** Like {@link #list}, but empty if the user may not list them. */
     public List<PlainValue> listIfPermitted(String kinds, String... options) throws InterruptedException {
+        return tryList(kinds, options).orElse(List.of());
+    }
+
+    /** Empty if the user may not list them. */
+    public Optional<List<PlainValue>> tryList(String kinds, String... options) throws InterruptedException {
         try {
-            return list(kinds, options);
+            return Optional.of(list(kinds, options));
         } catch (OperatorException e) {
             if (!KubectlProblem.of(e).equals(Optional.of(KubectlProblem.FORBIDDEN))) {
                 throw e;
             }
-            return List.of();
+            return Optional.empty();
         }
     }
 

@@ -55,6 +55,11 @@ public interface Host {
         return this;
     }
 
+    /** This host for the plan of a change that is not confirmed yet. It shows all that the change will see, and creates nothing that lasts. */
+    default Host beforeChange() {
+        return this;
+    }
+
     /** Where this host has {@code directory}, which is one of those that its runtime provides. */
     default Path locate(Path directory) {
         return directory;

@@ -11,7 +11,7 @@ public final class ReadOnlyHost extends GatedHost {
     }
 
     private ReadOnlyHost(Host host, boolean sparing) {
-        super(sparing ? host.forInspection() : host);
+        super(sparing ? host.forInspection() : host.beforeChange());
     }
 
     /** Sees all that the change itself will see, unlike {@link Host#forInspection}. */

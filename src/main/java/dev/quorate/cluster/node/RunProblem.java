@@ -53,6 +53,8 @@ public record RunProblem(Kind kind, String what, String remedy) {
         OTHER_DATA_UNKNOWN,
         /** Its volume is younger than its cluster. */
         NEW_VOLUME,
+        /** It is not known whether its volume is the original one. */
+        VOLUME_UNKNOWN,
         /** The remedy says how to log in as root. */
         ROOT_LOGIN,
         /** It is not known whether the files of its process still exist and can be used. */

@@ -1,5 +1,6 @@
 package dev.quorate.cluster.statefulset;
 
+import dev.quorate.adapter.kubernetes.KubectlProblem;
 import dev.quorate.adapter.document.PlainValue;
 import dev.quorate.adapter.kubernetes.Kubectl;
 import dev.quorate.adapter.remote.CommandResult;
@@ -280,12 +281,14 @@ public final class PodProblems {
                 .findFirst();
     }
 
-    /** Empty if it does not exist or cannot be read: many users may not read nodes. */
+    /** Empty if it does not exist or cannot be read. Many users may not read nodes, and the events tell enough about those. */
     private Optional<PlainValue> read(String kind, String object) throws InterruptedException {
         try {
             return kubectl.get(kind, object);
         } catch (OperatorException e) {
-            unknown(e);
+            if (!kind.equals("node") || !KubectlProblem.of(e).equals(Optional.of(KubectlProblem.FORBIDDEN))) {
+                unknown(e);
+            }
             return Optional.empty();
         }
     }

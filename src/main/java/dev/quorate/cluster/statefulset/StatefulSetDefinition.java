@@ -152,6 +152,16 @@ public record StatefulSetDefinition(StatefulSetSpec spec, PlainValue json, Plain
         return in(pods(1).getFirst()).bitnami();
     }
 
+    /** A {@code subPathExpr} as the kubelet expands it in {@code pod}. A variable whose value is not known is kept. */
+    public String expanded(String pod, String expression) {
+        return in(pod).expanded(expression);
+    }
+
+    /** Whether a path that was {@link #expanded} still refers to a variable. */
+    public static boolean hasVariable(String path) {
+        return path.contains("$(");
+    }
+
     TemplateContainer in(String pod) {
         return new TemplateContainer(json, container, pod, data);
     }
@@ -164,7 +174,7 @@ public record StatefulSetDefinition(StatefulSetSpec spec, PlainValue json, Plain
                                 mount.text("name"),
                                 claim,
                                 Path.of("/", mount.text("mountPath")),
-                                mount.text("subPath")))
+                                in(pod).subPath(mount)))
                         .stream())
                 .toList();
     }

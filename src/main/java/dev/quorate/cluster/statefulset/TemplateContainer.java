@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 record TemplateContainer(PlainValue statefulSet, PlainValue container, String pod, KubeData data) {
 
     private static final Pattern REFERENCE = Pattern.compile("\\$\\$|\\$\\(([^()]*)\\)");
+    private static final String ANY_ADDRESS = "0.0.0.0";
     private static final Pattern METADATA = Pattern.compile("metadata\\.(labels|annotations)\\['(.*)']");
 
     /** Whether a variable can be a setting of etcd. Other variables are not read from their Secrets. */
@@ -119,13 +120,25 @@ record TemplateContainer(PlainValue statefulSet, PlainValue container, String po
             case "metadata.namespace" -> Optional.of(statefulSet.get("metadata").text("namespace"));
             case "metadata.labels['apps.kubernetes.io/pod-index']" ->
                 Optional.of(pod.substring(pod.lastIndexOf('-') + 1));
-            case "status.podIP", "status.podIPs" -> Optional.of("0.0.0.0");
+            case "status.podIP", "status.podIPs" -> Optional.of(ANY_ADDRESS);
             default ->
                 Optional.of(METADATA.matcher(path))
                         .filter(Matcher::matches)
                         .map(found ->
                                 template().get("metadata").get(found.group(1)).text(found.group(2)));
         };
+    }
+
+    /** {@code expression} with the container's variables. The address of a pod is not known in advance. */
+    String expanded(String expression) {
+        Map<String, String> variables = variables(name -> expression.contains("$(" + name + ")"));
+        variables.values().removeIf(ANY_ADDRESS::equals);
+        return expand(expression, variables);
+    }
+
+    /** The part of its volume that {@code mount} shows; empty for the whole volume. */
+    String subPath(PlainValue mount) {
+        return mount.has("subPathExpr") ? expanded(mount.text("subPathExpr")) : mount.text("subPath");
     }
 
     /** As in Kubernetes, {@code $$} is one dollar sign, and a reference to an unknown variable is kept. */
@@ -142,7 +155,7 @@ record TemplateContainer(PlainValue statefulSet, PlainValue container, String po
                 .filter(mount -> path.startsWith(mount.text("mountPath")))
                 .max(Comparator.comparingInt(mount -> mount.text("mountPath").length()))
                 .flatMap(mount -> {
-                    String inVolume = Path.of(mount.text("subPath"))
+                    String inVolume = Path.of(subPath(mount))
                             .resolve(Path.of(mount.text("mountPath")).relativize(path))
                             .toString();
                     return sources(mount.text("name")).stream()

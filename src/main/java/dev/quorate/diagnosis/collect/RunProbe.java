@@ -214,11 +214,18 @@ record RunProbe(Clock clock, Clock working) {
                         .toList();
             }
             return all.size() == 1 && endpoints.quorum()
-                    ? first.runtime().data().replacedVolume(first.node()).stream()
-                            .toList()
+                    ? ofVolume(first.node())
                     : List.of();
         } catch (OperatorException _) {
             return List.of();
+        }
+    }
+
+    private static List<RunProblem> ofVolume(Node only) throws InterruptedException {
+        try {
+            return only.runtime().data().replacedVolume(only).stream().toList();
+        } catch (OperatorException e) {
+            return List.of(new RunProblem(RunProblem.Kind.VOLUME_UNKNOWN, e.failure().what()));
         }
     }
 

@@ -88,6 +88,7 @@ final class RunDetectors {
                     OTHER_DATA,
                     OTHER_DATA_UNKNOWN,
                     NEW_VOLUME,
+                    VOLUME_UNKNOWN,
                     ROOT_LOGIN,
                     FILES_UNKNOWN,
                     UNKNOWN -> Optional.empty();

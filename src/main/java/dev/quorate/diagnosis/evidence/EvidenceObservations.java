@@ -148,6 +148,9 @@ public record EvidenceObservations(ClusterEvidence evidence) {
         if (kind == RunProblem.Kind.UNKNOWN) {
             return Optional.of(member.answers() ? Subject.PROCESS : Subject.EXIT_REASON);
         }
+        if (kind == RunProblem.Kind.VOLUME_UNKNOWN) {
+            return Optional.of(Subject.VOLUME);
+        }
         if (kind == RunProblem.Kind.OTHER_DATA_UNKNOWN) {
             return Optional.of(Subject.UNUSED_DATA);
         }

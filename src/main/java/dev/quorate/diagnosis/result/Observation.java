@@ -24,6 +24,7 @@ public record Observation(Subject subject, String member, Answer answer, String 
         PEER_CONNECTIONS("peer names and ports", false),
         STRAY_FILES("stray files", false),
         UNUSED_DATA("data in other directories", false),
+        VOLUME("whether its volume was replaced", false),
         EXIT_REASON("why it is not running", false),
         PROCESS("etcd's process", false),
         SETTINGS("settings", false),

@@ -37,7 +37,7 @@ class KubectlProxyTest {
         Thread.startVirtualThread(this::serve);
         new FakeKubectl(directory).with("config", "first").with("kubectl", """
         #!/bin/sh
-        if [ "$4" = proxy ]; then echo "Starting to serve on ${0%/*}/api"; else echo '{"uid":"direct"}'; fi
+        if [ "$4" = proxy ]; then echo "$*" >"${0%/*}/arguments"; echo "Starting to serve on ${0%/*}/api"; else echo '{"uid":"direct"}'; fi
         """);
         kubectl = new Kubectl(
                 directory.resolve("kubectl").toString(), Optional.of(directory.resolve("config")), "prod", "shop");
@@ -57,6 +57,13 @@ class KubectlProxyTest {
         Files.writeString(directory.resolve("config"), "another Kubernetes");
 
         assertThat(uid("pod")).isEqualTo("direct");
+    }
+
+    @Test
+    void keepsThePathOfTheServer() throws Exception {
+        assertThat(uid("pod")).isEqualTo("proxied");
+
+        assertThat(directory.resolve("arguments")).content().contains("--append-server-path");
     }
 
     @ParameterizedTest

@@ -156,6 +156,14 @@ class PodProblemsTest {
 
         assertThat(problems())
                 .extracting(RunProblem::kind)
-                .containsExactly(Kind.UNKNOWN, Kind.UNKNOWN, Kind.EXITED, Kind.UNKNOWN);
+                .containsExactly(Kind.UNKNOWN, Kind.EXITED, Kind.UNKNOWN);
+    }
+
+    @Test
+    void theNodeIsNotNeededToExplainACrash() throws Exception {
+        crashed("'exitCode':137,'reason':'OOMKilled'");
+        Files.delete(directory.resolve("node"));
+
+        only(Kind.OUT_OF_MEMORY);
     }
 }

@@ -92,6 +92,8 @@ record CheckStatefulSet(Node node, int members, boolean controls) implements Che
             warnings.add(
                     "the template has changed since this pod was created, and takes effect when the pod is restarted");
         }
+        new SelinuxLevel(access, definition).risk().ifPresent(risk -> warnings.addFirst(risk.warning()));
+        warnings.addAll(unreadable(access));
         if (access.position(definition) > 0) {
             return warnings;
         }
@@ -108,6 +110,17 @@ record CheckStatefulSet(Node node, int members, boolean controls) implements Che
         if (RemovalHook.kind(definition) == RemovalHook.Kind.UNKNOWN) {
             warnings.add(
                     "the pods have a preStop hook that Quorate does not know; check that it does not remove the member from the cluster");
+        }
+        return warnings;
+    }
+
+    private static List<String> unreadable(PodAccess access) throws InterruptedException {
+        List<String> warnings = new ArrayList<>();
+        if (access.kubectl().tryList("resourcequotas").isEmpty()) {
+            warnings.add("not checked: whether the quotas have room for all pods (you may not list ResourceQuotas)");
+        }
+        if (access.kubectl().tryList("services").isEmpty()) {
+            warnings.add("not checked: whether a pod has its DNS name before it is ready (you may not list Services)");
         }
         return warnings;
     }

@@ -1,5 +1,6 @@
 package dev.quorate.change.runtime.statefulset;
 
+import dev.quorate.base.job.CommandNotes;
 import dev.quorate.adapter.etcd.Quorum;
 import dev.quorate.adapter.kubernetes.KubectlProblem;
 import dev.quorate.adapter.remote.CommandOutput;
@@ -45,6 +46,7 @@ final class InspectedPod implements Host {
     private final PodHost helper;
     private final ProgramHost container;
     private final Services services;
+    private final boolean sparing;
     private @Nullable Boolean serving;
     private @Nullable Way way;
 
@@ -52,6 +54,16 @@ final class InspectedPod implements Host {
     private record Way(Supplier<Host> host, Map<Path, Path> directories) {}
 
     InspectedPod(PodAccess access, PodHost helper, Services services) {
+        this(access, helper, services, true);
+    }
+
+    /** For a plan that cannot be made without the files of serving members. It mounts their volumes, but binds no claim either. */
+    static InspectedPod beforeChange(PodAccess access, PodHost helper, Services services) {
+        return new InspectedPod(access, helper, services, false);
+    }
+
+    private InspectedPod(PodAccess access, PodHost helper, Services services, boolean sparing) {
+        this.sparing = sparing;
         this.access = access;
         this.helper = helper;
         this.services = services;
@@ -91,7 +103,7 @@ final class InspectedPod implements Host {
     private synchronized Way way() {
         try {
             if (way == null) {
-                way = isServing() ? inContainer() : inHelper();
+                way = isServing() ? besideMember() : inHelper();
             }
         } catch (OperatorException e) {
             way = new Way(
@@ -103,6 +115,19 @@ final class InspectedPod implements Host {
             throw new Interruption(e);
         }
         return way;
+    }
+
+    /** No plan has been shown yet, so nobody could have been warned of a mount that is known to do harm. */
+    private Way besideMember() throws InterruptedException {
+        if (sparing) {
+            return inContainer();
+        }
+        Optional<SelinuxLevel.Risk> risk = new SelinuxLevel(access, access.definition()).testedRisk();
+        if (risk.filter(SelinuxLevel.Risk::certain).isPresent()) {
+            throw HelperPod.denied(risk.get().what(), SelinuxLevel.Risk.REMEDY);
+        }
+        risk.ifPresent(possible -> CommandNotes.say("warning: " + possible.warning()));
+        return new Way(() -> helper, Map.of());
     }
 
     private Way inHelper() throws InterruptedException {

@@ -192,6 +192,18 @@ record PodConditions(PodAccess access, StatefulSetDefinition definition, int mem
                                         .formatted(directory, pod),
                                 "run 'snapshot save', then give the StatefulSet a volume claim template")))
                 .distinct()
+                .map(mount -> requireKnownPath(mount, pod))
                 .toList();
+    }
+
+    private static StatefulSetDefinition.ClaimMount requireKnownPath(StatefulSetDefinition.ClaimMount mount, String pod) {
+        if (StatefulSetDefinition.hasVariable(mount.subPath())) {
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    "the data of %s is in the subPathExpr %s, whose value is known only while the pod runs"
+                            .formatted(pod, mount.subPath()),
+                    "run 'snapshot save', then use a subPath, or a subPathExpr that depends only on the name of the pod");
+        }
+        return mount;
     }
 }

@@ -129,7 +129,7 @@ final class PodHost implements OnDemandHost {
             throws InterruptedException {
         TemporaryPods manifests = TemporaryPods.of(access, definition, member);
         if (member.flatMap(MemberPod::process).isPresent()) {
-            manifests = manifests.withLevelOf(access.output(List.of("cat", "/proc/self/attr/current")));
+            manifests = manifests.withLevelOf(access.output(SelinuxLevel.READ_LABEL));
         }
         new HelperPod(access, manifests).requireAdmitted();
         announce.run();
@@ -214,6 +214,11 @@ final class PodHost implements OnDemandHost {
     @Override
     public Host forInspection() {
         return inspected;
+    }
+
+    @Override
+    public Host beforeChange() {
+        return InspectedPod.beforeChange(access, this, services);
     }
 
     @Override

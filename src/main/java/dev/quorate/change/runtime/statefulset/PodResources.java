@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /**
  * Sizes the containers of temporary pods so that the namespace admits them. They request little, because the node may be full.
  *
- * @param policies the LimitRanges and ResourceQuotas of the namespace
+ * @param policies the LimitRanges of the namespace, and those of its ResourceQuotas that count the pods
  * @param shares among how many pods the rest of a quota is divided
  * @param awaited the pods of members that a quota does not count now, and must have room for later
  */
@@ -48,10 +48,12 @@ record PodResources(List<PlainValue> policies, int shares, List<JsonNode> awaite
      *
      * @param counted whether the pod of a member has its share of a quota
      */
-    static PodResources read(PodAccess access, PodTemplate template, Predicate<MemberPod> counted)
+    static PodResources read(PodAccess access, PodTemplate template, QuotaScope scope, Predicate<MemberPod> counted)
             throws InterruptedException {
         List<PlainValue> policies = new ArrayList<>(access.kubectl().listIfPermitted("limitranges"));
-        policies.addAll(access.kubectl().listIfPermitted("resourcequotas"));
+        access.kubectl().listIfPermitted("resourcequotas").stream()
+                .filter(scope::isCountedBy)
+                .forEach(policies::add);
         List<String> members = template.definition().pods();
         List<JsonNode> awaited = new ArrayList<>();
         for (String member : policies.isEmpty() ? List.<String>of() : members) {

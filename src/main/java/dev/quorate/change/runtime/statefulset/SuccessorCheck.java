@@ -1,5 +1,9 @@
 package dev.quorate.change.runtime.statefulset;
 
+import dev.quorate.adapter.kubernetes.KubectlProblem;
+import java.util.List;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Set;
 import dev.quorate.adapter.document.PlainValue;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
@@ -48,9 +52,7 @@ final class SuccessorCheck {
                 access.refusalOf("the next pod of " + access.name(), PodTemplate.bytes(template.memberPod()));
         if (refusal.isEmpty()
                 && probes
-                && !access.await(
-                        PodAccess.QUOTA_DELAY,
-                        () -> PodResources.read(access, template, _ -> true).admitsAwaited())) {
+                && !access.await(PodAccess.QUOTA_DELAY, () -> hasRoomForMissingPods(template))) {
             refusal = Optional.of(new Failure(
                     "a ResourceQuota has no room for the pods of all members and the temporary pods",
                     "raise it; to see its use, run: " + access.kubectl().line("describe", "quota"),
@@ -68,6 +70,21 @@ final class SuccessorCheck {
         passed = refusal.isEmpty() ? pod.get().uid() : "";
         passedAt = access.pause().nanoTime();
         return refusal;
+    }
+
+    /** The server's dry run can try only one pod. Whether several fit has to be calculated. */
+    private boolean hasRoomForMissingPods(PodTemplate template) throws InterruptedException {
+        List<String> members = template.definition().pods();
+        int missing = members.size() - access.get(members).size();
+        if (missing == 0) {
+            return true;
+        }
+        ObjectNode pod = template.memberPod();
+        pod.withObject("/metadata").put("name", access.temporaryName());
+        return access.tryCreate(
+                        "a pod of the StatefulSet", PodTemplate.bytes(pod), Set.of(KubectlProblem.QUOTA), PodAccess.DRY_RUN)
+                && (missing == 1
+                        || PodResources.read(access, template, QuotaScope.of(template), _ -> true).admitsAwaited());
     }
 
     private Optional<String> unschedulable(StatefulSetDefinition definition, MemberPod pod)

@@ -38,7 +38,6 @@ record TemporaryPods(PodTemplate source, JsonNode template, PodResources resourc
     /** Where a helper pod mounts the volume with the data directory a second time. */
     static final Path VOLUME = Path.of("/quorate/volume");
 
-    private static final Pattern SELINUX_LABEL = Pattern.compile("\\w+:\\w+:\\w+:(s0:c\\d+,c\\d+)\\W*");
     private static final List<String> SHARED = List.of(
             "securityContext",
             "imagePullSecrets",
@@ -59,7 +58,7 @@ record TemporaryPods(PodTemplate source, JsonNode template, PodResources resourc
         return new TemporaryPods(
                 source,
                 source.asAdmitted(),
-                PodResources.read(access, source, pod -> !pod.hasFinished() && !pod.isStopped()),
+                PodResources.read(access, source, QuotaScope.of(source).ofTemporaryPods(), pod -> !pod.hasFinished() && !pod.isStopped()),
                 member.flatMap(MemberPod::node));
     }
 
@@ -69,7 +68,7 @@ record TemporaryPods(PodTemplate source, JsonNode template, PodResources resourc
 
     /** A pod without a level gets a random one, and the volume is relabeled with it. That would lock a running etcd out. */
     TemporaryPods withLevelOf(String processLabel) {
-        Matcher label = SELINUX_LABEL.matcher(processLabel);
+        Matcher label = SelinuxLevel.LABEL.matcher(processLabel);
         JsonNode labeled = template.deepCopy();
         if (label.matches()) {
             labeled.withObject("/spec/securityContext/seLinuxOptions").put("level", label.group(1));
@@ -115,6 +114,19 @@ record TemporaryPods(PodTemplate source, JsonNode template, PodResources resourc
                         .put("runAsUser", found.id())
                         .put("runAsGroup", found.group()));
         spec.putArray("containers").add(shell).add(idle("gateway", "start"));
+        return PodTemplate.bytes(manifest);
+    }
+
+    /** A pod without volumes that prints its SELinux label, and exits. */
+    byte[] labelProbe(String name, String console) {
+        ObjectNode manifest = manifest(name);
+        manifest.withObject("/metadata/annotations").put(CONSOLE, console);
+        ObjectNode shell = container(SHELL, SelinuxLevel.READ_LABEL).put("image", helperImage()).put("imagePullPolicy", "IfNotPresent");
+        shell.set("resources", resources.of(etcd().path("resources"), false));
+        shell.remove("volumeMounts");
+        requiredUser().ifPresent(user -> shell.withObject("/securityContext").put("runAsUser", user.id()));
+        manifest.withObject("/spec").remove("volumes");
+        manifest.withObject("/spec").putArray("containers").add(shell);
         return PodTemplate.bytes(manifest);
     }
 
@@ -256,10 +268,30 @@ record TemporaryPods(PodTemplate source, JsonNode template, PodResources resourc
 
     private ObjectNode container(String name, List<String> command) {
         ObjectNode container = PodTemplate.JSON.createObjectNode().put("name", name);
-        copy(etcd(), List.of("image", "imagePullPolicy", "securityContext", "volumeMounts"), container);
+        copy(etcd(), List.of("image", "imagePullPolicy", "securityContext"), container);
+        container.set("volumeMounts", mounts());
         command.forEach(word -> container.withArray("command").add(word.replace("$", "$$")));
 
         return container;
+    }
+
+    /**
+     * The mounts of etcd's container. A temporary pod lacks its variables, so each {@code subPathExpr} is expanded here. One that
+     * only the kubelet can expand is skipped; {@link PodConditions#stateMounts} refuses that for the data.
+     */
+    private ArrayNode mounts() {
+        ArrayNode mounts = PodTemplate.JSON.createArrayNode();
+        for (JsonNode original : etcd().path("volumeMounts")) {
+            ObjectNode mount = original.deepCopy();
+            if (mount.has("subPathExpr")) {
+                String path = definition().expanded(source.pod(), mount.remove("subPathExpr").asText());
+                mount.put("subPath", path);
+            }
+            if (!StatefulSetDefinition.hasVariable(mount.path("subPath").asText())) {
+                mounts.add(mount);
+            }
+        }
+        return mounts;
     }
 
     /** The helper image probably has root as its user, which {@code runAsNonRoot} refuses. */

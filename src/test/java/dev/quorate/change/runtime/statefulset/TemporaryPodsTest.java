@@ -1,5 +1,7 @@
 package dev.quorate.change.runtime.statefulset;
 
+import dev.quorate.kernel.plan.BestEffort;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -164,6 +166,42 @@ class TemporaryPodsTest {
         assertThat(one.admitsAwaited()).isTrue();
         assertThat(new PodResources(quota, 4, List.of(member, member)).admitsAwaited())
                 .isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            {}                                                                                                     | true
+            {'scopes':['NotTerminating','BestEffort']}                                                             | true
+            {'scopes':['Terminating']}                                                                             | false
+            {'scopes':['NotBestEffort']}                                                                           | false
+            {'scopes':['CrossNamespacePodAffinity']}                                                               | false
+            {'scopeSelector':{'matchExpressions':[{'scopeName':'PriorityClass','operator':'In','values':['a']}]}}    | true
+            {'scopeSelector':{'matchExpressions':[{'scopeName':'PriorityClass','operator':'In','values':['b']}]}}    | false
+            {'scopeSelector':{'matchExpressions':[{'scopeName':'PriorityClass','operator':'NotIn','values':['a']}]}} | false
+            {'scopeSelector':{'matchExpressions':[{'scopeName':'PriorityClass','operator':'DoesNotExist'}]}}         | false
+            """)
+    void aQuotaCountsAMemberOnlyIfAllItsScopesMatch(String spec, boolean counted) throws IOException {
+        PodTemplate template = pods("", Templates.PLAIN, "'priorityClassName':'a',").source();
+
+        assertThat(QuotaScope.of(template).isCountedBy(Templates.json("{'spec':" + spec + "}"))).isEqualTo(counted);
+    }
+
+    @Test
+    void expandsASubPathForTheMember() throws IOException {
+        JsonNode mounts = helper("", withSubPath("metadata.name")).at("/spec/containers/0/volumeMounts");
+
+        assertThat(mounts.findValuesAsText("subPath")).containsExactly("of-etcd-1", "of-etcd-1");
+        assertThat(mounts.findValues("subPathExpr")).isEmpty();
+    }
+
+    @Test
+    void refusesASubPathThatOnlyTheKubeletKnows() {
+        assertThatThrownBy(() -> helper("", withSubPath("spec.nodeName"))).hasMessageContaining("subPathExpr of-$(ME)");
+    }
+
+    private static String withSubPath(String field) {
+        return Templates.PLAIN.replace("'mountPath'", "'subPathExpr':'of-$(ME)','mountPath'")
+                + ",'env':[{'name':'ME','valueFrom':{'fieldRef':{'fieldPath':'%s'}}}]".formatted(field);
     }
 
     private static JsonNode helper(String pod, String container) throws IOException {

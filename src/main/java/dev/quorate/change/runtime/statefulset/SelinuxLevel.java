@@ -1,0 +1,111 @@
+package dev.quorate.change.runtime.statefulset;
+
+import dev.quorate.adapter.remote.CommandResult;
+import java.time.Duration;
+import dev.quorate.adapter.kubernetes.Kubectl;
+import java.util.List;
+import dev.quorate.cluster.statefulset.MemberPod;
+import dev.quorate.base.failure.OperatorException;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import dev.quorate.adapter.document.PlainValue;
+import dev.quorate.cluster.statefulset.StatefulSetDefinition;
+import java.util.stream.Stream;
+/**
+ * Finds out whether a second mount could lock a running member out of its files. With SELinux, a pod without a level gets a random
+ * one, and its volume is relabeled. A temporary pod takes the level of the member if that can be read, which needs {@code cat}.
+ */
+record SelinuxLevel(PodAccess access, StatefulSetDefinition definition) {
+
+    static final List<String> READ_LABEL = List.of("cat", "/proc/self/attr/current");
+    static final Pattern LABEL = Pattern.compile("\\w+:\\w+:\\w+:(s0:c\\d+,c\\d+)\\W*");
+
+    /** These systems use AppArmor or nothing, which saves a pod to find it out. */
+    private static final Pattern WITHOUT_SELINUX = Pattern.compile("Debian|Ubuntu|Container-Optimized OS|Alpine");
+
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(30);
+
+    /** @param certain whether the node was seen to use SELinux */
+    record Risk(String pod, String node, boolean certain) {
+
+        static final String REMEDY = "set seLinuxOptions.level in the template first, or scale the StatefulSet to 0";
+
+        String what() {
+            return "the SELinux level of %s cannot be read, and %s, mounting its volume in a temporary pod can crash the member"
+                    .formatted(pod, (certain ? "because the node %s uses SELinux" : "if the node %s uses SELinux").formatted(node));
+        }
+
+        String warning() {
+            return what() + "; " + REMEDY;
+        }
+    }
+
+    /** Empty if the member is not running, its level is known, or its node has no SELinux. Creates no pod, so it is never certain. */
+    Optional<Risk> risk() throws InterruptedException {
+        Optional<MemberPod> pod = access.get().filter(found -> found.process().isPresent());
+        if (pod.isEmpty() || hasLevel(pod.get())) {
+            return Optional.empty();
+        }
+        String node = pod.get().node().orElse("");
+        if (lacksSelinux(node) || isLabel(access.run(READ_LABEL))) {
+            return Optional.empty();
+        }
+        return Optional.of(new Risk(access.name(), node, false));
+    }
+
+    /** Like {@link #risk}, but in doubt the node is asked, with a pod that mounts nothing. */
+    Optional<Risk> testedRisk() throws InterruptedException {
+        Optional<Risk> risk = risk();
+        Optional<Boolean> labeled = risk.isPresent() ? probe(access.get()) : Optional.empty();
+        return labeled.isEmpty()
+                ? risk
+                : risk.filter(_ -> labeled.get()).map(found -> new Risk(found.pod(), found.node(), true));
+    }
+
+    private boolean hasLevel(MemberPod pod) {
+        PlainValue spec = pod.json().get("spec");
+        Stream<PlainValue> etcd = spec.get("containers").items().stream()
+                .filter(container -> container.text("name").equals(access.spec().container()));
+        return Stream.concat(Stream.of(spec), etcd)
+                .anyMatch(part -> part.get("securityContext").get("seLinuxOptions").has("level"));
+    }
+
+    private boolean lacksSelinux(String node) throws InterruptedException {
+        return access.kubectl()
+                .getIfPermitted("nodes", node)
+                .filter(found -> WITHOUT_SELINUX
+                        .matcher(found.get("status").get("nodeInfo").text("osImage"))
+                        .find())
+                .isPresent();
+    }
+
+    /** Without a security module, the kernel refuses to read the file. */
+    private static boolean isLabel(CommandResult read) {
+        return read.succeeded() || read.errorText().contains("Invalid argument");
+    }
+
+    /** Whether a pod without volumes gets a level on the member's node; empty if no such pod can run. */
+    private Optional<Boolean> probe(Optional<MemberPod> member) throws InterruptedException {
+        String name = access.temporaryName();
+        try {
+            access.create("a temporary pod", TemporaryPods.of(access, definition, member).labelProbe(name, HelperPod.console()));
+            try {
+                return label(name).map(label -> LABEL.matcher(label).matches());
+            } finally {
+                access.delete(name, "--force", "--grace-period=0");
+            }
+        } catch (OperatorException _) {
+            return Optional.empty();
+        }
+    }
+
+    private Optional<String> label(String probe) throws InterruptedException {
+        access.await(
+                PROBE_TIMEOUT,
+                () -> access.get(probe)
+                        .filter(pod -> !pod.hasFinished() && pod.startFailure().isEmpty())
+                        .isEmpty());
+        CommandResult log = access.kubectl().run(List.of("logs", probe), new byte[0], Kubectl.TIMEOUT);
+        return log.succeeded() && !log.text().isBlank() ? Optional.of(log.text()) : Optional.empty();
+    }
+}
