@@ -78,7 +78,7 @@ spec:
           {{- end }}
           livenessProbe: {httpGet: {path: /livez, port: 8080}, initialDelaySeconds: 15, periodSeconds: 10, timeoutSeconds: 5}
           volumeMounts:
-            - {name: etcd-data, mountPath: /data}
+            - {name: etcd-data, mountPath: /data{{ with .Values.subPathExpr }}, subPathExpr: {{ quote . }}{{ end }}}
             {{- if .Values.tls }}
             - {name: etcd-client-tls, mountPath: /etc/etcd/certs/client, readOnly: true}
             - {name: etcd-server-tls, mountPath: /etc/etcd/certs/server, readOnly: true}

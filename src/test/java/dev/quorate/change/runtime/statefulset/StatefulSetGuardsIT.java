@@ -1,5 +1,11 @@
 package dev.quorate.change.runtime.statefulset;
 
+import dev.quorate.adapter.remote.Host;
+import java.util.List;
+import dev.quorate.testing.LoggedProcess;
+import dev.quorate.adapter.remote.ReadOnlyHost;
+import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.testing.TestPorts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -152,6 +158,77 @@ class StatefulSetGuardsIT {
         release.awaitReady();
     }
 
+    /** Without its path, the gateway answers for a Kubernetes that has another StatefulSet of that name. */
+    @Test
+    void readsFromAServerThatHasAPath() throws Exception {
+        Path other = Files.createDirectories(home.resolve("other/apps/v1/namespaces/%s/statefulsets".formatted(release.namespace())));
+        Files.writeString(other.resolve("etcd"), "{\"metadata\":{\"uid\":\"other\"}}\n");
+        int port = TestPorts.next("127.0.0.1");
+        LoggedProcess gateway = LoggedProcess.start(
+                new ProcessBuilder(
+                        "kubectl", "--kubeconfig=" + node.kubeconfig(), "proxy", "--port=" + port, "--api-prefix=/k8s/a/",
+                        "--reject-paths=^$", "--www=" + home.resolve("other"), "--www-prefix=/apis/"),
+                home.resolve("gateway.log"));
+        try {
+            gateway.await("the gateway").until(() -> Files.readString(gateway.log()).contains("Starting to serve"));
+            String config = Files.readString(node.kubeconfig())
+                    .replaceFirst("server: .*", "server: http://127.0.0.1:%d/k8s/a".formatted(port));
+            adopt("behind", Files.writeString(home.resolve("behind"), config), StatefulSetNode.HELPER_IMAGE);
+
+            assertThat(run("recover behind").text()).contains("behind: healthy");
+        } finally {
+            gateway.process().destroyForcibly().waitFor();
+        }
+    }
+
+    @Test
+    void recoversASubPathDespiteAQuotaForOtherPods() throws Exception {
+        try (var parts = new HelmRelease(node, Chart.GUIDE)) {
+            parts.setValues("subPathExpr=$(HOSTNAME),readinessFailures=2");
+            parts.install(3, Map.of("GOMAXPROCS", "1"));
+            parts.makeOrdered();
+            parts.create("""
+                    {'apiVersion':'v1','kind':'ResourceQuota','metadata':{'name':'batch'},'spec':{'hard':{'pods':'0'},
+                    'scopeSelector':{'matchExpressions':[{'scopeName':'PriorityClass','operator':'In','values':['batch']}]}}}""");
+            adopt("parts", parts, node.kubeconfig(), StatefulSetNode.HELPER_IMAGE);
+            assertThat(run("put kept 1 --cluster parts").status()).isZero();
+            parts.deleteWithClaims(List.of("etcd-0", "etcd-2"));
+            Waits.await("the end of the claim").until(() -> parts.field(parts.claim("etcd-2"), "{.metadata.name}"), String::isEmpty);
+
+            try (var hosts = hosts();
+                    var open = hosts.open(known("parts").spec())) {
+                Host preview = ReadOnlyHost.beforeChange(open.of(known("parts").member("etcd-2")));
+                assertThatThrownBy(() -> preview.run(ShellCommand.reads("true"))).hasMessageContaining("is missing");
+            }
+            assertThat(parts.field(parts.claim("etcd-2"), "{.metadata.name}")).isEmpty();
+
+            Program.Result result = run("recover force-new-cluster parts --yes; get kept --cluster parts");
+            assertThat(result.status()).as(result.text()).isZero();
+            assertThat(result.output()).contains("kept\n1");
+        }
+    }
+
+    @Test
+    void listsWhatItMayNotReadAsNotChecked() throws IOException {
+        try (var only = new HelmRelease(node, Chart.GUIDE)) {
+            only.install(1, Map.of("GOMAXPROCS", "1"));
+            String rest = "pods,pods/exec,pods/log,pods/portforward,statefulsets,events,secrets,configmaps";
+            only.kubectl("create", "role", "few", "--verb=get,list,create,delete,patch", "--resource=" + rest);
+            only.kubectl("create", "rolebinding", "few", "--role=few", "--user=few");
+            Path kubeconfig = Files.writeString(
+                    home.resolve("few"),
+                    Files.readString(node.kubeconfig()).replace("\n  user:\n", "\n  user:\n    as: few\n"));
+            adopt("only", only, kubeconfig, StatefulSetNode.HELPER_IMAGE);
+
+            assertThat(run("recover only").text()).contains("not checked on etcd-0: whether its volume was replaced");
+
+            only.kubectl("create", "role", "claims", "--verb=get,list", "--resource=persistentvolumeclaims");
+            only.kubectl("create", "rolebinding", "claims", "--role=claims", "--user=few");
+            assertThat(run("cluster restart only --allow-outage --dry-run").text())
+                    .contains("may not list ResourceQuotas", "may not list Services", "the SELinux level of etcd-0 cannot be read");
+        }
+    }
+
     /** The deletion of a claim cannot be undone. */
     @Test
     @Order(Integer.MAX_VALUE)
@@ -172,8 +249,12 @@ class StatefulSetGuardsIT {
     }
 
     private static void adopt(String name, Path kubeconfig, String helperImage) {
+        adopt(name, release, kubeconfig, helperImage);
+    }
+
+    private static void adopt(String name, HelmRelease installed, Path kubeconfig, String helperImage) {
         Program.Result result = run("cluster adopt %s --kubeconfig %s --namespace %s --helper-image %s"
-                .formatted(name, kubeconfig, release.namespace(), helperImage));
+                .formatted(name, kubeconfig, installed.namespace(), helperImage));
         assertThat(result.status()).as(result.text()).isZero();
     }
 
@@ -190,7 +271,11 @@ class StatefulSetGuardsIT {
     }
 
     private static KnownCluster known() {
-        return KnownCluster.of(ClusterFile.read(new ClusterDirectory(state().cluster("shop")).file()), state());
+        return known("shop");
+    }
+
+    private static KnownCluster known(String name) {
+        return KnownCluster.of(ClusterFile.read(new ClusterDirectory(state().cluster(name)).file()), state());
     }
 
     private static LocalClusterHosts hosts() {
