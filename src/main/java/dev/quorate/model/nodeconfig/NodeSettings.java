@@ -104,11 +104,28 @@ public record NodeSettings(Map<Setting, String> values) {
                 .flatMap(entry -> translation.take(entry.getKey(), entry.getValue()).stream())
                 .toList();
         if (failures.isEmpty()) {
-            return new NodeSettings(translation.settings());
+            return new NodeSettings(translation.settings()).withCompactionMode(version, form);
         }
         String all = failures.stream().map(Failure::what).collect(Collectors.joining("; "));
         throw OperatorException.of(
                 failures.getFirst().exitCode(), all, failures.getFirst().next());
+    }
+
+    /**
+     * Before 3.6, only the flag for the mode has a default. With a period in a YAML file and no mode, etcd does not start. It starts
+     * with a plain number, so a file with one stays as it is.
+     */
+    private NodeSettings withCompactionMode(EtcdVersion version, ConfigurationForm form) {
+        boolean period = get(Setting.AUTO_COMPACTION_RETENTION)
+                .flatMap(GoDuration::parse)
+                .filter(retention -> !retention.isZero())
+                .isPresent();
+        return period
+                        && form == ConfigurationForm.YAML_FILE
+                        && !version.atLeast(new EtcdVersion(3, 6, 0))
+                        && get(Setting.AUTO_COMPACTION_MODE).isEmpty()
+                ? with(Setting.AUTO_COMPACTION_MODE, "periodic")
+                : this;
     }
 
     /** Whether {@code version} of etcd accepts all these settings in {@code form}. */

@@ -59,6 +59,7 @@ public final class Setting implements Comparable<Setting> {
     public static final Setting ELECTION_TIMEOUT = known("election-timeout");
     public static final Setting SNAPSHOT_COUNT = known("snapshot-count");
     public static final Setting QUOTA_BACKEND_BYTES = known("quota-backend-bytes");
+    public static final Setting AUTO_COMPACTION_MODE = known("auto-compaction-mode");
     public static final Setting AUTO_COMPACTION_RETENTION = known("auto-compaction-retention");
     public static final Setting GRPC_KEEPALIVE_INTERVAL = known("grpc-keepalive-interval");
     public static final Setting AUTH_TOKEN = known("auth-token");
