@@ -234,6 +234,7 @@ public final class FakeCluster extends FakePages {
                         ? new Member(member.id(), "", member.peerUrls(), List.of(), false)
                         : member));
         there.answers.putAll(answers);
+        there.hashes.putAll(hashes);
         there.delays.addAll(delays);
         there.quorum = quorum;
         there.loginRefused = loginRefused;

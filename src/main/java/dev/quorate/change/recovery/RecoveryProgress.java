@@ -1,5 +1,9 @@
 package dev.quorate.change.recovery;
 
+import java.util.Collections;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.adapter.etcd.Quorum;
+import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.adapter.remote.OnDemandHost;
 import dev.quorate.backup.snapshot.VerifiedSnapshot;
 import dev.quorate.base.failure.OperatorException;
@@ -118,6 +122,29 @@ public final class RecoveryProgress {
         private static boolean isDamaged(Node node) throws InterruptedException {
             return !node.status().alive()
                     && node.readData().filter(DataDirectory::startable).isEmpty();
+        }
+    }
+
+    /**
+     * For a command that starts members. While only some have their new data, it would start two clusters, or bring the old data back.
+     * If a majority runs, somebody has already decided for one of them.
+     *
+     * @throws OperatorException if a recovery has stopped at that point, and can be continued
+     */
+    public static void requireNotReplacing(KnownCluster cluster, List<NodeLayout> answering, Clock clock)
+            throws InterruptedException {
+        Optional<UnfinishedRecovery> recovery =
+                unfinished(cluster, answering, clock).filter(found -> found.phase() == RecoveryPhase.REPLACING);
+        if (recovery.isEmpty()) {
+            return;
+        }
+        int running = Collections.frequency(Node.states(OperationContext.nodes(answering)), ServiceStatus.State.RUNNING);
+        if (running < Quorum.majorityOf(cluster.spec().members().size())) {
+            throw OperatorException.of(
+                    ExitCode.ERROR,
+                    "a recovery has not finished, and only some members have their new data, so they must not be started",
+                    "run 'recover %1$s' to see how to continue it, or 'recover abort %1$s' to put the old data back"
+                            .formatted(cluster.name()));
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.quorate.change.runner;
 
+import dev.quorate.change.stages.ClusterUp;
+import dev.quorate.change.recovery.RecoveryProgress;
 import dev.quorate.adapter.etcd.CachedClients;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ReadOnlyHost;
@@ -72,6 +74,10 @@ record OperationPreview(ClusterHosts hosts, OperationTools tools, SavedConnectio
     /** The real run makes its plan in the same way. */
     static Plan plan(ClusterOperation operation, OperationContext context) {
         try {
+            if (operation instanceof ClusterUp up && !up.options().recovering()) {
+                RecoveryProgress.requireNotReplacing(
+                        context.cluster(), context.reached(), context.tools().clock());
+            }
             operation.survey(context);
         } catch (InterruptedException e) {
             throw new Interruption(e);

@@ -1,5 +1,6 @@
 package dev.quorate.change.stages;
 
+import dev.quorate.change.step.member.IdentityGuard;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.step.host.PrepareDirectories;
@@ -54,8 +55,8 @@ public record MemberSteps(
                 layout.runtime()
                         .settings()
                         .writeConfiguration(layout, mark, scope)
-                        .map(RememberingStep::new),
-                layout.runtime().settings().writeService(layout, scope).map(RememberingStep::new));
+                        .map(step -> new RememberingStep(new IdentityGuard(step, layout))),
+                layout.runtime().settings().writeService(layout, scope).map(step -> new RememberingStep(new IdentityGuard(step, layout))));
     }
 
     /** The steps that write its configuration and its unit. */

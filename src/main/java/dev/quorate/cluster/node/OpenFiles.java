@@ -1,5 +1,6 @@
 package dev.quorate.cluster.node;
 
+import java.nio.file.Path;
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.adapter.remote.ShellScript;
@@ -66,6 +67,16 @@ public record OpenFiles(Node node, List<String> report) {
                 .or(() -> other(OTHER_LOG)
                         .map(file -> "etcd on %s has the write-ahead log %s open, which is not in %s"
                                 .formatted(node.name(), file, node.logDirectory())));
+    }
+
+    /** The data directory of a database that the process uses instead of the member's. */
+    public Optional<Path> otherDataDirectory() {
+        return other(OTHER_DATABASE).map(file -> Path.of(file.replaceFirst("member/snap/db$", "")));
+    }
+
+    /** Whether the process was seen to use the database in the member's directory. */
+    public boolean confirmDatabase() {
+        return report.contains("same database");
     }
 
     private Optional<String> other(String prefix) {

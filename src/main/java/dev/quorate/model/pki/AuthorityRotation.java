@@ -38,6 +38,15 @@ public final class AuthorityRotation {
         this.next = PkiStore.at(store.directory().resolve(NEXT), clock);
     }
 
+    /**
+     * The file with the authorities that members must trust now. After the first step of a rotation, the store's own file still lacks
+     * the new one, and installing it would undo that step.
+     */
+    public static Path forMembers(PkiStore store) {
+        var rotation = new AuthorityRotation(store, store.directoryPath().clock());
+        return rotation.isOpen() && !rotation.isAdopted() ? rotation.trusted() : store.authorityFile();
+    }
+
     /** Whether a rotation has started and not finished. */
     public boolean isOpen() {
         return next.hasAuthority() && Files.exists(trusted());

@@ -57,6 +57,8 @@ class AbortRecoveryIT {
                 .anyMatch(line -> line.contains("a recovery of this cluster has not finished"));
         Program.Result up = program().runScript("cluster up lab --dry-run");
         assertThat(up.output() + up.error()).contains("a recovery has not finished");
+        assertThat(program().runScript("cluster up lab --yes").error())
+                .anyMatch(line -> line.contains("only some members have their new data"));
 
         assertThat(program().runScript("recover abort --yes").error())
                 .anyMatch(line -> line.contains("all members have their old data again"));

@@ -1,5 +1,6 @@
 package dev.quorate.change.step.certificate;
 
+import dev.quorate.model.pki.AuthorityRotation;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.x509.Certificate;
 import dev.quorate.adapter.x509.CertificateChain;
@@ -42,7 +43,8 @@ public record HostCertificates(NodeLayout layout, PkiStore store, List<NodeFile>
 
     /** @param authority the file with the CAs that the client port trusts */
     public static HostCertificates of(NodeLayout layout, PkiStore store, Path authority) {
-        return new HostCertificates(layout, store, layout.certificates(store.directory(), authority), true);
+        Path trusted = authority.equals(store.authorityFile()) ? AuthorityRotation.forMembers(store) : authority;
+        return new HostCertificates(layout, store, layout.certificates(store.directory(), trusted), true);
     }
 
     /** Only the certificates of the CAs. */

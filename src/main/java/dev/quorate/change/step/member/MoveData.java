@@ -1,5 +1,6 @@
 package dev.quorate.change.step.member;
 
+import dev.quorate.cluster.node.OpenFiles;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.remote.HostQueries;
 import dev.quorate.adapter.remote.ShellScript;
@@ -50,7 +51,7 @@ public record MoveData(Node former, Node node, RunningCluster cluster, boolean o
         }
         boolean left = former.data().equals(node.data()) || !node.files().exists(former.data());
         if (node.files().exists(node.data())) {
-            return left || isSameDirectory() ? StepState.done() : bothHaveData();
+            return left || isSameDirectory() || OpenFiles.of(node).confirmDatabase() ? StepState.done() : bothHaveData();
         }
         if (left) {
             return StepState.blocked(

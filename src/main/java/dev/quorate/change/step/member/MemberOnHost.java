@@ -1,0 +1,163 @@
+package dev.quorate.change.step.member;
+
+import java.util.stream.Collectors;
+import dev.quorate.model.nodeconfig.ConfigurationReader;
+import dev.quorate.format.datadir.DataDirectories;
+import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.adapter.remote.HostQueries;
+import dev.quorate.cluster.node.JoiningMember;
+import java.util.List;
+import dev.quorate.adapter.etcd.Member;
+import dev.quorate.cluster.node.MemberMove;
+import dev.quorate.model.nodeconfig.MemberTexts;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.model.nodeconfig.NodeSettings;
+import dev.quorate.cluster.node.OpenFiles;
+import dev.quorate.base.failure.OperatorException;
+import java.util.Optional;
+import java.nio.file.Path;
+import dev.quorate.adapter.remote.ServiceStatus;
+import java.util.Set;
+import dev.quorate.model.nodeconfig.Setting;
+import dev.quorate.kernel.plan.StepState;
+import java.util.stream.Stream;
+/**
+ * Compares the data directory, the name and the peer URLs that a member has on its host with the cluster file. Somebody who has changed
+ * one of them by hand, as for a restore, would lose that work to new files and a restart. A change in the cluster file is no such
+ * difference: the host then still matches the file that was applied last.
+ */
+public record MemberOnHost(NodeLayout layout) {
+
+    /** Empty if the member's files may be written. */
+    public Optional<StepState.Blocked> refusal() throws InterruptedException {
+        if (!layout.joined()) {
+            return Optional.empty();
+        }
+        Node node = layout.node();
+        if (node.status().alive()) {
+            Optional<StepState.Blocked> refusal = refusalOfRestart();
+            return refusal.isPresent() ? refusal : otherIdentity();
+        }
+        // A start with a mistyped directory leaves data there too, but without writes.
+        Optional<Path> configured = configured()
+                .flatMap(settings -> settings.path(Setting.DATA_DIR))
+                .filter(Path::isAbsolute)
+                .filter(path -> known().noneMatch(each -> each.dataDirectory().equals(path)));
+        return configured.isPresent()
+                        && revision(configured.get()).orElse(0L) > 1
+                        && !new HostQueries(node.host()).isSameFile(configured.get(), node.dataDirectory())
+                ? Optional.of(directories("is configured with", configured.get()))
+                : Optional.empty();
+    }
+
+    /** Empty unless its process has the database of another directory open, whatever its files say. */
+    public Optional<StepState.Blocked> refusalOfRestart() throws InterruptedException {
+        Optional<Path> used = otherDirectory(layout.node().status());
+        return used.isPresent() ? Optional.of(directories("runs with", used.get())) : Optional.empty();
+    }
+
+    /** The member as the cluster file has it, and as it was applied last. */
+    private Stream<Node> known() {
+        return Stream.concat(Stream.of(layout.node()), layout.move().map(MemberMove::former).stream());
+    }
+
+    private Optional<Path> otherDirectory(ServiceStatus status) throws InterruptedException {
+        Optional<Path> other = Optional.empty();
+        for (Node node : known().toList()) {
+            other = OpenFiles.of(node, status).otherDataDirectory();
+            if (other.isEmpty()) {
+                break;
+            }
+        }
+        // Such a runtime has its own check, and its own way back.
+        return other.isPresent() && layout.runtime().data().hasOtherDataDirectory(layout.node())
+                ? Optional.empty()
+                : other;
+    }
+
+    private StepState.Blocked directories(String how, Path used) throws InterruptedException {
+        Path wanted = layout.node().dataDirectory();
+        return new StepState.Blocked(
+                "%s %s the data directory %s (%s), but the cluster file has %s (%s); applying the file would switch it to that data"
+                        .formatted(layout.name(), how, used, content(used), wanted, content(wanted)),
+                "to keep %1$s, update the cluster file: %2$s. To go back to %3$s instead, stop etcd on that host and rename %1$s first"
+                        .formatted(used, update("add 'options: {data-dir: %s}' to the member %s".formatted(used, layout.name())), wanted));
+    }
+
+    private String update(String edit) {
+        return layout.adopted()
+                ? "run 'cluster adopt %s --hosts %s --force'".formatted(layout.spec().name(), layout.member().sshHost())
+                : "run 'cluster edit %s', and %s".formatted(layout.spec().name(), edit);
+    }
+
+    private String content(Path directory) throws InterruptedException {
+        return revision(directory).map(revision -> "revision " + revision).orElse("no readable data");
+    }
+
+    private Optional<Long> revision(Path directory) throws InterruptedException {
+        try {
+            return Optional.of(DataDirectories.on(layout.host()).revision(directory)).filter(revision -> revision > 0);
+        } catch (OperatorException _) {
+            return Optional.empty();
+        }
+    }
+
+    /** A name or a URL in its settings is in effect only if its own member list agrees. Otherwise it is a mistake that may be corrected. */
+    private Optional<StepState.Blocked> otherIdentity() throws InterruptedException {
+        NodeSettings settings = configured().orElse(NodeSettings.NONE);
+        Optional<String> name = settings.get(Setting.NAME)
+                .filter(found -> known().noneMatch(each -> each.isCalled(found)));
+        Set<String> peers = places(settings.list(Setting.INITIAL_ADVERTISE_PEER_URLS));
+        boolean moved = !peers.isEmpty()
+                && known().noneMatch(each -> places(each.settings().list(Setting.INITIAL_ADVERTISE_PEER_URLS)).equals(peers));
+        Optional<DataDirectory> data = name.isPresent() || moved ? layout.node().readData() : Optional.empty();
+        Optional<Member> own = data.flatMap(MemberOnHost::ownEntry);
+        if (own.isEmpty()) {
+            return Optional.empty();
+        }
+        long revision = data.orElseThrow().revision();
+        if (name.equals(Optional.of(own.get().name()))) {
+            return Optional.of(identity("name", name.get(), layout.name(), revision));
+        }
+        String wanted = String.join(",", new JoiningMember(layout.node()).peerUrls());
+        return moved && places(own.get().peerUrls()).equals(peers)
+                ? Optional.of(identity("peer URL", String.join(",", own.get().peerUrls()), wanted, revision))
+                : Optional.empty();
+    }
+
+    private static Optional<Member> ownEntry(DataDirectory data) {
+        return data.database().stream()
+                .flatMap(database -> database.cluster().members().stream())
+                .filter(member -> member.id() == data.memberId())
+                .findFirst();
+    }
+
+    /** Without their schemes, which change when TLS is turned on. */
+    private static Set<String> places(List<String> urls) {
+        return urls.stream().map(url -> url.replaceFirst("^\\w+://", "")).collect(Collectors.toSet());
+    }
+
+    private StepState.Blocked identity(String what, String used, String wanted, long revision) {
+        return new StepState.Blocked(
+                "the member on %s runs with the %s %s (revision %d), but the cluster file has %s"
+                        .formatted(layout.host().name(), what, used, revision, wanted),
+                "to keep that %s, update the cluster file: %s"
+                        .formatted(what, update("give the member the %s %s".formatted(what, used))));
+    }
+
+    /** Empty if its files cannot be understood. New files are the repair for that. */
+    private Optional<NodeSettings> configured() throws InterruptedException {
+        try {
+            Optional<MemberTexts> texts = layout.runtime().definitions().texts(layout);
+            if (texts.isPresent() || layout.adopted()) {
+                return texts.map(found -> found.settings(Optional.empty()).settings());
+            }
+            Path file = layout.node().configuration().file();
+            var reader = new ConfigurationReader(_ -> Optional.empty(), Optional.empty());
+            return layout.host().files().presentText(file).map(text -> reader.read(file.toString(), text).settings());
+        } catch (OperatorException _) {
+            return Optional.empty();
+        }
+    }
+}
