@@ -1,6 +1,5 @@
 package dev.quorate.change.recovery;
 
-import dev.quorate.change.step.member.OwnWrites;
 import dev.quorate.change.kubernetes.ApiServers;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.MemberAccess;
@@ -8,6 +7,7 @@ import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.stages.RemovalStages;
 import dev.quorate.change.stages.ReplaceMember;
 import dev.quorate.change.step.member.MoveLeader;
+import dev.quorate.change.step.member.OwnWrites;
 import dev.quorate.change.step.member.PromoteMember;
 import dev.quorate.change.step.member.StopMember;
 import dev.quorate.cluster.home.JoinedMembers;
@@ -29,7 +29,8 @@ import java.util.Set;
  * Replaces the data of a member by that of the majority. Unlike a plain replacement, it proves first that the others agree, and
  * stops the member at once, because clients can read wrong data from it.
  */
-public record RebuildMember(ReplaceMember replacement, ApiServers apiServers, OwnWrites ownWrites) implements ClusterOperation {
+public record RebuildMember(ReplaceMember replacement, ApiServers apiServers, OwnWrites ownWrites)
+        implements ClusterOperation {
     @Override
     public String name() {
         return replacement.name();

@@ -1,11 +1,10 @@
 package dev.quorate.change.recovery;
 
-import java.util.Collections;
-import dev.quorate.base.failure.ExitCode;
 import dev.quorate.adapter.etcd.Quorum;
-import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.adapter.remote.OnDemandHost;
+import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.backup.snapshot.VerifiedSnapshot;
+import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.PlanOptions;
@@ -19,6 +18,7 @@ import dev.quorate.format.datadir.DataDirectory;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -138,7 +138,8 @@ public final class RecoveryProgress {
         if (recovery.isEmpty()) {
             return;
         }
-        int running = Collections.frequency(Node.states(OperationContext.nodes(answering)), ServiceStatus.State.RUNNING);
+        int running =
+                Collections.frequency(Node.states(OperationContext.nodes(answering)), ServiceStatus.State.RUNNING);
         if (running < Quorum.majorityOf(cluster.spec().members().size())) {
             throw OperatorException.of(
                     ExitCode.ERROR,

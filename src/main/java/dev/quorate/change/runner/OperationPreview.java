@@ -1,7 +1,5 @@
 package dev.quorate.change.runner;
 
-import dev.quorate.change.stages.ClusterUp;
-import dev.quorate.change.recovery.RecoveryProgress;
 import dev.quorate.adapter.etcd.CachedClients;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ReadOnlyHost;
@@ -12,6 +10,8 @@ import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.OperationTools;
+import dev.quorate.change.recovery.RecoveryProgress;
+import dev.quorate.change.stages.ClusterUp;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.home.SavedConnection;
 import dev.quorate.cluster.hosts.ClusterHosts;

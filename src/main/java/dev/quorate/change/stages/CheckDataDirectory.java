@@ -1,12 +1,13 @@
 package dev.quorate.change.stages;
 
-import dev.quorate.kernel.plan.CheckStep;
 import dev.quorate.change.step.member.MemberOnHost;
-import java.util.Optional;
 import dev.quorate.cluster.node.RestartCause;
+import dev.quorate.kernel.plan.CheckStep;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
+import java.util.Optional;
+
 /** Stops a plan before its first change if it would restart a member with another data directory than that member uses now. */
 record CheckDataDirectory(MemberSteps member) implements CheckStep {
 

@@ -101,7 +101,10 @@ public final class ClusterStages {
                     .collect(Collectors.toSet());
             steps.add(new CheckMembers(expected, onRecord, asItWas(), moving));
         }
-        current().stream().filter(member -> member.layout().joined()).map(CheckDataDirectory::new).forEach(steps::add);
+        current().stream()
+                .filter(member -> member.layout().joined())
+                .map(CheckDataDirectory::new)
+                .forEach(steps::add);
         steps.add(new CheckRecord(cluster, options));
         steps.addAll(source.checks(hosts()));
         steps.addAll(source.packageChecks(reached));

@@ -1,14 +1,11 @@
 package dev.quorate.change.stages;
 
-import dev.quorate.model.spec.ClusterAuthority;
-import dev.quorate.model.spec.ClusterSpec;
-import dev.quorate.change.step.member.JoinedData;
-import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.MemberList;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.OperationTools;
 import dev.quorate.change.step.member.AddMember;
+import dev.quorate.change.step.member.JoinedData;
 import dev.quorate.change.step.member.PromoteMember;
 import dev.quorate.change.step.member.StartMember;
 import dev.quorate.cluster.node.JoiningMember;
@@ -19,6 +16,8 @@ import dev.quorate.cluster.node.SettingsEdits;
 import dev.quorate.kernel.plan.Deferred;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.model.spec.ClusterAuthority;
+import dev.quorate.model.spec.ClusterSpec;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

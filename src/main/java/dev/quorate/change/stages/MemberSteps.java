@@ -1,10 +1,10 @@
 package dev.quorate.change.stages;
 
-import dev.quorate.change.step.member.IdentityGuard;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.step.host.PrepareDirectories;
 import dev.quorate.change.step.member.ExpectedVotes;
+import dev.quorate.change.step.member.IdentityGuard;
 import dev.quorate.change.step.member.MoveData;
 import dev.quorate.change.step.member.RestartMember;
 import dev.quorate.change.step.member.RestartRules;
@@ -56,7 +56,10 @@ public record MemberSteps(
                         .settings()
                         .writeConfiguration(layout, mark, scope)
                         .map(step -> new RememberingStep(new IdentityGuard(step, layout))),
-                layout.runtime().settings().writeService(layout, scope).map(step -> new RememberingStep(new IdentityGuard(step, layout))));
+                layout.runtime()
+                        .settings()
+                        .writeService(layout, scope)
+                        .map(step -> new RememberingStep(new IdentityGuard(step, layout))));
     }
 
     /** The steps that write its configuration and its unit. */

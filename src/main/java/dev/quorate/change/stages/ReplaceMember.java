@@ -1,6 +1,5 @@
 package dev.quorate.change.stages;
 
-import dev.quorate.change.step.member.OwnWrites;
 import dev.quorate.adoption.CheckCertificates;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.MemberAccess;
@@ -11,6 +10,7 @@ import dev.quorate.change.step.member.CheckRejoin;
 import dev.quorate.change.step.member.CheckRoomToJoin;
 import dev.quorate.change.step.member.DisarmStaleAlarm;
 import dev.quorate.change.step.member.MoveDataAside;
+import dev.quorate.change.step.member.OwnWrites;
 import dev.quorate.change.step.member.PromoteMember;
 import dev.quorate.change.step.member.RemoveMember;
 import dev.quorate.change.step.member.ReportAlarms;
@@ -106,7 +106,8 @@ public record ReplaceMember(
 
     @Override
     public List<Stage> plan(OperationContext cluster) {
-        List<Stage> stages = stages(cluster, List.of(), old.equals(member) ? OwnWrites.KEEP : OwnWrites.KEEP_IF_RESPONDING);
+        List<Stage> stages =
+                stages(cluster, List.of(), old.equals(member) ? OwnWrites.KEEP : OwnWrites.KEEP_IF_RESPONDING);
         if (stages.isEmpty()) {
             return stages;
         }
@@ -140,7 +141,7 @@ public record ReplaceMember(
                 new JoiningMember(cluster.layout(old, State.NEW).node()),
                 cluster.etcd(cluster.currentBut(member.name())),
                 !isolation.isEmpty(),
- ownWrites);
+                ownWrites);
         return Stage.sequence(
                 cluster.inspectedTogether(Stage.sequence(
                         List.of(checkJoin(cluster), Stage.of(rejoin).onlyIf(leaves)),

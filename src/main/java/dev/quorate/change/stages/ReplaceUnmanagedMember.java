@@ -1,6 +1,5 @@
 package dev.quorate.change.stages;
 
-import dev.quorate.change.step.member.OwnWrites;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.base.failure.ExitCode;
@@ -14,6 +13,7 @@ import dev.quorate.change.step.member.AddMember;
 import dev.quorate.change.step.member.AwaitMemberStart;
 import dev.quorate.change.step.member.CheckRejoin;
 import dev.quorate.change.step.member.DisarmStaleAlarm;
+import dev.quorate.change.step.member.OwnWrites;
 import dev.quorate.change.step.member.PromoteMember;
 import dev.quorate.change.step.member.RemoveMember;
 import dev.quorate.change.step.member.ReportAlarms;
@@ -72,7 +72,8 @@ public record ReplaceUnmanagedMember(
         var snapshot = new SaveSnapshot(tools.here(), file, staying, snapshots, LeaveStages.removalOf(former));
         return Stage.sequence(
                 List.of(
-                        Stage.of(new CheckRejoin(former, cluster, "recover" + flags, false, OwnWrites.KEEP_IF_RESPONDING)),
+                        Stage.of(new CheckRejoin(
+                                former, cluster, "recover" + flags, false, OwnWrites.KEEP_IF_RESPONDING)),
                         CheckPreconditions.of(former.name(), List.of(LeaveStages.removeMember(former, staying))),
                         keep("record the replacement", Optional.of(replacement.json()))),
                 LeaveStages.membership(former, snapshot, cluster),

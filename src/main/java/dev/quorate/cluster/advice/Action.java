@@ -127,7 +127,8 @@ public enum Action {
     REPLACE_MEMBER(
             onCluster("member replace {member}"), "{0}rebuilds {members} with data from the other members; {loss}"),
     REPLACE_HOST(onCluster("member replace {member}").and(" --host ADDRESS"), "moves {members} to a new host; {loss}"),
-    REBUILD_MEMBER(onCluster("recover member {member}").and("{0}"), "rebuilds {members} with data from the majority; {loss}"),
+    REBUILD_MEMBER(
+            onCluster("recover member {member}").and("{0}"), "rebuilds {members} with data from the majority; {loss}"),
     ADOPT_NODES(
             plain("cluster adopt {0} --force"),
             "rewrites the cluster file to include {members}; does not change the nodes"),

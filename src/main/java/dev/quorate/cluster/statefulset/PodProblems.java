@@ -1,8 +1,8 @@
 package dev.quorate.cluster.statefulset;
 
-import dev.quorate.adapter.kubernetes.KubectlProblem;
 import dev.quorate.adapter.document.PlainValue;
 import dev.quorate.adapter.kubernetes.Kubectl;
+import dev.quorate.adapter.kubernetes.KubectlProblem;
 import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.node.RunProblem;

@@ -213,9 +213,7 @@ record RunProbe(Clock clock, Clock working) {
                         .stream()
                         .toList();
             }
-            return all.size() == 1 && endpoints.quorum()
-                    ? ofVolume(first.node())
-                    : List.of();
+            return all.size() == 1 && endpoints.quorum() ? ofVolume(first.node()) : List.of();
         } catch (OperatorException _) {
             return List.of();
         }
@@ -225,7 +223,8 @@ record RunProbe(Clock clock, Clock working) {
         try {
             return only.runtime().data().replacedVolume(only).stream().toList();
         } catch (OperatorException e) {
-            return List.of(new RunProblem(RunProblem.Kind.VOLUME_UNKNOWN, e.failure().what()));
+            return List.of(
+                    new RunProblem(RunProblem.Kind.VOLUME_UNKNOWN, e.failure().what()));
         }
     }
 

@@ -124,7 +124,7 @@ final class ServingDetectors {
                 damaged ? ProblemKind.MEMBER_DAMAGED : ProblemKind.MEMBER_DOWN,
                 removed,
                 repairs -> RepairOptions.of(repairs.members().steps(broken))
-.or(repairs.members().shrink(broken))));
+                        .or(repairs.members().shrink(broken))));
     }
 
     /** A member that is started with force-new-cluster removes the others, even if they have writes that it lacks. */

@@ -1,18 +1,18 @@
 package dev.quorate.diagnosis.repair;
 
-import dev.quorate.cluster.node.MemberOwner;
-import dev.quorate.change.step.member.OwnWrites;
-import dev.quorate.cluster.node.OwnerTask;
-import dev.quorate.cluster.advice.RepairOptions;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.KnownLogLine;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.base.failure.Failure;
+import dev.quorate.change.step.member.OwnWrites;
 import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
 import dev.quorate.cluster.advice.Loss;
 import dev.quorate.cluster.advice.Precondition;
+import dev.quorate.cluster.advice.RepairOptions;
 import dev.quorate.cluster.node.MachineAdvice;
+import dev.quorate.cluster.node.MemberOwner;
+import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.cluster.node.StartObstacle;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.KubeadmNodes;
@@ -280,7 +280,9 @@ public record MemberAdvice(Repairs repairs, ClusterEvidence evidence) {
     /** The alternatives for members that only the cluster file still lists, as after {@code member remove}. */
     public RepairOptions shrink(List<MemberEvidence> broken) {
         boolean possible = evidence.subject().unknown().isEmpty()
-                && evidence.site().runs().cluster()
+                && evidence.site()
+                        .runs()
+                        .cluster()
                         .filter(cluster -> MemberOwner.of(cluster).allows(OwnerTask.REMOVE))
                         .isPresent();
         return broken.stream()

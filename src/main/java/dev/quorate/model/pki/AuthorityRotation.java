@@ -39,12 +39,14 @@ public final class AuthorityRotation {
     }
 
     /**
-     * The file with the authorities that members must trust now. After the first step of a rotation, the store's own file still lacks
+     * The file with the authorities that members must trust now, instead of {@code usual}. After the first step of a rotation, the store's own file still lacks
      * the new one, and installing it would undo that step.
      */
-    public static Path forMembers(PkiStore store) {
+    public static Path forMembers(PkiStore store, Path usual) {
         var rotation = new AuthorityRotation(store, store.directoryPath().clock());
-        return rotation.isOpen() && !rotation.isAdopted() ? rotation.trusted() : store.authorityFile();
+        return rotation.isOpen() && !rotation.isAdopted() && usual.equals(store.authorityFile())
+                ? rotation.trusted()
+                : usual;
     }
 
     /** Whether a rotation has started and not finished. */

@@ -34,7 +34,8 @@ public record RevisionGap(long newest, Map<Endpoint, Long> behind, int members) 
      * @param members each member once
      * @param unconfirmed receives each member that has a lower revision and does not answer that read
      */
-    public static RevisionGap of(EtcdClient client, Map<Endpoint, EndpointStatus> members, Consumer<Endpoint> unconfirmed)
+    public static RevisionGap of(
+            EtcdClient client, Map<Endpoint, EndpointStatus> members, Consumer<Endpoint> unconfirmed)
             throws InterruptedException {
         ResponseHeader newest = members.values().stream()
                 .map(EndpointStatus::header)

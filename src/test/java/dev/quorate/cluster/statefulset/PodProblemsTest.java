@@ -154,9 +154,7 @@ class PodProblemsTest {
         Files.delete(directory.resolve("events"));
         Files.delete(directory.resolve("node"));
 
-        assertThat(problems())
-                .extracting(RunProblem::kind)
-                .containsExactly(Kind.UNKNOWN, Kind.EXITED, Kind.UNKNOWN);
+        assertThat(problems()).extracting(RunProblem::kind).containsExactly(Kind.UNKNOWN, Kind.EXITED, Kind.UNKNOWN);
     }
 
     @Test

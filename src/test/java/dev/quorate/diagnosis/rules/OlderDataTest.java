@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 class OlderDataTest {
     private static final String FROM_ETCD3 = "recover force-new-cluster prod --from etcd3";
-    private static final String REBUILD_ETCD3 = "recover member etcd3 prod";
+    private static final String REBUILD_ETCD3 = "recover member etcd3 prod --discard-writes";
 
     private final BrokenCluster two = new BrokenCluster().serving().serving();
 

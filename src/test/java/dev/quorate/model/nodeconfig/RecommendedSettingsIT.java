@@ -1,32 +1,33 @@
 package dev.quorate.model.nodeconfig;
 
-import java.util.ArrayList;
-import java.time.Duration;
-import dev.quorate.testing.etcd.EtcdBinaries;
-import dev.quorate.adapter.etcd.EtcdVersion;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.LinkedHashSet;
-import java.util.List;
-import dev.quorate.cluster.node.LogReason;
-import java.util.Map;
-import java.util.Optional;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import java.util.Set;
-import org.junit.jupiter.api.io.TempDir;
-import dev.quorate.testing.etcd.TestCertificates;
-import dev.quorate.testing.TestPorts;
-import java.util.TreeMap;
-import org.junit.jupiter.params.provider.ValueSource;
-import dev.quorate.testing.Waits;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.cluster.node.LogReason;
 import dev.quorate.model.nodeconfig.Recommendations.Recommendation;
+import dev.quorate.testing.TestPorts;
+import dev.quorate.testing.Waits;
+import dev.quorate.testing.etcd.EtcdBinaries;
+import dev.quorate.testing.etcd.TestCertificates;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every setting that Quorate recommends is written as Quorate writes it, and real etcd must serve with it. */
 class RecommendedSettingsIT {
@@ -46,6 +47,7 @@ class RecommendedSettingsIT {
             Map.entry("host-whitelist", ADDRESS),
             Map.entry("tls-min-version", "TLS1.2"),
             Map.entry("tls-max-version", "TLS1.3"),
+            Map.entry("v2-deprecation", "write-only"),
             Map.entry("log-outputs", "stderr"));
 
     @TempDir
@@ -64,13 +66,19 @@ class RecommendedSettingsIT {
         List<Setting> withoutValue = new ArrayList<>();
         for (Recommendation each : Recommendations.all()) {
             if (!always.contains(each.setting())) {
-                each.value().or(() -> sample(each.setting())).ifPresentOrElse(
-                        value -> recommended.add(Map.entry(each.setting(), value)),
-                        () -> withoutValue.add(each.setting()));
+                each.value()
+                        .or(() -> sample(each.setting()))
+                        .ifPresentOrElse(
+                                value -> recommended.add(Map.entry(each.setting(), value)),
+                                () -> withoutValue.add(each.setting()));
             }
         }
-        assertThat(withoutValue).as("recommended settings that need an entry in SAMPLES").isEmpty();
-        assertThat(recommended).contains(Map.entry(Setting.AUTO_COMPACTION_RETENTION, "1h")).hasSizeGreaterThan(10);
+        assertThat(withoutValue)
+                .as("recommended settings that need an entry in SAMPLES")
+                .isEmpty();
+        assertThat(recommended)
+                .contains(Map.entry(Setting.AUTO_COMPACTION_RETENTION, "1h"))
+                .hasSizeGreaterThan(10);
         recommended.forEach(each -> startWithout(family(each.getKey())).put(each.getKey(), each.getValue()));
     }
 
@@ -78,9 +86,10 @@ class RecommendedSettingsIT {
         return switch (setting.flag()) {
             case "listen-metrics-urls", "listen-client-http-urls" -> Optional.of(url("http"));
             case "auth-token" -> Optional.of(signedTokens());
-            default -> Optional.ofNullable(SAMPLES.get(setting.flag()))
-                    .or(() -> Optional.of("true").filter(_ -> setting.kind() == Setting.Kind.BOOLEAN))
-                    .or(() -> setting.words().stream().findFirst());
+            default ->
+                Optional.ofNullable(SAMPLES.get(setting.flag()))
+                        .or(() -> Optional.of("true").filter(_ -> setting.kind() == Setting.Kind.BOOLEAN))
+                        .or(() -> setting.words().stream().findFirst());
         };
     }
 
@@ -138,7 +147,10 @@ class RecommendedSettingsIT {
         for (ConfigurationForm form : ConfigurationForm.values()) {
             for (Map<Setting, String> start : starts) {
                 Map<Setting, String> known = new TreeMap<>(start);
-                known.entrySet().removeIf(each -> !NodeSettings.NONE.with(each.getKey(), each.getValue()).fit(version, form));
+                known.entrySet()
+                        .removeIf(each -> !NodeSettings.NONE
+                                .with(each.getKey(), each.getValue())
+                                .fit(version, form));
                 Path own = Files.createTempDirectory(directory, release);
 
                 assertThat(exitLog(member(own).withAll(known), version, form, own))
@@ -149,8 +161,8 @@ class RecommendedSettingsIT {
     }
 
     /** The end of the log if etcd exits; empty if it serves. */
-    private static Optional<String> exitLog(NodeSettings settings, EtcdVersion version, ConfigurationForm form, Path own)
-            throws Exception {
+    private static Optional<String> exitLog(
+            NodeSettings settings, EtcdVersion version, ConfigurationForm form, Path own) throws Exception {
         Path file = Files.writeString(own.resolve("configuration"), form.render(settings, version));
         List<String> command = new ArrayList<>();
         if (form == ConfigurationForm.ENVIRONMENT_FILE) {

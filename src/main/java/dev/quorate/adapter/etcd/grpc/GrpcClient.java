@@ -1,12 +1,11 @@
 package dev.quorate.adapter.etcd.grpc;
 
-import dev.quorate.adapter.etcd.HashKv;
-import dev.quorate.base.failure.OperatorException;
 import dev.quorate.adapter.etcd.Access;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.etcd.GatewayAnswer;
+import dev.quorate.adapter.etcd.HashKv;
 import dev.quorate.adapter.etcd.Keys;
 import dev.quorate.adapter.etcd.Leases;
 import dev.quorate.adapter.etcd.Maintenance;
@@ -17,6 +16,7 @@ import dev.quorate.adapter.etcd.Readiness;
 import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.adapter.etcd.Tunnels;
 import dev.quorate.adapter.etcd.Watches;
+import dev.quorate.base.failure.OperatorException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;

@@ -1,12 +1,10 @@
 package dev.quorate.adapter.etcd.grpc;
 
-import dev.quorate.adapter.etcd.HashKv;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.GatewayAnswer;
+import dev.quorate.adapter.etcd.HashKv;
 import dev.quorate.adapter.etcd.PagePorts;
+import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.Interruption;
@@ -31,6 +29,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 

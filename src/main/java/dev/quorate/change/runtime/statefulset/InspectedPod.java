@@ -1,6 +1,5 @@
 package dev.quorate.change.runtime.statefulset;
 
-import dev.quorate.base.job.CommandNotes;
 import dev.quorate.adapter.etcd.Quorum;
 import dev.quorate.adapter.kubernetes.KubectlProblem;
 import dev.quorate.adapter.remote.CommandOutput;
@@ -18,6 +17,7 @@ import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
+import dev.quorate.base.job.CommandNotes;
 import dev.quorate.cluster.statefulset.MemberPod;
 import dev.quorate.cluster.statefulset.StatefulSetDefinition;
 import java.nio.file.Path;

@@ -196,7 +196,8 @@ record PodConditions(PodAccess access, StatefulSetDefinition definition, int mem
                 .toList();
     }
 
-    private static StatefulSetDefinition.ClaimMount requireKnownPath(StatefulSetDefinition.ClaimMount mount, String pod) {
+    private static StatefulSetDefinition.ClaimMount requireKnownPath(
+            StatefulSetDefinition.ClaimMount mount, String pod) {
         if (StatefulSetDefinition.hasVariable(mount.subPath())) {
             throw OperatorException.of(
                     ExitCode.ERROR,

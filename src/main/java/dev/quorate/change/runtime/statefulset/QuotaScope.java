@@ -3,6 +3,7 @@ package dev.quorate.change.runtime.statefulset;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorate.adapter.document.PlainValue;
 import java.util.stream.Stream;
+
 /**
  * What decides whether a ResourceQuota with scopes counts a pod.
  *
@@ -21,7 +22,9 @@ record QuotaScope(String priorityClass, boolean bestEffort, boolean crossesNames
         JsonNode affinity = spec.path("affinity");
         return new QuotaScope(
                 spec.path("priorityClassName")
-                        .asText(template.admitted().at("/spec/priorityClassName").asText()),
+                        .asText(template.admitted()
+                                .at("/spec/priorityClassName")
+                                .asText()),
                 !sized,
                 affinity.findValue("namespaceSelector") != null || affinity.findValue("namespaces") != null);
     }

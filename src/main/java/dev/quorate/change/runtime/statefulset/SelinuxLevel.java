@@ -1,16 +1,17 @@
 package dev.quorate.change.runtime.statefulset;
 
-import dev.quorate.adapter.remote.CommandResult;
-import java.time.Duration;
+import dev.quorate.adapter.document.PlainValue;
 import dev.quorate.adapter.kubernetes.Kubectl;
-import java.util.List;
-import dev.quorate.cluster.statefulset.MemberPod;
+import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.cluster.statefulset.MemberPod;
+import dev.quorate.cluster.statefulset.StatefulSetDefinition;
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import dev.quorate.adapter.document.PlainValue;
-import dev.quorate.cluster.statefulset.StatefulSetDefinition;
 import java.util.stream.Stream;
+
 /**
  * Finds out whether a second mount could lock a running member out of its files. With SELinux, a pod without a level gets a random
  * one, and its volume is relabeled. A temporary pod takes the level of the member if that can be read, which needs {@code cat}.
@@ -32,7 +33,10 @@ record SelinuxLevel(PodAccess access, StatefulSetDefinition definition) {
 
         String what() {
             return "the SELinux level of %s cannot be read, and %s, mounting its volume in a temporary pod can crash the member"
-                    .formatted(pod, (certain ? "because the node %s uses SELinux" : "if the node %s uses SELinux").formatted(node));
+                    .formatted(
+                            pod,
+                            (certain ? "because the node %s uses SELinux" : "if the node %s uses SELinux")
+                                    .formatted(node));
         }
 
         String warning() {
@@ -67,7 +71,8 @@ record SelinuxLevel(PodAccess access, StatefulSetDefinition definition) {
         Stream<PlainValue> etcd = spec.get("containers").items().stream()
                 .filter(container -> container.text("name").equals(access.spec().container()));
         return Stream.concat(Stream.of(spec), etcd)
-                .anyMatch(part -> part.get("securityContext").get("seLinuxOptions").has("level"));
+                .anyMatch(part ->
+                        part.get("securityContext").get("seLinuxOptions").has("level"));
     }
 
     private boolean lacksSelinux(String node) throws InterruptedException {
@@ -88,7 +93,9 @@ record SelinuxLevel(PodAccess access, StatefulSetDefinition definition) {
     private Optional<Boolean> probe(Optional<MemberPod> member) throws InterruptedException {
         String name = access.temporaryName();
         try {
-            access.create("a temporary pod", TemporaryPods.of(access, definition, member).labelProbe(name, HelperPod.console()));
+            access.create(
+                    "a temporary pod",
+                    TemporaryPods.of(access, definition, member).labelProbe(name, HelperPod.console()));
             try {
                 return label(name).map(label -> LABEL.matcher(label).matches());
             } finally {

@@ -1,16 +1,16 @@
 package dev.quorate.change.runtime.statefulset;
 
-import dev.quorate.adapter.kubernetes.KubectlProblem;
-import java.util.List;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.Set;
 import dev.quorate.adapter.document.PlainValue;
+import dev.quorate.adapter.kubernetes.KubectlProblem;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.cluster.statefulset.MemberPod;
 import dev.quorate.cluster.statefulset.StatefulSetDefinition;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Finds out, before the pod of a member is deleted, whether Kubernetes would admit and schedule the next one. A user with the role
@@ -82,9 +82,13 @@ final class SuccessorCheck {
         ObjectNode pod = template.memberPod();
         pod.withObject("/metadata").put("name", access.temporaryName());
         return access.tryCreate(
-                        "a pod of the StatefulSet", PodTemplate.bytes(pod), Set.of(KubectlProblem.QUOTA), PodAccess.DRY_RUN)
+                        "a pod of the StatefulSet",
+                        PodTemplate.bytes(pod),
+                        Set.of(KubectlProblem.QUOTA),
+                        PodAccess.DRY_RUN)
                 && (missing == 1
-                        || PodResources.read(access, template, QuotaScope.of(template), _ -> true).admitsAwaited());
+                        || PodResources.read(access, template, QuotaScope.of(template), _ -> true)
+                                .admitsAwaited());
     }
 
     private Optional<String> unschedulable(StatefulSetDefinition definition, MemberPod pod)

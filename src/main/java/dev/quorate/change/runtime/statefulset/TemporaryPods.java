@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -58,7 +57,11 @@ record TemporaryPods(PodTemplate source, JsonNode template, PodResources resourc
         return new TemporaryPods(
                 source,
                 source.asAdmitted(),
-                PodResources.read(access, source, QuotaScope.of(source).ofTemporaryPods(), pod -> !pod.hasFinished() && !pod.isStopped()),
+                PodResources.read(
+                        access,
+                        source,
+                        QuotaScope.of(source).ofTemporaryPods(),
+                        pod -> !pod.hasFinished() && !pod.isStopped()),
                 member.flatMap(MemberPod::node));
     }
 
@@ -121,7 +124,9 @@ record TemporaryPods(PodTemplate source, JsonNode template, PodResources resourc
     byte[] labelProbe(String name, String console) {
         ObjectNode manifest = manifest(name);
         manifest.withObject("/metadata/annotations").put(CONSOLE, console);
-        ObjectNode shell = container(SHELL, SelinuxLevel.READ_LABEL).put("image", helperImage()).put("imagePullPolicy", "IfNotPresent");
+        ObjectNode shell = container(SHELL, SelinuxLevel.READ_LABEL)
+                .put("image", helperImage())
+                .put("imagePullPolicy", "IfNotPresent");
         shell.set("resources", resources.of(etcd().path("resources"), false));
         shell.remove("volumeMounts");
         requiredUser().ifPresent(user -> shell.withObject("/securityContext").put("runAsUser", user.id()));
@@ -284,7 +289,8 @@ record TemporaryPods(PodTemplate source, JsonNode template, PodResources resourc
         for (JsonNode original : etcd().path("volumeMounts")) {
             ObjectNode mount = original.deepCopy();
             if (mount.has("subPathExpr")) {
-                String path = definition().expanded(source.pod(), mount.remove("subPathExpr").asText());
+                String path = definition()
+                        .expanded(source.pod(), mount.remove("subPathExpr").asText());
                 mount.put("subPath", path);
             }
             if (!StatefulSetDefinition.hasVariable(mount.path("subPath").asText())) {

@@ -1,6 +1,5 @@
 package dev.quorate.change.step.certificate;
 
-import dev.quorate.model.pki.AuthorityRotation;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.x509.Certificate;
 import dev.quorate.adapter.x509.CertificateChain;
@@ -8,6 +7,7 @@ import dev.quorate.adapter.x509.PemFiles;
 import dev.quorate.change.step.host.OperatorFiles;
 import dev.quorate.cluster.node.NodeFile;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.model.pki.AuthorityRotation;
 import dev.quorate.model.pki.ExternalRenewal;
 import dev.quorate.model.pki.FormerAuthorities;
 import dev.quorate.model.pki.PkiStore;
@@ -43,7 +43,7 @@ public record HostCertificates(NodeLayout layout, PkiStore store, List<NodeFile>
 
     /** @param authority the file with the CAs that the client port trusts */
     public static HostCertificates of(NodeLayout layout, PkiStore store, Path authority) {
-        Path trusted = authority.equals(store.authorityFile()) ? AuthorityRotation.forMembers(store) : authority;
+        Path trusted = AuthorityRotation.forMembers(store, authority);
         return new HostCertificates(layout, store, layout.certificates(store.directory(), trusted), true);
     }
 

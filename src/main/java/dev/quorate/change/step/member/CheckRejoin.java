@@ -1,14 +1,14 @@
 package dev.quorate.change.step.member;
 
-import dev.quorate.session.health.ClusterState;
-import java.util.Optional;
 import dev.quorate.cluster.node.MemberIdentity;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.plan.CheckStep;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
+import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberState;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Refuses to remove a member that is ahead of the majority, or could not join again afterwards. etcd takes one learner at a time, and its older releases
@@ -19,7 +19,8 @@ import java.util.List;
  * @param recover the command that diagnoses this cluster
  * @param wrongData whether clients can read wrong data from the member, which therefore leaves even while other voters are down
  */
-public record CheckRejoin(MemberIdentity leaving, RunningCluster others, String recover, boolean wrongData, OwnWrites ownWrites)
+public record CheckRejoin(
+        MemberIdentity leaving, RunningCluster others, String recover, boolean wrongData, OwnWrites ownWrites)
         implements CheckStep {
 
     public CheckRejoin(MemberIdentity leaving, RunningCluster others, boolean wrongData, OwnWrites ownWrites) {

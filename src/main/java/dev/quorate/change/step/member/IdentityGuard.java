@@ -1,10 +1,11 @@
 package dev.quorate.change.step.member;
 
-import dev.quorate.kernel.plan.ForwardingStep;
 import dev.quorate.cluster.node.NodeLayout;
-import java.util.Optional;
+import dev.quorate.kernel.plan.ForwardingStep;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
+import java.util.Optional;
+
 /** Keeps a step that writes a member's settings from changing its data directory, name or peer URLs as a side effect; see {@link MemberOnHost}. */
 public record IdentityGuard(Step wrapped, NodeLayout layout) implements ForwardingStep {
 

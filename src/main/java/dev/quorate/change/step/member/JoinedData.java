@@ -1,14 +1,14 @@
 package dev.quorate.change.step.member;
 
-import dev.quorate.base.time.DataTime;
-import dev.quorate.cluster.node.DatabaseWait;
-import dev.quorate.adapter.etcd.HashKv;
-import dev.quorate.base.time.Polling;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.HashKv;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.base.time.DataTime;
+import dev.quorate.base.time.Polling;
+import dev.quorate.cluster.node.DatabaseWait;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.session.EndpointQuery;
@@ -104,14 +104,17 @@ public final class JoinedData {
         if (hash.isEmpty()) {
             return;
         }
-        List<Integer> others = EndpointQuery.ask(
-                        client.endpoints(), timeout, at -> client.maintenance().hashKv(at, revision, timeout))
-                .stream()
-                .flatMap(reply -> reply.value().stream())
-                .filter(other -> other.header().memberId() != learner.id()
-                        && other.compactRevision() == hash.get().compactRevision())
-                .map(HashKv::hash)
-                .toList();
+        List<Integer> others =
+                EndpointQuery.ask(
+                                client.endpoints(),
+                                timeout,
+                                at -> client.maintenance().hashKv(at, revision, timeout))
+                        .stream()
+                        .flatMap(reply -> reply.value().stream())
+                        .filter(other -> other.header().memberId() != learner.id()
+                                && other.compactRevision() == hash.get().compactRevision())
+                        .map(HashKv::hash)
+                        .toList();
         sameHash = others.contains(hash.get().hash());
         if (!sameHash && !others.isEmpty()) {
             throw refusal("has other data than the voting members at revision %d, so it remains a learner"
@@ -160,7 +163,8 @@ public final class JoinedData {
                     compared.hashes().values(), compared.hashes().get(at));
             if (compared.gap().behind().containsKey(at)
                     || (equal == 1 && compared.hashes().size() > 1)) {
-                return refusal("has joined, but its data differs from that of the other members. It is a voting member now, and its clients can read wrong data");
+                return refusal(
+                        "has joined, but its data differs from that of the other members. It is a voting member now, and its clients can read wrong data");
             }
             if (equal > 1
                     && compared.uncompared().stream()

@@ -1,27 +1,28 @@
 package dev.quorate.change.step.member;
 
-import java.util.stream.Collectors;
-import dev.quorate.model.nodeconfig.ConfigurationReader;
-import dev.quorate.format.datadir.DataDirectories;
-import dev.quorate.format.datadir.DataDirectory;
-import dev.quorate.adapter.remote.HostQueries;
-import dev.quorate.cluster.node.JoiningMember;
-import java.util.List;
 import dev.quorate.adapter.etcd.Member;
+import dev.quorate.adapter.remote.HostQueries;
+import dev.quorate.adapter.remote.ServiceStatus;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.cluster.node.JoiningMember;
 import dev.quorate.cluster.node.MemberMove;
-import dev.quorate.model.nodeconfig.MemberTexts;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
-import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.cluster.node.OpenFiles;
-import dev.quorate.base.failure.OperatorException;
-import java.util.Optional;
-import java.nio.file.Path;
-import dev.quorate.adapter.remote.ServiceStatus;
-import java.util.Set;
-import dev.quorate.model.nodeconfig.Setting;
+import dev.quorate.format.datadir.DataDirectories;
+import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.nodeconfig.ConfigurationReader;
+import dev.quorate.model.nodeconfig.MemberTexts;
+import dev.quorate.model.nodeconfig.NodeSettings;
+import dev.quorate.model.nodeconfig.Setting;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 /**
  * Compares the data directory, the name and the peer URLs that a member has on its host with the cluster file. Somebody who has changed
  * one of them by hand, as for a restore, would lose that work to new files and a restart. A change in the cluster file is no such
@@ -82,12 +83,16 @@ public record MemberOnHost(NodeLayout layout) {
                 "%s %s the data directory %s (%s), but the cluster file has %s (%s); applying the file would switch it to that data"
                         .formatted(layout.name(), how, used, content(used), wanted, content(wanted)),
                 "to keep %1$s, update the cluster file: %2$s. To go back to %3$s instead, stop etcd on that host and rename %1$s first"
-                        .formatted(used, update("add 'options: {data-dir: %s}' to the member %s".formatted(used, layout.name())), wanted));
+                        .formatted(
+                                used,
+                                update("add 'options: {data-dir: %s}' to the member %s".formatted(used, layout.name())),
+                                wanted));
     }
 
     private String update(String edit) {
         return layout.adopted()
-                ? "run 'cluster adopt %s --hosts %s --force'".formatted(layout.spec().name(), layout.member().sshHost())
+                ? "run 'cluster adopt %s --hosts %s --force'"
+                        .formatted(layout.spec().name(), layout.member().sshHost())
                 : "run 'cluster edit %s', and %s".formatted(layout.spec().name(), edit);
     }
 
@@ -97,7 +102,8 @@ public record MemberOnHost(NodeLayout layout) {
 
     private Optional<Long> revision(Path directory) throws InterruptedException {
         try {
-            return Optional.of(DataDirectories.on(layout.host()).revision(directory)).filter(revision -> revision > 0);
+            return Optional.of(DataDirectories.on(layout.host()).revision(directory))
+                    .filter(revision -> revision > 0);
         } catch (OperatorException _) {
             return Optional.empty();
         }
@@ -106,11 +112,12 @@ public record MemberOnHost(NodeLayout layout) {
     /** A name or a URL in its settings is in effect only if its own member list agrees. Otherwise it is a mistake that may be corrected. */
     private Optional<StepState.Blocked> otherIdentity() throws InterruptedException {
         NodeSettings settings = configured().orElse(NodeSettings.NONE);
-        Optional<String> name = settings.get(Setting.NAME)
-                .filter(found -> known().noneMatch(each -> each.isCalled(found)));
+        Optional<String> name =
+                settings.get(Setting.NAME).filter(found -> known().noneMatch(each -> each.isCalled(found)));
         Set<String> peers = places(settings.list(Setting.INITIAL_ADVERTISE_PEER_URLS));
         boolean moved = !peers.isEmpty()
-                && known().noneMatch(each -> places(each.settings().list(Setting.INITIAL_ADVERTISE_PEER_URLS)).equals(peers));
+                && known().noneMatch(each -> places(each.settings().list(Setting.INITIAL_ADVERTISE_PEER_URLS))
+                        .equals(peers));
         Optional<DataDirectory> data = name.isPresent() || moved ? layout.node().readData() : Optional.empty();
         Optional<Member> own = data.flatMap(MemberOnHost::ownEntry);
         if (own.isEmpty()) {
@@ -155,7 +162,10 @@ public record MemberOnHost(NodeLayout layout) {
             }
             Path file = layout.node().configuration().file();
             var reader = new ConfigurationReader(_ -> Optional.empty(), Optional.empty());
-            return layout.host().files().presentText(file).map(text -> reader.read(file.toString(), text).settings());
+            return layout.host()
+                    .files()
+                    .presentText(file)
+                    .map(text -> reader.read(file.toString(), text).settings());
         } catch (OperatorException _) {
             return Optional.empty();
         }

@@ -1,12 +1,12 @@
 package dev.quorate.change.step.member;
 
-import dev.quorate.cluster.node.OpenFiles;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.remote.HostQueries;
 import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.base.failure.Hint;
 import dev.quorate.cluster.node.MemberStorage;
 import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.OpenFiles;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.cluster.node.UnitHook;
 import dev.quorate.kernel.plan.Step;
@@ -51,7 +51,9 @@ public record MoveData(Node former, Node node, RunningCluster cluster, boolean o
         }
         boolean left = former.data().equals(node.data()) || !node.files().exists(former.data());
         if (node.files().exists(node.data())) {
-            return left || isSameDirectory() || OpenFiles.of(node).confirmDatabase() ? StepState.done() : bothHaveData();
+            return left || isSameDirectory() || OpenFiles.of(node).confirmDatabase()
+                    ? StepState.done()
+                    : bothHaveData();
         }
         if (left) {
             return StepState.blocked(

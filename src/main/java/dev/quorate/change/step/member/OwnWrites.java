@@ -1,24 +1,25 @@
 package dev.quorate.change.step.member;
 
-import dev.quorate.session.health.ClusterState;
-import java.util.Collections;
-import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.EtcdClient;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import dev.quorate.cluster.node.MemberIdentity;
-import dev.quorate.session.health.MemberState;
-import dev.quorate.cluster.node.Node;
-import dev.quorate.base.failure.OperatorException;
-import java.util.Optional;
 import dev.quorate.adapter.etcd.RangeRequest;
 import dev.quorate.adapter.etcd.ResponseHeader;
-import dev.quorate.session.health.RevisionGap;
-import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.cluster.node.MemberIdentity;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.RunningCluster;
+import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.kernel.plan.StepState;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.MemberState;
+import dev.quorate.session.health.RevisionGap;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
 /** What a replacement does about writes that only the leaving member has. If the others have lost their data, it is the only copy. */
 public enum OwnWrites {
     /** The member is asked for its revision. Its host is lost or unknown. */
@@ -34,8 +35,9 @@ public enum OwnWrites {
     /** Empty unless {@code leaving} is known to be ahead of the majority. */
     Optional<StepState.Blocked> refusal(MemberIdentity leaving, ClusterState state, RunningCluster others)
             throws InterruptedException {
-        Optional<MemberState> member =
-                state.members().stream().filter(each -> leaving.is(each.member())).findFirst();
+        Optional<MemberState> member = state.members().stream()
+                .filter(each -> leaving.is(each.member()))
+                .findFirst();
         if (this == DISCARD || member.isEmpty() || state.leaderRevision().isEmpty()) {
             return Optional.empty();
         }
@@ -69,7 +71,8 @@ public enum OwnWrites {
         Map<Endpoint, EndpointStatus> voters = new LinkedHashMap<>();
         state.members().stream()
                 .filter(each -> each.votes() && each.healthy())
-                .forEach(each -> voters.put(each.endpoint().orElseThrow(), each.status().orElseThrow()));
+                .forEach(each ->
+                        voters.put(each.endpoint().orElseThrow(), each.status().orElseThrow()));
         if (voters.values().stream().map(EndpointStatus::leader).distinct().count() != 1) {
             return Optional.empty();
         }

@@ -1,8 +1,5 @@
 package dev.quorate.change.step.member;
 
-import dev.quorate.session.health.PeerTraffic;
-import dev.quorate.session.health.ProbeResult;
-import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.remote.ServiceStatus.State;
@@ -10,7 +7,6 @@ import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
-import dev.quorate.base.time.Polling;
 import dev.quorate.cluster.node.DatabaseWait;
 import dev.quorate.cluster.node.LogReason;
 import dev.quorate.cluster.node.MemberIdentity;
@@ -23,6 +19,8 @@ import dev.quorate.kernel.plan.StepOutcome;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.PeerTraffic;
+import dev.quorate.session.health.ProbeResult;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.quorate.feature.admin.member;
 
-import dev.quorate.adapter.etcd.MemberList;
 import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.adapter.etcd.MemberList;
 import dev.quorate.adapter.etcd.Membership;
 import dev.quorate.adapter.etcd.PeerUrls;
 import dev.quorate.base.time.Sleeper;
@@ -23,7 +23,8 @@ import java.time.Duration;
 import java.util.List;
 
 /** The commands {@code member …}. */
-record MemberCommands(Connections connections, boolean asEtcdctl, ManualStart start, RemovedMember file) implements CommandGroup {
+record MemberCommands(Connections connections, boolean asEtcdctl, ManualStart start, RemovedMember file)
+        implements CommandGroup {
 
     private static final String GROUP = "Membership";
 

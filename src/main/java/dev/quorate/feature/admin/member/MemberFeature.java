@@ -14,7 +14,10 @@ public record MemberFeature(SharedServices shared, SnapshotTaker snapshots) impl
     public List<CommandGroup> commands() {
         return List.of(
                 new MemberCommands(
-                        shared.connections(), EtcdctlMode.isOn(shared.environment()), new ManualStart(shared), new RemovedMember(shared)),
+                        shared.connections(),
+                        EtcdctlMode.isOn(shared.environment()),
+                        new ManualStart(shared),
+                        new RemovedMember(shared)),
                 new LeaderCommands(shared.connections(), EtcdctlMode.isOn(shared.environment())),
                 new ReplaceCommands(shared.memberChanges(snapshots), new EndpointReplacement(shared, snapshots)));
     }

@@ -1,19 +1,20 @@
 package dev.quorate.feature.admin.member;
 
-import dev.quorate.session.health.ClusterState;
-import dev.quorate.session.Connections;
-import java.time.Duration;
 import dev.quorate.adapter.etcd.EtcdClient;
-import dev.quorate.kernel.command.Invocation;
-import dev.quorate.change.step.member.JoinedData;
 import dev.quorate.adapter.etcd.Member;
-import dev.quorate.session.health.MemberState;
-import java.util.Optional;
-import dev.quorate.session.health.PeerTraffic;
 import dev.quorate.base.time.Polling;
-import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.base.time.Sleeper;
+import dev.quorate.change.step.member.JoinedData;
+import dev.quorate.cluster.node.RunningCluster;
+import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.plan.StepState;
+import dev.quorate.session.Connections;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.MemberState;
+import dev.quorate.session.health.PeerTraffic;
+import java.time.Duration;
+import java.util.Optional;
+
 /** The promotion of one learner by {@code member promote}, with the checks that etcd lacks. */
 final class Promotion {
 
@@ -41,7 +42,8 @@ final class Promotion {
         VoteGuard guard = new VoteGuard(connections);
         Optional<ClusterState> probed = guard.probed();
         if (probed.isEmpty()
-                || !(PeerTraffic.addTo(probed.get(), client, RunningCluster.PROBE_TIMEOUT) instanceof ClusterState state)) {
+                || !(PeerTraffic.addTo(probed.get(), client, RunningCluster.PROBE_TIMEOUT)
+                        instanceof ClusterState state)) {
             return client;
         }
         EtcdClient leader = state.leader()
@@ -51,7 +53,9 @@ final class Promotion {
                 .orElse(client);
         // etcd itself refuses a voter, and a learner that has never started.
         Optional<MemberState> found = state.members().stream()
-                .filter(each -> each.member().id() == id && !each.votes() && each.member().started())
+                .filter(each -> each.member().id() == id
+                        && !each.votes()
+                        && each.member().started())
                 .findFirst();
         if (found.isPresent()) {
             if (found.get().status().isPresent()) {

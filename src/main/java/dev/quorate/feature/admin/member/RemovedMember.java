@@ -1,21 +1,26 @@
 package dev.quorate.feature.admin.member;
 
-import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.adapter.etcd.Endpoint;
-import java.util.List;
 import dev.quorate.adapter.etcd.Member;
-import dev.quorate.cluster.node.MemberOwner;
-import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.base.failure.OperatorException;
-import java.util.Optional;
+import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.feature.SharedServices;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.NodeSpec;
+import java.util.List;
+import java.util.Optional;
+
 /** After {@code member remove}, a cluster file still lists the member, and every check reports it as missing. */
 record RemovedMember(SharedServices shared) {
 
     /** What to do about the cluster file; empty if there is none, or if all of its members are {@code left}. */
     Optional<String> advice(List<Member> left) {
-        if (shared.sessions().current().cluster().filter(shared.clusterChoice().files()::has).isEmpty()) {
+        if (shared.sessions()
+                .current()
+                .cluster()
+                .filter(shared.clusterChoice().files()::has)
+                .isEmpty()) {
             return Optional.empty();
         }
         try {

@@ -5,7 +5,6 @@ import dev.quorate.adapter.etcd.PeerUrls;
 import dev.quorate.adapter.etcd.Quorum;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.change.step.member.JoinedData;
 import dev.quorate.change.step.member.QuorumPolicy;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.command.Invocation;
@@ -129,7 +128,8 @@ record VoteGuard(Connections connections) {
         if (QuorumPolicy.takesPart(learner, state)) {
             return;
         }
-        QuorumPolicy.Decision promotion = QuorumPolicy.mayPromote(state, learner.member().id());
+        QuorumPolicy.Decision promotion =
+                QuorumPolicy.mayPromote(state, learner.member().id());
         String consequence = "%s is not responding, but will count toward the quorum. After its promotion, %s"
                 .formatted(learner.name(), counted(promotion.votes()));
         if (promotion.allowed()) {

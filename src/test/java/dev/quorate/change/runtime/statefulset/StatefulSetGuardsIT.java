@@ -1,15 +1,12 @@
 package dev.quorate.change.runtime.statefulset;
 
-import dev.quorate.adapter.remote.Host;
-import java.util.List;
-import dev.quorate.testing.LoggedProcess;
-import dev.quorate.adapter.remote.ReadOnlyHost;
-import dev.quorate.adapter.remote.ShellCommand;
-import dev.quorate.testing.TestPorts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.Program;
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.ReadOnlyHost;
+import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.base.time.Sleeper;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.KnownCluster;
@@ -18,6 +15,8 @@ import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.statefulset.MemberPod;
 import dev.quorate.model.spec.file.ClusterFile;
 import dev.quorate.session.StateDirectory;
+import dev.quorate.testing.LoggedProcess;
+import dev.quorate.testing.TestPorts;
 import dev.quorate.testing.Waits;
 import dev.quorate.testing.hosts.Chart;
 import dev.quorate.testing.hosts.HelmRelease;
@@ -26,6 +25,7 @@ import dev.quorate.testing.hosts.StatefulSetNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
@@ -161,16 +161,24 @@ class StatefulSetGuardsIT {
     /** Without its path, the gateway answers for a Kubernetes that has another StatefulSet of that name. */
     @Test
     void readsFromAServerThatHasAPath() throws Exception {
-        Path other = Files.createDirectories(home.resolve("other/apps/v1/namespaces/%s/statefulsets".formatted(release.namespace())));
+        Path other = Files.createDirectories(
+                home.resolve("other/apps/v1/namespaces/%s/statefulsets".formatted(release.namespace())));
         Files.writeString(other.resolve("etcd"), "{\"metadata\":{\"uid\":\"other\"}}\n");
         int port = TestPorts.next("127.0.0.1");
         LoggedProcess gateway = LoggedProcess.start(
                 new ProcessBuilder(
-                        "kubectl", "--kubeconfig=" + node.kubeconfig(), "proxy", "--port=" + port, "--api-prefix=/k8s/a/",
-                        "--reject-paths=^$", "--www=" + home.resolve("other"), "--www-prefix=/apis/"),
+                        "kubectl",
+                        "--kubeconfig=" + node.kubeconfig(),
+                        "proxy",
+                        "--port=" + port,
+                        "--api-prefix=/k8s/a/",
+                        "--reject-paths=^$",
+                        "--www=" + home.resolve("other"),
+                        "--www-prefix=/apis/"),
                 home.resolve("gateway.log"));
         try {
-            gateway.await("the gateway").until(() -> Files.readString(gateway.log()).contains("Starting to serve"));
+            gateway.await("the gateway")
+                    .until(() -> Files.readString(gateway.log()).contains("Starting to serve"));
             String config = Files.readString(node.kubeconfig())
                     .replaceFirst("server: .*", "server: http://127.0.0.1:%d/k8s/a".formatted(port));
             adopt("behind", Files.writeString(home.resolve("behind"), config), StatefulSetNode.HELPER_IMAGE);
@@ -193,12 +201,14 @@ class StatefulSetGuardsIT {
             adopt("parts", parts, node.kubeconfig(), StatefulSetNode.HELPER_IMAGE);
             assertThat(run("put kept 1 --cluster parts").status()).isZero();
             parts.deleteWithClaims(List.of("etcd-0", "etcd-2"));
-            Waits.await("the end of the claim").until(() -> parts.field(parts.claim("etcd-2"), "{.metadata.name}"), String::isEmpty);
+            Waits.await("the end of the claim")
+                    .until(() -> parts.field(parts.claim("etcd-2"), "{.metadata.name}"), String::isEmpty);
 
             try (var hosts = hosts();
                     var open = hosts.open(known("parts").spec())) {
                 Host preview = ReadOnlyHost.beforeChange(open.of(known("parts").member("etcd-2")));
-                assertThatThrownBy(() -> preview.run(ShellCommand.reads("true"))).hasMessageContaining("is missing");
+                assertThatThrownBy(() -> preview.run(ShellCommand.reads("true")))
+                        .hasMessageContaining("is missing");
             }
             assertThat(parts.field(parts.claim("etcd-2"), "{.metadata.name}")).isEmpty();
 
@@ -225,7 +235,10 @@ class StatefulSetGuardsIT {
             only.kubectl("create", "role", "claims", "--verb=get,list", "--resource=persistentvolumeclaims");
             only.kubectl("create", "rolebinding", "claims", "--role=claims", "--user=few");
             assertThat(run("cluster restart only --allow-outage --dry-run").text())
-                    .contains("may not list ResourceQuotas", "may not list Services", "the SELinux level of etcd-0 cannot be read");
+                    .contains(
+                            "may not list ResourceQuotas",
+                            "may not list Services",
+                            "the SELinux level of etcd-0 cannot be read");
         }
     }
 

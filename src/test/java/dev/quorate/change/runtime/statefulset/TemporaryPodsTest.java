@@ -1,8 +1,7 @@
 package dev.quorate.change.runtime.statefulset;
 
-import dev.quorate.kernel.plan.BestEffort;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -181,9 +180,11 @@ class TemporaryPodsTest {
             {'scopeSelector':{'matchExpressions':[{'scopeName':'PriorityClass','operator':'DoesNotExist'}]}}         | false
             """)
     void aQuotaCountsAMemberOnlyIfAllItsScopesMatch(String spec, boolean counted) throws IOException {
-        PodTemplate template = pods("", Templates.PLAIN, "'priorityClassName':'a',").source();
+        PodTemplate template =
+                pods("", Templates.PLAIN, "'priorityClassName':'a',").source();
 
-        assertThat(QuotaScope.of(template).isCountedBy(Templates.json("{'spec':" + spec + "}"))).isEqualTo(counted);
+        assertThat(QuotaScope.of(template).isCountedBy(Templates.json("{'spec':" + spec + "}")))
+                .isEqualTo(counted);
     }
 
     @Test

@@ -1,13 +1,13 @@
 package dev.quorate.change.step.member;
 
-import dev.quorate.adapter.etcd.EndpointStatus;
-import dev.quorate.cluster.node.JoiningMember;
-import java.util.List;
-import dev.quorate.adapter.etcd.ResponseHeader;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.adapter.etcd.EndpointStatus;
+import dev.quorate.adapter.etcd.ResponseHeader;
+import dev.quorate.cluster.node.JoiningMember;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.testing.FakeCluster;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class CheckRejoinTest {
@@ -64,8 +64,11 @@ class CheckRejoinTest {
         cluster.answering("http://e3", new EndpointStatus(header, "3.5.30", 1, 1, 1, 100, 3, 100, false, List.of()));
         JoiningMember ahead = LivingMembers.newcomers("etcd3").getFirst();
 
-        assertThat(check("etcd3", true)).isInstanceOfSatisfying(StepState.Blocked.class, blocked -> assertThat(blocked.reason())
-                .startsWith("etcd3 is at revision 500, but the majority is only at revision 9"));
+        assertThat(check("etcd3", true))
+                .isInstanceOfSatisfying(
+                        StepState.Blocked.class,
+                        blocked -> assertThat(blocked.reason())
+                                .startsWith("etcd3 is at revision 500, but the majority is only at revision 9"));
         assertThat(check("etcd2", true)).isInstanceOf(StepState.Done.class);
         assertThat(new CheckRejoin(ahead, LivingMembers.living(cluster), true, OwnWrites.DISCARD).inspect())
                 .isInstanceOf(StepState.Done.class);
@@ -76,7 +79,11 @@ class CheckRejoinTest {
     }
 
     private StepState check(String leaving, boolean wrongData) throws InterruptedException {
-        return new CheckRejoin(LivingMembers.newcomers(leaving).getFirst(), LivingMembers.living(cluster), wrongData, OwnWrites.KEEP_IF_RESPONDING)
+        return new CheckRejoin(
+                        LivingMembers.newcomers(leaving).getFirst(),
+                        LivingMembers.living(cluster),
+                        wrongData,
+                        OwnWrites.KEEP_IF_RESPONDING)
                 .inspect();
     }
 }

@@ -1,34 +1,35 @@
 package dev.quorate.feature.admin.cluster;
 
-import dev.quorate.Program;
-import dev.quorate.model.pki.AuthorityRotation;
-import java.time.Clock;
-import dev.quorate.session.health.ClusterState;
-import dev.quorate.change.stages.ClusterUp;
-import java.nio.file.Files;
-import dev.quorate.testing.etcd.IndependentClient;
-import dev.quorate.cluster.home.KnownCluster;
-import java.util.List;
-import dev.quorate.testing.LocalCluster;
-import java.util.Map;
-import dev.quorate.change.step.member.MemberOnHost;
-import dev.quorate.model.spec.MemberOverrides;
-import dev.quorate.cluster.node.Node;
-import dev.quorate.model.spec.NodeSpec;
-import java.nio.file.Path;
-import dev.quorate.adapter.x509.PemFiles;
-import dev.quorate.kernel.plan.PlanListener;
-import dev.quorate.change.operation.PlanOptions;
-import java.util.Set;
-import dev.quorate.model.nodeconfig.Setting;
-import dev.quorate.adapter.remote.ShellCommand;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import java.util.function.UnaryOperator;
-import dev.quorate.testing.Waits;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.quorate.Program;
+import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.adapter.x509.PemFiles;
+import dev.quorate.change.operation.PlanOptions;
+import dev.quorate.change.stages.ClusterUp;
+import dev.quorate.change.step.member.MemberOnHost;
+import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.kernel.plan.PlanListener;
+import dev.quorate.model.nodeconfig.Setting;
+import dev.quorate.model.pki.AuthorityRotation;
+import dev.quorate.model.spec.MemberOverrides;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.testing.LocalCluster;
+import dev.quorate.testing.Waits;
+import dev.quorate.testing.etcd.IndependentClient;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** {@code cluster up} does not undo what an operator or an unfinished command has done. */
 class ChangedByHandIT {
@@ -50,7 +51,8 @@ class ChangedByHandIT {
         Node node = cluster.layout("etcd1").node();
         Path restored = node.dataDirectory().resolveSibling("restored");
         node.services().stop(node.service());
-        node.run(ShellCommand.changes("cp", "-a", node.dataDirectory(), restored)).orThrow();
+        node.run(ShellCommand.changes("cp", "-a", node.dataDirectory(), restored))
+                .orThrow();
         restartWith(node, text -> text.replace(node.dataDirectory().toString(), restored.toString()));
         try (var client = new IndependentClient(cluster.settings())) {
             client.put("restored", "1");
@@ -60,7 +62,8 @@ class ChangedByHandIT {
                 .hasStackTraceContaining("runs with the data directory " + restored + " (revision ")
                 .hasStackTraceContaining("the cluster file has " + node.dataDirectory() + " (revision ");
         node.services().stop(node.service());
-        assertThatThrownBy(this::upWithOutage).hasStackTraceContaining("is configured with the data directory " + restored);
+        assertThatThrownBy(this::upWithOutage)
+                .hasStackTraceContaining("is configured with the data directory " + restored);
 
         restartWith(node, text -> text);
         NodeSpec member = cluster.layout("etcd1").member();
@@ -83,7 +86,11 @@ class ChangedByHandIT {
         KnownCluster known = cluster.known();
         var rotation = new AuthorityRotation(known.pki(Clock.systemUTC()), Clock.systemUTC());
         rotation.prepare(known.spec().certificates().authority().request());
-        Path trusted = cluster.layout("etcd1").node().settings().path(Setting.TRUSTED_CA_FILE).orElseThrow();
+        Path trusted = cluster.layout("etcd1")
+                .node()
+                .settings()
+                .path(Setting.TRUSTED_CA_FILE)
+                .orElseThrow();
         Files.write(trusted, Files.readAllBytes(rotation.trusted()));
 
         upWithOutage();
@@ -96,10 +103,15 @@ class ChangedByHandIT {
         cluster = LocalCluster.of(home, 3);
         cluster.up();
 
-        assertThat(program().scriptSucceeds("cluster up lab --yes; member remove etcd3").error())
+        assertThat(program()
+                        .scriptSucceeds("cluster up lab --yes; member remove etcd3")
+                        .error())
                 .anyMatch(line -> line.contains("run 'cluster shrink etcd3 lab'"));
         assertThat(program().runScript("recover").output()).contains("or: cluster shrink etcd3");
-        assertThat(program().scriptSucceeds("cluster shrink etcd3 --yes; recover").output()).doesNotContain("degraded");
+        assertThat(program()
+                        .scriptSucceeds("cluster shrink etcd3 --yes; recover")
+                        .output())
+                .doesNotContain("degraded");
     }
 
     private Program program() {
@@ -120,6 +132,7 @@ class ChangedByHandIT {
         node.services().stop(node.service());
         node.services().start(node.service());
         Waits.await("etcd1 serves")
-                .until(() -> cluster.etcd().tryProbe().filter(ClusterState::quorum).isPresent());
+                .until(() ->
+                        cluster.etcd().tryProbe().filter(ClusterState::quorum).isPresent());
     }
 }

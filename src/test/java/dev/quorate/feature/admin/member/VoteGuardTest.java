@@ -1,6 +1,5 @@
 package dev.quorate.feature.admin.member;
 
-import dev.quorate.base.failure.OperatorException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,6 +8,7 @@ import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.PeerUrls;
 import dev.quorate.adapter.etcd.ResponseHeader;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.kernel.output.OutputFormat;
 import dev.quorate.session.Connections;
 import dev.quorate.session.ContextStore;
@@ -67,7 +67,10 @@ class VoteGuardTest {
     void aPromotionIsSentToTheLeader() throws Exception {
         cluster.answering("m1", 1, 2, 9).answering("m2", 2, 2, 9);
 
-        assertThat(new Promotion(connections(), 4).check(line().atTerminal().typing("etcd4")).endpoints()).containsExactly(new Endpoint("m2"));
+        assertThat(new Promotion(connections(), 4)
+                        .check(line().atTerminal().typing("etcd4"))
+                        .endpoints())
+                .containsExactly(new Endpoint("m2"));
     }
 
     @Test
@@ -89,7 +92,8 @@ class VoteGuardTest {
         assertThatThrownBy(() -> new Promotion(connections(), 4).check(line()))
                 .hasMessage("etcd4 is not responding, and the cluster would have no quorum after promoting this member:"
                         + " 2 of 4 voting members would be healthy, and 3 are required; nothing was changed");
-        assertThatThrownBy(() -> new Promotion(connections(), 4).check(line().atTerminal().typing("yes")))
+        assertThatThrownBy(() -> new Promotion(connections(), 4)
+                        .check(line().atTerminal().typing("yes")))
                 .hasMessage("nothing was changed");
     }
 
@@ -110,8 +114,9 @@ class VoteGuardTest {
         promotion.check(line());
 
         assertThatThrownBy(() -> promotion.compare(line()))
-                .isInstanceOfSatisfying(OperatorException.class, e -> assertThat(e.failure().hint())
-                        .contains("member remove etcd4"))
+                .isInstanceOfSatisfying(
+                        OperatorException.class,
+                        e -> assertThat(e.failure().hint()).contains("member remove etcd4"))
                 .hasMessageContaining("It is a voting member now");
     }
 

@@ -1,11 +1,10 @@
 package dev.quorate.feature.rescue.recover.plan;
 
-import dev.quorate.kernel.command.Flag;
-import dev.quorate.change.step.member.OwnWrites;
 import dev.quorate.change.kubernetes.ApiServers;
 import dev.quorate.change.recovery.RebuildMember;
 import dev.quorate.change.runner.MemberChanges;
 import dev.quorate.change.stages.ReplaceMember;
+import dev.quorate.change.step.member.OwnWrites;
 import dev.quorate.change.view.PlanHash;
 import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.cluster.home.KnownCluster;
@@ -14,6 +13,7 @@ import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.CompletionKind;
 import dev.quorate.kernel.command.Effect;
+import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.ValueTypes;
 import dev.quorate.model.spec.NodeSpec;
@@ -57,7 +57,9 @@ public record RebuildCommands(MemberChanges changes) implements CommandGroup {
         NodeSpec member = cluster.member(invocation.get(MEMBER));
         var replacement = new ReplaceMember(NAME, member, member, changes.options(invocation), changes.snapshots());
         OwnWrites ownWrites = invocation.get(DISCARD) ? OwnWrites.DISCARD : OwnWrites.KEEP;
-        changes.operations().get().run(invocation, cluster, new RebuildMember(replacement, new ApiServers(), ownWrites));
+        changes.operations()
+                .get()
+                .run(invocation, cluster, new RebuildMember(replacement, new ApiServers(), ownWrites));
         changes.backups().get().run(invocation, cluster, member.name());
     }
 }
