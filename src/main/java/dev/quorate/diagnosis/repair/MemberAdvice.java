@@ -283,7 +283,7 @@ public record MemberAdvice(Repairs repairs, ClusterEvidence evidence) {
                 && evidence.site()
                         .runs()
                         .cluster()
-                        .filter(cluster -> MemberOwner.of(cluster).allows(OwnerTask.REMOVE))
+                        .filter(cluster -> MemberOwner.of(cluster).refusal("cluster shrink").isEmpty())
                         .isPresent();
         return broken.stream()
                 .filter(member -> possible && !member.listed())

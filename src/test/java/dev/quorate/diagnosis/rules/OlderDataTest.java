@@ -20,18 +20,19 @@ import org.junit.jupiter.api.Test;
 
 class OlderDataTest {
     private static final String FROM_ETCD3 = "recover force-new-cluster prod --from etcd3";
-    private static final String REBUILD_ETCD3 = "recover member etcd3 prod --discard-writes";
+    private static final String REBUILD_ETCD3 = "recover member etcd3 prod";
+    private static final String DISCARD_ETCD3 = REBUILD_ETCD3 + " --discard-writes";
 
     private final BrokenCluster two = new BrokenCluster().serving().serving();
 
     @Test
     void keepsTheDataOfAStoppedMemberIfTheOthersStartedEmpty() {
-        assertThat(commands(two.stoppedAt(5000))).containsExactly(FROM_ETCD3, REBUILD_ETCD3);
+        assertThat(commands(two.stoppedAt(5000))).containsExactly(FROM_ETCD3, DISCARD_ETCD3);
     }
 
     @Test
     void keepsThatDataAlthoughTheEmptyClusterHasNearlyReachedItsRevision() {
-        assertThat(commands(two.stoppedAt(150).had(5000, false))).containsExactly(FROM_ETCD3, REBUILD_ETCD3);
+        assertThat(commands(two.stoppedAt(150).had(5000, false))).containsExactly(FROM_ETCD3, DISCARD_ETCD3);
     }
 
     @Test

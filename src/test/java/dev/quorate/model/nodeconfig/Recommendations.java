@@ -20,7 +20,7 @@ final class Recommendations {
 
     /** A verb, and the rest of its clause. */
     private static final Pattern ADVICE = Pattern.compile(
-            "(?i)\\b(?:set|raise|increase|lower|reduce|change|add|enable|write)\\b(?:[^;|.]|\\.(?=\\S))*");
+            "(?i)\\b(?:set|raise|increase|lower|reduce|change|add|enable|write|take) (?:[^;|.]|\\.(?=\\S))*");
 
     private static final String VALUE = "(?:`?(?:: |=| to | \\(for example to )`?(-?[\\w.]*\\w))?";
 

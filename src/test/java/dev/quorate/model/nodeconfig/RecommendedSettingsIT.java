@@ -99,7 +99,7 @@ class RecommendedSettingsIT {
     }
 
     private static String family(Setting setting) {
-        return setting.flag().replaceFirst("-.*", "");
+        return setting.flag().replaceFirst("^enable-", "").replaceFirst("-.*", "");
     }
 
     private static Map<Setting, String> startWithout(String family) {

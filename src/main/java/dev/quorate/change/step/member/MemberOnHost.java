@@ -82,11 +82,16 @@ public record MemberOnHost(NodeLayout layout) {
         return new StepState.Blocked(
                 "%s %s the data directory %s (%s), but the cluster file has %s (%s); applying the file would switch it to that data"
                         .formatted(layout.name(), how, used, content(used), wanted, content(wanted)),
-                "to keep %1$s, update the cluster file: %2$s. To go back to %3$s instead, stop etcd on that host and rename %1$s first"
-                        .formatted(
-                                used,
-                                update("add 'options: {data-dir: %s}' to the member %s".formatted(used, layout.name())),
-                                wanted));
+                "to keep %1$s, %2$s. To go back to %3$s instead, stop etcd on that host and rename %1$s first"
+                        .formatted(used, keeping(used), wanted));
+    }
+
+    /** The cluster file cannot give a process on this machine a directory of its own. */
+    private String keeping(Path used) {
+        return layout.runtime().site().isLocal()
+                ? "stop etcd, and put that directory in the place of the other one"
+                : "update the cluster file: "
+                        + update("add 'options: {data-dir: %s}' to the member %s".formatted(used, layout.name()));
     }
 
     private String update(String edit) {

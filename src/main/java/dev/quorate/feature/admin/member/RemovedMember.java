@@ -40,7 +40,7 @@ record RemovedMember(SharedServices shared) {
     }
 
     private static String advice(ClusterSpec cluster, String member) {
-        String removal = MemberOwner.of(cluster).allows(OwnerTask.REMOVE)
+        String removal = MemberOwner.of(cluster).refusal("cluster shrink").isEmpty()
                 ? "run 'cluster shrink %s %s'".formatted(member, cluster.name())
                 : MemberOwner.procedure(OwnerTask.REMOVE, cluster);
         return "%1$s is still in the cluster file. To remove it permanently, %3$s. To let it join again, run 'recover member %1$s %2$s'."

@@ -14,8 +14,6 @@ import dev.quorate.cluster.node.Node;
 import dev.quorate.kernel.plan.PlanListener;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.pki.AuthorityRotation;
-import dev.quorate.model.spec.MemberOverrides;
-import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.testing.LocalCluster;
 import dev.quorate.testing.Waits;
@@ -24,8 +22,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -65,10 +61,8 @@ class ChangedByHandIT {
         assertThatThrownBy(this::upWithOutage)
                 .hasStackTraceContaining("is configured with the data directory " + restored);
 
-        restartWith(node, text -> text);
-        NodeSpec member = cluster.layout("etcd1").member();
-        var own = MemberOverrides.NONE.withOptions(Map.of(Setting.DATA_DIR, restored.toString()), Set.of());
-        cluster.changed(spec -> spec.withMembers(List.of(member.withOverrides(own))));
+        Files.move(node.dataDirectory(), restored.resolveSibling("before"));
+        Files.move(restored, node.dataDirectory());
         upWithOutage();
         assertThat(cluster.missing(List.of("restored"))).isEmpty();
 
