@@ -13,6 +13,7 @@ import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -37,7 +38,14 @@ record ReachedMembers(EtcdClientFactory clients, Map<Endpoint, Endpoint> others,
     }
 
     static ReachedMembers of(ClusterSpec spec, EtcdClientFactory clients) {
-        return new ReachedMembers(clients, ClientSettings.alternatives(spec), new ConcurrentHashMap<>());
+        Map<Endpoint, Endpoint> others = new HashMap<>(ClientSettings.alternatives(spec));
+        // A switch to TLS uses both schemes.
+        ClientSettings.alternatives(spec).forEach((outside, address) -> {
+            for (String scheme : List.of("http://", "https://")) {
+                others.put(new Endpoint(scheme + outside.authority()), new Endpoint(scheme + address.authority()));
+            }
+        });
+        return new ReachedMembers(clients, others, new ConcurrentHashMap<>());
     }
 
     @Override

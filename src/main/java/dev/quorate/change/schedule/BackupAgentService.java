@@ -77,14 +77,14 @@ public record BackupAgentService(SnapshotSchedule settings) {
     }
 
     /** All members, so that it goes on while its own is down. Without a CA, the host can verify only its own. */
-    private static List<String> connection(NodeLayout layout) {
+    static List<String> connection(NodeLayout layout) {
         ClusterSpec spec = layout.spec();
         List<String> flags = new ArrayList<>(new ClusterCertificates(spec).etcdctlFlags(layout.member()));
         if (spec.tls().clients() != TlsMode.SERVER_ONLY) {
             flags.set(
                     0,
                     spec.members().stream()
-                            .map(new MemberUrls(spec)::advertiseClients)
+                            .map(new MemberUrls(spec)::forClients)
                             .collect(Collectors.joining(",", "--endpoints=", "")));
         }
         return flags;

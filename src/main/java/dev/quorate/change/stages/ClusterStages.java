@@ -376,7 +376,7 @@ public final class ClusterStages {
     }
 
     /** The steps of members that are already in the cluster or that start a new one. */
-    private List<MemberSteps> current() {
+    List<MemberSteps> current() {
         return members.stream().filter(member -> !member.layout().joins()).toList();
     }
 

@@ -57,7 +57,7 @@ public record ClusterUp(String name, PlanOptions options, Ending ending) impleme
 
     @Override
     public List<Stage> plan(OperationContext cluster) {
-        cluster.cluster().requireSameTls();
+        cluster.cluster().requireKnownTls();
         ClusterStages stages = new ClusterStages(cluster, options);
         if (!MemberOwner.of(cluster.spec()).allows(OwnerTask.CONFIGURE)) {
             return startAsDefined(cluster, stages);

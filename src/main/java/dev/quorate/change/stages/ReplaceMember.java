@@ -126,7 +126,7 @@ public record ReplaceMember(
         if (cluster.reached().stream().noneMatch(layout -> layout.member().equals(member))) {
             return List.of(); // its host is reported
         }
-        cluster.cluster().requireSameTls();
+        cluster.cluster().requireKnownTls();
         boolean leaves = JoinedMembers.of(cluster.clusterDirectory()).has(member.name());
         OperationContext joining = cluster.joining(cluster.layout(member, State.EXISTING));
         // check() has refused data that must not be moved aside

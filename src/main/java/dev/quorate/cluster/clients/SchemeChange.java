@@ -27,12 +27,14 @@ public record SchemeChange(List<String> endpoints, Optional<Path> authority, boo
     public List<String> effect() {
         List<String> lines = new ArrayList<>();
         lines.add(
-                "Clients that connect without TLS will be refused. Until then, members serve both schemes, so that clients can change.");
+                "Clients that connect without TLS will be refused. The command stops before that, when all members serve both schemes."
+                        + " Change the clients at that stop, and not earlier.");
         lines.add("Give clients these endpoints: " + String.join(",", endpoints));
         authority.ifPresent(file -> lines.add("Give clients the CA file " + file + "."));
         if (mutual) {
             lines.add(
-                    "Each client also needs a certificate: create it with 'pki issue', and write its files with 'pki export'.");
+                    "Each client also needs a certificate: create it with 'pki issue NAME --profile client', and write its files"
+                            + " with 'pki export NAME --format files --to DIRECTORY'.");
         }
         return lines;
     }
@@ -47,9 +49,9 @@ public record SchemeChange(List<String> endpoints, Optional<Path> authority, boo
                 .distinct()
                 .collect(Collectors.joining(", "));
         String gateway = mutual && application.has(Application.Trait.USES_GATEWAY)
-                ? " With authentication, its certificate must have no common name."
+                ? " With authentication, its certificate must have no common name, so create it with 'pki issue NAME --gateway'."
                 : "";
-        return Optional.of("Set %s%s. Then %s.%s Without etcd, it %s."
+        return Optional.of("At the stop, set %s%s. Then %s.%s Without etcd, it %s."
                 .formatted(
                         settings.endpointsAs(endpoints),
                         files.isEmpty() ? "" : ", and name the files in " + files,

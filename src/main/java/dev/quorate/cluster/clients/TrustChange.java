@@ -39,7 +39,7 @@ public record TrustChange(Kind kind, Path authorities) implements ClientChange {
                                 .formatted(authorities);
                     case DROP_AUTHORITY ->
                         "A client with a certificate from the old CA will be refused. Before you continue, give every client its"
-                                + " new certificate, which 'pki export NAME' writes.";
+                                + " new certificate, which 'pki export NAME --format files --to DIRECTORY' writes.";
                 });
     }
 
@@ -53,8 +53,10 @@ public record TrustChange(Kind kind, Path authorities) implements ClientChange {
             case DROP_AUTHORITY ->
                 Optional.of(replace(
                         application,
-                        "certificate file",
-                        settings.certificate(),
+                        "certificate and key",
+                        settings.certificate().equals(settings.key())
+                                ? settings.key()
+                                : settings.certificate() + ", " + settings.key(),
                         Application.Trait.REREADS_CERTIFICATE));
         };
     }
@@ -62,7 +64,7 @@ public record TrustChange(Kind kind, Path authorities) implements ClientChange {
     private static String replace(Application application, String file, String setting, Application.Trait rereads) {
         String replace = "Replace its " + file + (setting.isEmpty() ? "" : " (" + setting + ")");
         String then = application.has(rereads)
-                ? ". It reads the file for each connection, and needs no restart."
+                ? ". It loads the files again for each connection, and needs no restart."
                 : ", and " + application.toRestart() + ".";
         return replace + then + " Without etcd, it " + application.withoutEtcd() + ".";
     }

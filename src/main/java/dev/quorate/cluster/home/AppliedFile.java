@@ -27,8 +27,9 @@ public final class AppliedFile {
             return Optional.empty();
         }
         try {
-            return Optional.of(
-                    ClusterFile.read(Files.exists(record) ? record : copy).spec());
+            ClusterSpec applied =
+                    ClusterFile.read(Files.exists(record) ? record : copy).spec();
+            return Optional.of(TlsSwitchRecord.applyTo(applied, cluster.clusterDirectory()));
         } catch (OperatorException e) {
             return Optional.empty(); // written by a console with other rules
         }

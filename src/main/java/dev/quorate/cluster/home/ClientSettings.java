@@ -48,7 +48,7 @@ public final class ClientSettings {
         if (spec.service().route().isPresent()) {
             return throughRoute(spec, wayIn.to(spec.name()));
         }
-        if (!spec.tls().clients().needsCertificate()) {
+        if (!spec.tls().connection().needsCertificate()) {
             return withoutCertificates(spec, clusterDirectory.isAdopted() ? wayIn.to(spec.name()) : Optional.empty());
         }
         Optional<FileNames> client = client(spec);
@@ -67,7 +67,7 @@ public final class ClientSettings {
 
     /** The TLS settings of a client that needs no files; empty if it needs some. */
     public static Optional<EtcdSettings.Tls> withoutFiles(ClusterSpec spec) {
-        TlsMode mode = spec.tls().clients();
+        TlsMode mode = spec.tls().connection();
         return mode.needsCertificate()
                 ? Optional.empty()
                 : Optional.of(new EtcdSettings.Tls(
@@ -165,7 +165,7 @@ public final class ClientSettings {
 
     /** The endpoint of a member that listens at the addresses of its host. */
     public static Endpoint ofHost(ClusterSpec spec, NodeSpec member) {
-        Endpoint advertised = new Endpoint(new MemberUrls(spec).advertiseClients(member));
+        Endpoint advertised = new Endpoint(new MemberUrls(spec).forClients(member));
         if (member.publicNames().isEmpty() && leadsTo(member, advertised.host())) {
             return advertised;
         }
@@ -178,7 +178,7 @@ public final class ClientSettings {
     private static Endpoint endpoint(ClusterSpec spec, String host) {
         return new Endpoint("%s://%s:%d"
                 .formatted(
-                        spec.tls().clients().scheme(),
+                        spec.tls().connection().scheme(),
                         host.contains(":") ? "[" + host + "]" : host,
                         spec.configuration().ports().client()));
     }

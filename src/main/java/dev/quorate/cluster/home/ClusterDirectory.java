@@ -97,6 +97,11 @@ public record ClusterDirectory(Path directory) {
         return directory.resolve("journal").resolve("applied.yaml");
     }
 
+    /** See {@link TlsSwitchRecord}. */
+    public Path tlsSwitch() {
+        return directory.resolve("journal").resolve("tls-switch");
+    }
+
     /** Records the names of the members that have joined the cluster. */
     public Path joined() {
         return directory.resolve("journal").resolve("joined");

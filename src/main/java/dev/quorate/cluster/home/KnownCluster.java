@@ -12,6 +12,8 @@ import dev.quorate.model.spec.ClusterAuthority;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.MemberSettings.State;
 import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.model.spec.TlsSwitch;
+import dev.quorate.model.spec.TlsSwitch.Modes;
 import dev.quorate.model.spec.file.ClusterDocument;
 import dev.quorate.model.spec.file.ClusterFile;
 import dev.quorate.model.spec.file.ClusterText;
@@ -31,8 +33,32 @@ public record KnownCluster(ClusterDocument document, ClusterSpec spec, ClusterDi
 
     /** @throws OperatorException if the file has errors */
     public static KnownCluster of(ClusterDocument document, StateDirectory stateDirectory) {
-        ClusterSpec spec = document.spec();
-        return new KnownCluster(document, spec, new ClusterDirectory(stateDirectory.cluster(spec.name())));
+        return of(
+                document,
+                new ClusterDirectory(stateDirectory.cluster(document.spec().name())));
+    }
+
+    private static KnownCluster of(ClusterDocument document, ClusterDirectory clusterDirectory) {
+        return new KnownCluster(document, TlsSwitchRecord.applyTo(document.spec(), clusterDirectory), clusterDirectory);
+    }
+
+    /** The same cluster in another phase of a switch to TLS. */
+    public KnownCluster during(TlsSwitch change) {
+        return new KnownCluster(document, change.applyTo(document.spec()), clusterDirectory);
+    }
+
+    /**
+     * The same cluster with the TLS settings that its members serve with, although its file may already turn TLS on.
+     *
+     * @throws OperatorException see {@link #tlsSwitch}
+     */
+    public KnownCluster asServed() {
+        return tlsSwitch().map(this::during).orElse(this);
+    }
+
+    /** The same cluster after a switch to TLS. */
+    public KnownCluster switched() {
+        return new KnownCluster(document, document.spec(), clusterDirectory);
     }
 
     /**
@@ -43,8 +69,7 @@ public record KnownCluster(ClusterDocument document, ClusterSpec spec, ClusterDi
      */
     public KnownCluster with(UnaryOperator<ClusterText> change) {
         String text = change.apply(new ClusterText(document.text())).text();
-        ClusterDocument changed = ClusterDocument.parse(document.file(), text);
-        return new KnownCluster(changed, changed.spec(), clusterDirectory);
+        return of(ClusterDocument.parse(document.file(), text), clusterDirectory);
     }
 
     public String name() {
@@ -104,25 +129,77 @@ public record KnownCluster(ClusterDocument document, ClusterSpec spec, ClusterDi
                         .isPresent());
     }
 
-    /** @throws OperatorException if the file changes the TLS mode of a port: a restarted member would be cut off from the others or from this machine */
-    public void requireSameTls() {
-        if (AppliedFile.of(this)
-                .filter(before -> ClusterAuthority.of(before).size()
-                        != ClusterAuthority.of(spec).size())
-                .isPresent()) {
+    /**
+     * The switch to TLS that is unfinished, or that the file asks for.
+     *
+     * @throws OperatorException if the file changes TLS in a way that would cut a restarted member off from the others or from
+     *     its clients
+     */
+    public Optional<TlsSwitch> tlsSwitch() {
+        Modes wanted = Modes.of(document.spec());
+        Optional<TlsSwitch> underWay = spec.tls().underWay();
+        if (underWay.isPresent()
+                && !underWay.get().to().equals(wanted)
+                && !underWay.get().canReturnTo(wanted)) {
+            Modes to = underWay.get().to();
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "configuration.tls of %s cannot be changed in this way while TLS is being turned on"
+                            .formatted(spec.name()),
+                    ("set clients to %s and peers to %s in %s, and run 'cluster up'. Once the peers use TLS, only the"
+                                    + " client port can go back")
+                            .formatted(to.clients().word(), to.peers().word(), document.file()));
+        }
+        Optional<ClusterSpec> applied = AppliedFile.of(this);
+        Optional<TlsSwitch> change =
+                underWay.or(() -> applied.flatMap(before -> TlsSwitch.between(Modes.of(before), wanted)));
+        if (change.filter(TlsSwitch::ofPeers).isEmpty()
+                && applied.filter(before -> ClusterAuthority.of(before).size()
+                                != ClusterAuthority.of(spec).size())
+                        .isPresent()) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
                     "certificates.peer-authority of %s cannot be added or removed one member at a time"
                             .formatted(spec.name()),
                     onlyWithOutage());
         }
-        if (changesTls()) {
+        if (change.isEmpty() && changesTls()) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
-                    "configuration.tls.clients and configuration.tls.peers of %s cannot be changed one member at a time"
+                    "TLS of %s cannot be turned off or changed to another mode one member at a time"
                             .formatted(spec.name()),
                     onlyWithOutage());
         }
+        return change;
+    }
+
+    /** @throws OperatorException if the TLS mode of a port is to change: a restarted member would be cut off from the others or from this machine */
+    public void requireSameTls() {
+        if (tlsSwitch().isEmpty()) {
+            return;
+        }
+        throw isSwitchingToTls()
+                ? OperatorException.of(
+                        ExitCode.INVALID_INPUT,
+                        "the switch of %s to TLS is not finished".formatted(spec.name()),
+                        "finish it first: cluster up " + spec.name())
+                : OperatorException.of(
+                        ExitCode.INVALID_INPUT,
+                        "the cluster file of %s turns TLS on, and this command cannot do that one member at a time"
+                                .formatted(spec.name()),
+                        "run 'cluster up' first, or undo the change in " + document.file());
+    }
+
+    /** Like {@link #requireSameTls}, but a repair may go on during a switch to TLS, with the settings of its present phase. */
+    public void requireKnownTls() {
+        if (!isSwitchingToTls()) {
+            requireSameTls();
+        }
+    }
+
+    /** Whether a switch to TLS has begun and not ended. {@link #spec} then describes its present phase. */
+    public boolean isSwitchingToTls() {
+        return spec.tls().underWay().isPresent();
     }
 
     private String onlyWithOutage() {
@@ -131,13 +208,14 @@ public record KnownCluster(ClusterDocument document, ClusterSpec spec, ClusterDi
                 .formatted(document.file());
     }
 
-    /** Whether a port has another TLS mode than when the hosts matched the file last. */
+    /** Whether a port has another TLS mode than when the hosts matched the file last, or is getting one. */
     public boolean changesTls() {
-        return AppliedFile.of(this)
-                .map(ClusterSpec::tls)
-                .filter(before -> before.clients() != spec.tls().clients()
-                        || before.peers() != spec.tls().peers())
-                .isPresent();
+        return isSwitchingToTls()
+                || AppliedFile.of(this)
+                        .map(ClusterSpec::tls)
+                        .filter(before -> before.clients() != spec.tls().clients()
+                                || before.peers() != spec.tls().peers())
+                        .isPresent();
     }
 
     /** Whether the cluster has not been created yet: no member is on record as joined. */

@@ -10,6 +10,7 @@ import dev.quorate.session.SettingName;
 import dev.quorate.session.StateDirectory;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.SizeLog;
+import java.nio.file.Files;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Optional;
@@ -22,6 +23,13 @@ public record RecordWarnings(StateDirectory stateDirectory, Sessions sessions, S
         return cluster()
                 .filter(ClusterDirectory::hasInterruptedRecovery)
                 .map(_ -> "warning: a recovery of this cluster has not finished. To continue it, run recover");
+    }
+
+    /** Says so if a switch to TLS was begun on this machine and is not complete. */
+    public Optional<String> unfinishedTlsSwitch() {
+        return cluster()
+                .filter(known -> Files.exists(known.tlsSwitch()))
+                .map(_ -> "warning: the switch to TLS is not finished. To continue it, run cluster up");
     }
 
     /**

@@ -116,14 +116,30 @@ public record ConfigurationSpec(
     /**
      * @param min such as {@code TLS1.2}; etcd's default if empty
      * @param ciphers the cipher suites for TLS 1.2; Go's defaults if empty
+     * @param underWay the unfinished switch to TLS, whose phase decides the schemes of URLs; never set in a cluster file
      */
     public record TlsSpec(
-            TlsMode clients, TlsMode peers, Optional<String> min, Optional<String> max, List<String> ciphers) {
+            TlsMode clients,
+            TlsMode peers,
+            Optional<String> min,
+            Optional<String> max,
+            List<String> ciphers,
+            Optional<TlsSwitch> underWay) {
         public static final TlsSpec DEFAULT =
                 new TlsSpec(TlsMode.MUTUAL, TlsMode.MUTUAL, Optional.empty(), Optional.empty(), List.of());
 
         public TlsSpec {
             ciphers = List.copyOf(ciphers);
+        }
+
+        public TlsSpec(
+                TlsMode clients, TlsMode peers, Optional<String> min, Optional<String> max, List<String> ciphers) {
+            this(clients, peers, min, max, ciphers, Optional.empty());
+        }
+
+        /** The mode in which Quorate connects to members. During a switch to TLS, it is plain until all of them serve TLS. */
+        public TlsMode connection() {
+            return underWay.filter(TlsSwitch::hasPlainClients).isPresent() ? TlsMode.NONE : clients;
         }
 
         /** Whether members need a certificate for one of their ports. */
@@ -160,6 +176,10 @@ public record ConfigurationSpec(
 
     public ConfigurationSpec withOptions(Map<Setting, String> newOptions) {
         return new ConfigurationSpec(form, file, dataDirectory, ports, listening, advertising, tls, newOptions);
+    }
+
+    public ConfigurationSpec withTls(TlsSpec newTls) {
+        return new ConfigurationSpec(form, file, dataDirectory, ports, listening, advertising, newTls, options);
     }
 
     public ConfigurationSpec withPorts(Ports newPorts) {

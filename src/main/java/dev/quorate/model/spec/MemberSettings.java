@@ -26,8 +26,13 @@ public record MemberSettings(ClusterSpec spec) {
                 .with(Setting.INITIAL_CLUSTER_STATE, state.word())
                 .with(Setting.INITIAL_CLUSTER_TOKEN, spec.token());
         NodeSettings secured = new ClusterCertificates(spec).applyTo(settings, member);
-        return member.overrides()
-                .applyTo(withTls(secured).withAll(spec.configuration().options()));
+        return finish(withTls(secured).withAll(spec.configuration().options()), member);
+    }
+
+    /** {@code shared} with the member's own options, and with the schemes of an unfinished switch to TLS. */
+    NodeSettings finish(NodeSettings shared, NodeSpec member) {
+        NodeSettings own = member.overrides().applyTo(shared);
+        return spec.tls().underWay().map(change -> change.applyTo(own)).orElse(own);
     }
 
     private NodeSettings urls(NodeSpec member) {

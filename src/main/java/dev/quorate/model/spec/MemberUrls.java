@@ -46,6 +46,16 @@ public record MemberUrls(ClusterSpec spec) {
     /** The URL for clients. A container often advertises one that works only inside its network, so it has its endpoint instead.
      * A pod may advertise its Service, so it has its own address. */
     public String advertiseClients(NodeSpec member) {
+        String url = mainClients(member);
+        return spec.tls().underWay().map(change -> change.clientUrl(url)).orElse(url);
+    }
+
+    /** The URL that clients should use. It is the advertised one, except while clients change to TLS. */
+    public String forClients(NodeSpec member) {
+        return spec.tls().connection() == TlsMode.NONE ? advertiseClients(member) : mainClients(member);
+    }
+
+    private String mainClients(NodeSpec member) {
         if (member.container().isPresent()) {
             return member.container().get().endpointOf(member.name(), spec.name());
         }
@@ -62,14 +72,18 @@ public record MemberUrls(ClusterSpec spec) {
                         .filter(container -> container.endpoint().isEmpty())
                         .isPresent()
                 ? ContainerSpec.innerUrl(new NodeSettings(member.overrides().options()))
-                : advertiseClients(member);
+                : forClients(member);
     }
 
     public String advertisePeers(NodeSpec member) {
-        return mainUrl(
+        return peerUrl(mainUrl(
                 member,
                 Setting.INITIAL_ADVERTISE_PEER_URLS,
-                url(spec.tls().peers().scheme(), named(member, advertised().peers()), ports().peer()));
+                url(spec.tls().peers().scheme(), named(member, advertised().peers()), ports().peer())));
+    }
+
+    private String peerUrl(String url) {
+        return spec.tls().underWay().map(change -> change.peerUrl(url)).orElse(url);
     }
 
     /** {@code standard}, unless the member has its own URLs and it is not among them. */
@@ -90,10 +104,10 @@ public record MemberUrls(ClusterSpec spec) {
     private String initialEntry(NodeSpec member) {
         List<String> own = ownUrls(member, Setting.INITIAL_ADVERTISE_PEER_URLS);
         if (!own.isEmpty()) {
-            return own.stream().map(url -> member.name() + "=" + url).collect(Collectors.joining(","));
+            return own.stream().map(url -> member.name() + "=" + peerUrl(url)).collect(Collectors.joining(","));
         }
         String host = named(member, advertised().initialCluster());
-        return member.name() + "=" + url(spec.tls().peers().scheme(), host, ports().peer());
+        return member.name() + "=" + peerUrl(url(spec.tls().peers().scheme(), host, ports().peer()));
     }
 
     /** Members that share a machine have the same ports, so each listens on its own address alone. */

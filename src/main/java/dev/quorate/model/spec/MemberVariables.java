@@ -44,7 +44,7 @@ public record MemberVariables(ClusterSpec spec) {
                 .with(Setting.INITIAL_ADVERTISE_PEER_URLS, braced(ADDRESS))
                 .with(Setting.INITIAL_CLUSTER, braced(NODES))
                 .with(Setting.INITIAL_CLUSTER_TOKEN, braced(TOKEN));
-        return member.overrides().applyTo(shared);
+        return new MemberSettings(spec).finish(shared, member);
     }
 
     /** {@code urls} with the ports replaced by variables. */

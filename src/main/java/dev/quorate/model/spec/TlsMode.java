@@ -1,5 +1,7 @@
 package dev.quorate.model.spec;
 
+import java.util.Locale;
+
 /** How the client port or the peer port of members is secured. */
 public enum TlsMode {
     /** Both sides present a certificate of the cluster's CA. */
@@ -10,6 +12,11 @@ public enum TlsMode {
     AUTO,
     /** Plain HTTP. */
     NONE;
+
+    /** As it is written in a cluster file. */
+    public String word() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
 
     /** The scheme of the port's URLs. */
     public String scheme() {

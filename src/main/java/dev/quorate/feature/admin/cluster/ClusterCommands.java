@@ -5,10 +5,12 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.Sha256;
 import dev.quorate.change.journal.ChangeOrder;
 import dev.quorate.change.journal.RollingFlags;
+import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.runner.MemberChanges;
 import dev.quorate.change.runner.RollingChange;
 import dev.quorate.change.stages.ClusterUp;
+import dev.quorate.change.stages.TurnOnTls;
 import dev.quorate.change.view.DriftView;
 import dev.quorate.change.view.PlanHash;
 import dev.quorate.change.view.PlanView;
@@ -28,6 +30,7 @@ import dev.quorate.session.passphrase.SudoFlags;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -124,7 +127,7 @@ public record ClusterCommands(MemberChanges changes, CommandSpec.Handler status)
     }
 
     private void plan(Invocation invocation) {
-        KnownCluster cluster = changes.choice().cluster(invocation);
+        KnownCluster cluster = changes.choice().cluster(invocation).asServed();
         cluster.remarks().forEach(invocation::note);
         if (invocation.get(OFFLINE)) {
             PlanReport report = new OfflinePlan(changes.operations().get().offline(cluster)).report();
@@ -133,7 +136,13 @@ public record ClusterCommands(MemberChanges changes, CommandSpec.Handler status)
             invocation.note("No host was contacted. This plan assumes empty hosts, and has no hash for --approve.");
             return;
         }
-        changes.operations().get().show(invocation, cluster, new ClusterUp(options(invocation)), invocation.get(FULL));
+        changes.operations()
+                .get()
+                .show(invocation, cluster, preview(cluster, options(invocation)), invocation.get(FULL));
+    }
+
+    private static ClusterOperation preview(KnownCluster cluster, PlanOptions options) {
+        return TurnOnTls.orElse(new ClusterUp(options), cluster, TurnOnTls.Reconnection.NONE);
     }
 
     private PlanOptions options(Invocation invocation) {
@@ -141,8 +150,8 @@ public record ClusterCommands(MemberChanges changes, CommandSpec.Handler status)
     }
 
     private void drift(Invocation invocation) {
-        KnownCluster cluster = changes.choice().cluster(invocation);
-        PlanReport report = changes.operations().get().preview(cluster, new ClusterUp(PlanOptions.NONE));
+        KnownCluster cluster = changes.choice().cluster(invocation).asServed();
+        PlanReport report = changes.operations().get().preview(cluster, preview(cluster, PlanOptions.NONE));
         DriftView drift = DriftView.of(report, cluster.spec(), invocation.get(FULL));
         invocation.print(drift);
         drift.remark().ifPresent(invocation::note);
@@ -186,8 +195,17 @@ public record ClusterCommands(MemberChanges changes, CommandSpec.Handler status)
                     "specify the original file with --file; or, to apply this file instead, run 'cluster"
                             + " abort' and then 'cluster up'");
         }
-        new RollingChange(changes.operations().get(), order)
-                .run(invocation, cluster, new ClusterUp(options(invocation), this::arrive), true);
+        ClusterOperation up =
+                TurnOnTls.orElse(new ClusterUp(options(invocation), this::arrive), cluster, this::reconnect);
+        new RollingChange(changes.operations().get(), order).run(invocation, cluster.asServed(), up, true);
+    }
+
+    private List<String> reconnect(KnownCluster cluster) {
+        List<String> notes = new ArrayList<>();
+        changes.contexts()
+                .get()
+                .update(cluster.name(), changes.operations().get().connection(cluster), notes::add);
+        return notes;
     }
 
     private void arrive(Invocation invocation, KnownCluster cluster) throws Exception {

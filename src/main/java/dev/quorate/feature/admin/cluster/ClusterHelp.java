@@ -46,6 +46,8 @@ final class ClusterHelp {
 
         You can also change the addresses, ports and data directory of a running cluster in the cluster file. The members are then changed one at a time: the new address is registered with the cluster, the data is moved, and the member is restarted. To move a member to another host, use 'cluster migrate'. To rename a member, change its name and keep its address. The member is restarted and keeps its ID and its data.
 
+        To turn TLS on for a running cluster, change configuration.tls.peers, configuration.tls.clients or both from none to another mode. The members are restarted twice for each port, and all hosts must be available. The command asks again before the members stop serving clients without TLS. TLS cannot be turned off in this way.
+
         If the cluster is already running, hosts that are unreachable or unsuitable are skipped, and the other hosts are updated. To create a cluster, all hosts must be available. The exit status is 0 if everything matches the cluster file, and 1 if a step failed. %s""".formatted(STATUSES);
 
     static final String GUARD = """

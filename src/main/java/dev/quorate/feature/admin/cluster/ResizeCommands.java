@@ -53,6 +53,7 @@ record ResizeCommands(MemberChanges changes) implements CommandGroup {
         NodeSpec member = NodeSpec.parse(invocation.get(NEW_MEMBER));
         KnownCluster cluster = changes.choice().cluster(invocation);
         MemberOwner.require(OwnerTask.ADD, cluster.spec());
+        cluster.requireSameTls();
         KnownCluster larger = cluster.spec().member(member.name()).equals(Optional.of(member))
                 ? cluster
                 : cluster.with(text -> text.withMember(member));

@@ -28,6 +28,7 @@ import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.HostEvidence;
 import dev.quorate.diagnosis.load.SyncTimes;
+import dev.quorate.feature.observe.doctor.check.UnfinishedTlsSwitch;
 import dev.quorate.feature.observe.doctor.reading.HostReading;
 import dev.quorate.feature.observe.doctor.reading.HostReadings;
 import dev.quorate.kernel.guard.Risk;
@@ -191,6 +192,8 @@ record HostExamination(
             }
             return cluster.inspectedTogether(List.of(
                     CheckRepairable.of(cluster, false),
+                    Stage.of(new UnfinishedTlsSwitch(cluster.name()))
+                            .onlyIf(cluster.cluster().isSwitchingToTls()),
                     stages.installEtcd(),
                     stages.prepareDirectories(),
                     stages.distributeCertificates(),

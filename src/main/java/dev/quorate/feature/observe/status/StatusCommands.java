@@ -37,6 +37,7 @@ public record StatusCommands(ClusterStatus status, RecordWarnings records) imple
         status.warning().ifPresent(invocation::note);
         report.problems().forEach(invocation::note);
         records.unfinishedRecovery().ifPresent(invocation::note);
+        records.unfinishedTlsSwitch().ifPresent(invocation::note);
         if (report instanceof MembersReport found) {
             status.nonMembers(found.state()).forEach(invocation::note);
             records.retired(found.state())

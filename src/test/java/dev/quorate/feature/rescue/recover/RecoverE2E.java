@@ -153,8 +153,7 @@ class RecoverE2E {
         Path file = stranger.resolve("quorate/clusters/etcd/cluster.yaml");
         Files.writeString(file, Files.readString(file).replace("peers: none", "peers: auto"));
 
-        for (String line :
-                List.of("cluster up", "cluster upgrade 3.6.16", "recover force-new-cluster --in-place infra2")) {
+        for (String line : List.of("cluster upgrade 3.6.16", "recover force-new-cluster --in-place infra2")) {
             assertThat(cluster.refused(line + " --yes")).contains("one member at a time");
         }
         assertThat(cluster.run("get kept").output()).isEqualTo("kept\n1\n");
@@ -239,14 +238,32 @@ class RecoverE2E {
 
     @Test
     @Tag("long")
-    void turnsTlsOnOnlyByARestore() throws Exception {
+    void turnsTlsOnWhileAHandMadeClusterServes() throws Exception {
+        try (HostedCluster cluster = rescued("plain")) {
+            Path file = stranger.resolve("quorate/clusters/etcd/cluster.yaml");
+            cluster.run("snapshot schedule --yes");
+            Files.writeString(
+                    file,
+                    Files.readString(file).replace("clients: none, peers: none", "clients: mutual, peers: mutual"));
+
+            cluster.run("cluster up --yes");
+
+            assertThat(cluster.run("member list").output()).contains("https://").doesNotContain("http://");
+            assertThat(cluster.run("get kept").output()).isEqualTo("kept\n1\n");
+            cluster.hosts().run("etcd1", "systemctl", "start", "quorate-snapshot-etcd");
+            cluster.run("cluster drift");
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void turnsTlsOnByARestore() throws Exception {
         try (HostedCluster cluster = rescued("plain")) {
             Path file = stranger.resolve("quorate/clusters/etcd/cluster.yaml");
             Files.writeString(
                     file,
                     Files.readString(file).replace("clients: none, peers: none", "clients: mutual, peers: mutual"));
 
-            assertThat(cluster.refused("cluster up --yes")).contains("one member at a time");
             cluster.run("snapshot save " + stranger.resolve("saved.db"));
             cluster.run("recover restore --yes " + stranger.resolve("saved.db"));
 

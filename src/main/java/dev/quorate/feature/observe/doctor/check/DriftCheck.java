@@ -14,7 +14,9 @@ final class DriftCheck implements DoctorCheck {
     public void check(ExaminedCluster cluster, Findings findings) {
         for (StepOutcome outcome : cluster.hosts().drift()) {
             String member = outcome.step().target();
-            if (outcome.failure().isPresent()
+            if (outcome.step() instanceof UnfinishedTlsSwitch) {
+                findings.warning("the switch to TLS is not finished", "to continue it, run 'cluster up'");
+            } else if (outcome.failure().isPresent()
                     && !(outcome.step() instanceof CheckRepairable)
                     && !EmptyStartCheck.isRefusedGuard(outcome)) {
                 findings.warning(member, outcome.failure().get().failure().what(), "run cluster drift");

@@ -1,0 +1,110 @@
+package dev.quorate.change.stages;
+
+import dev.quorate.change.operation.ClusterOperation;
+import dev.quorate.change.operation.MemberAccess;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.cluster.clients.ClientChange;
+import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.model.spec.TlsSwitch;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * {@code cluster up} for a cluster whose file turns TLS on. Unlike other runs of that command, it needs every host: a member that is
+ * left out would be cut off from the others.
+ *
+ * @param up the operation that it takes the place of
+ */
+public record TurnOnTls(ClusterUp up, TlsSwitch change, Reconnection reconnection) implements ClusterOperation {
+
+    /** Makes the session and the saved context connect to a cluster in the way that it is now described. */
+    @FunctionalInterface
+    public interface Reconnection {
+
+        /** For a plan that is only shown. */
+        Reconnection NONE = _ -> List.of();
+
+        /** Returns notes for the operator. */
+        List<String> to(KnownCluster cluster);
+    }
+
+    /** The operation that makes {@code cluster} match its file: the switch to TLS if one is due, else {@code up}. */
+    public static ClusterOperation orElse(ClusterUp up, KnownCluster cluster, Reconnection reconnection) {
+        return cluster.tlsSwitch()
+                .<ClusterOperation>map(change -> {
+                    if (!goesBack(cluster, change)) {
+                        new TlsRequirements(cluster, change).require();
+                    }
+                    return new TurnOnTls(up, change, reconnection);
+                })
+                .orElse(up);
+    }
+
+    /** Whether the operator has taken the change out of the cluster file again before the switch was complete. */
+    private static boolean goesBack(KnownCluster cluster, TlsSwitch change) {
+        return change.canReturnTo(TlsSwitch.Modes.of(cluster.switched().spec()));
+    }
+
+    @Override
+    public String name() {
+        return up.name();
+    }
+
+    @Override
+    public MemberAccess access() {
+        return up.access();
+    }
+
+    @Override
+    public List<Stage> plan(OperationContext cluster) {
+        TlsStages stages = new TlsStages(cluster, change, up.options(), reconnection);
+        return goesBack(cluster.cluster(), change) ? stages.back() : stages.forward();
+    }
+
+    @Override
+    public Optional<ClientChange> clientChange(OperationContext cluster) {
+        return change.ofClients() && !goesBack(cluster.cluster(), change)
+                ? Optional.of(TlsStages.forClients(cluster))
+                : Optional.empty();
+    }
+
+    @Override
+    public boolean stopsForClients() {
+        return true;
+    }
+
+    @Override
+    public String wayBackForClients(KnownCluster cluster) {
+        return goesBack(cluster, change) || !change.ofClients()
+                ? up.wayBackForClients(cluster)
+                : "set configuration.tls.clients to none in %s, and run 'cluster up %s'"
+                        .formatted(cluster.document().file(), cluster.name());
+    }
+
+    @Override
+    public Optional<Step> check(NodeLayout member, Set<String> unreachable) {
+        return up.check(member, unreachable);
+    }
+
+    @Override
+    public Risk risk(PlanReport preview) {
+        return up.risk(preview);
+    }
+
+    @Override
+    public void begin(KnownCluster cluster) {
+        up.begin(cluster);
+    }
+
+    @Override
+    public void done(Invocation invocation, KnownCluster cluster, PlanReport report) throws Exception {
+        up.done(invocation, cluster.switched(), report);
+    }
+}
