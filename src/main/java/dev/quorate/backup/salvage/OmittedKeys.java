@@ -24,15 +24,15 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The uncertain keys that the operator wants left out of a salvaged database: those that have one of {@code prefixes}. */
+/** The uncertain keys that the operator wants to omit from a salvaged database: those that have one of {@code prefixes}. */
 public record OmittedKeys(List<Bytes> prefixes) {
 
     public static final Flag<Boolean> ALL =
-            Flag.bool("omit-uncertain", "leave all uncertain keys out of salvaged data");
+            Flag.bool("omit-uncertain", "omit all uncertain keys from salvaged data");
     public static final Flag<List<String>> PREFIX = Flag.repeated(
             "omit-uncertain-prefix",
             ValueTypes.BYTES.named("prefix"),
-            "leave the uncertain keys with this prefix out of salvaged data");
+            "omit the uncertain keys with this prefix from salvaged data");
 
     public static OmittedKeys of(Invocation invocation) {
         return new OmittedKeys(

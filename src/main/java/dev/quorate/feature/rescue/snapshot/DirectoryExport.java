@@ -97,7 +97,7 @@ record DirectoryExport(SharedServices shared) {
         invocation.note("the full list is in " + copy.location() + LossList.SUFFIX);
         if (!salvaged.report().loss().uncertain().isEmpty()) {
             invocation.note(
-                    "to compare the uncertain keys with an older snapshot, use snapshot diff --uncertain; to leave them out, use snapshot copy --omit-uncertain");
+                    "to compare the uncertain keys with an older snapshot, use snapshot diff --uncertain; to omit them, use snapshot copy --omit-uncertain");
         }
         invocation.print(new StoredSnapshotsView(List.of(copy)));
     }
