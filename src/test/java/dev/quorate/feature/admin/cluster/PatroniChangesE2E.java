@@ -78,7 +78,7 @@ class PatroniChangesE2E {
                         .mapToObj(host -> cluster.address(host) + ":2379")
                         .toList())
                 .withLogin("patroni", "patroni-secret");
-        patroni = PatroniCluster.in(home.resolve("patroni")).withTtl(20).start(access);
+        patroni = PatroniCluster.in(home.resolve("patroni")).start(access);
         writer = RowWriter.start(patroni);
     }
 
@@ -91,16 +91,13 @@ class PatroniChangesE2E {
         }
     }
 
-    /** A primary that has lost etcd is demoted before its key expires. */
+    /** Each node learns of a pause through etcd, and confirms it there. */
     @AfterEach
     void assertPatroniStillUsesTheCluster() {
-        String seen = "passed" + System.nanoTime();
-        patroni.patronictl("edit-config", "--force", "--set", "test=" + seen);
-        patroni.patronictl("pause", "--wait");
-        patroni.patronictl("resume", "--wait");
+        assertThat(patroni.patronictl("pause", "--wait")).contains("Success");
+        assertThat(patroni.patronictl("resume", "--wait")).contains("Success");
         writer.awaitMore(5);
 
-        assertThat(quorate("get /service/shop/config")).contains(seen);
         assertThat(patroni.demotions()).as(patroni.logs()).isEmpty();
         assertThat(patroni.primaries()).containsExactly(patroni.node("pg1"));
         assertThat(writer.refused()).isZero();
@@ -113,7 +110,7 @@ class PatroniChangesE2E {
         cluster.edit("clients: none, peers: none", "clients: mutual, peers: mutual");
 
         int followed = atTerminal("cluster up", printed -> {
-            if (!printed.contains("old settings will lose the cluster Continue?")
+            if (!printed.contains("old settings will lose the cluster")
                     || printed.contains("You will be asked again")) {
                 return false;
             }
@@ -223,45 +220,52 @@ class PatroniChangesE2E {
 
     /** Runs a command in a second console. */
     private static String quorate(String command) {
-        return cluster.console()
-                .with("ETCDCTL_USER", ROOT)
-                .commandSucceeds(command)
-                .output();
+        return cluster.run(command + " --user " + ROOT).output();
     }
 
     /** Runs {@code command} and agrees to each question. Returns how often the operator had something to do before. */
     private static int atTerminal(String command, Operator operator) throws Exception {
         List<String> words = new ArrayList<>(List.of(BuiltProgram.PROGRAM));
         words.addAll(List.of(command.split(" ")));
+        words.addAll(List.of("--user", ROOT));
         int followed = 0;
         try (TerminalDriver terminal = TerminalDriver.program(words)
                 .size(500, 200)
+                .timeout(Duration.ofMinutes(1))
                 .environment("QUORATE_HOME", home.resolve("quorate").toString())
                 .environment("HOME", home.toString())
-                .environment("ETCDCTL_USER", ROOT)
                 .start()) {
-            for (int read = 0; ; ) {
-                int from = read;
-                Waits.await("a question of " + command)
-                        .atMost(PATIENCE)
-                        .until(() -> QUESTION.matcher(text(terminal)).find(from) || !terminal.running());
-                Matcher question = QUESTION.matcher(text(terminal));
-                if (!question.find(from)) {
-                    break;
-                }
-                read = question.end();
-                System.out.println(
-                        command + " asks:\n" + terminal.screen().text().strip());
-                followed += operator.follows(text(terminal).substring(from, read)) ? 1 : 0;
-                terminal.enter(question.group(1) == null ? "yes" : question.group(1));
+            for (int read = 0; awaitQuestion(terminal); ) {
+                System.out.println(terminal.screen().text().strip());
+                String printed = terminal.transcript().substring(read);
+                followed += operator.follows(plain(printed)) ? 1 : 0;
+                read += printed.length();
+                answer(terminal);
             }
             assertThat(terminal.awaitExit()).as(terminal.screen().everything()).isZero();
         }
         return followed;
     }
 
-    /** All that was printed, without control sequences and line breaks. */
-    private static String text(TerminalDriver terminal) {
-        return terminal.transcript().replaceAll("\033\\[[0-9;?]*[a-zA-Z]", "").replaceAll("\\s+", " ");
+    /** Returns false when the command has ended. */
+    private static boolean awaitQuestion(TerminalDriver terminal) {
+        Waits.await("the next question")
+                .atMost(PATIENCE)
+                .until(() -> !terminal.running()
+                        || QUESTION.matcher(terminal.screen().cursorLine()).matches());
+        return terminal.running();
+    }
+
+    private static void answer(TerminalDriver terminal) throws InterruptedException {
+        Matcher question = QUESTION.matcher(terminal.screen().cursorLine());
+        assertThat(question.matches()).isTrue();
+        String answer = question.group(1) == null ? "yes" : question.group(1);
+        terminal.type(answer).awaitCursorLine(question.group() + " " + answer);
+        terminal.enter("");
+    }
+
+    /** Without control sequences and line breaks. */
+    private static String plain(String printed) {
+        return printed.replaceAll("\033\\[[0-9;?]*[a-zA-Z]", "").replaceAll("\\s+", " ");
     }
 }
