@@ -2,6 +2,7 @@ package dev.quorate.backup.schedule;
 
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.model.spec.ClusterSpec;
 import java.nio.file.Path;
 
@@ -9,6 +10,11 @@ import java.nio.file.Path;
 public record ScheduleLayout(NodeLayout member) {
 
     private static final Path UNITS = Path.of("/etc/systemd/system");
+
+    /** Whether the host of {@code member} can run a snapshot timer or a backup agent. */
+    public static boolean isPossibleOn(NodeLayout member) {
+        return member.runtime().owner().allows(OwnerTask.SCHEDULE);
+    }
 
     /** The directory for the snapshots of {@code cluster}, unless the operator chooses another. */
     public static Path defaultDirectory(String cluster) {

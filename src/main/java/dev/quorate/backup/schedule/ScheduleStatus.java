@@ -3,7 +3,6 @@ package dev.quorate.backup.schedule;
 import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.base.time.DurationText;
 import dev.quorate.cluster.node.NodeLayout;
-import dev.quorate.cluster.node.OwnerTask;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -34,7 +33,7 @@ public record ScheduleStatus(
 
     /** Asks the host of {@code member}; empty if it has no schedule. */
     public static Optional<ScheduleStatus> of(NodeLayout member) throws InterruptedException {
-        if (!member.runtime().owner().allows(OwnerTask.SCHEDULE)) {
+        if (!ScheduleLayout.isPossibleOn(member)) {
             return Optional.empty();
         }
         ScheduleLayout layout = new ScheduleLayout(member);

@@ -4,9 +4,7 @@ import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.backup.schedule.ScheduleLayout;
-import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.node.NodeLayout;
-import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
@@ -33,9 +31,7 @@ public final class ReconnectBackups {
     }
 
     private static List<NodeLayout> withServices(List<NodeLayout> members) {
-        return members.stream()
-                .filter(member -> MemberOwner.of(member.spec()).allows(OwnerTask.SCHEDULE))
-                .toList();
+        return members.stream().filter(ScheduleLayout::isPossibleOn).toList();
     }
 
     private record ReconnectTimer(NodeLayout member) implements Step {

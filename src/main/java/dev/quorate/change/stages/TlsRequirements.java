@@ -26,13 +26,7 @@ record TlsRequirements(KnownCluster cluster, TlsSwitch change) {
     void require() {
         ClusterSpec wanted = cluster.switched().spec();
         MemberOwner.require(OwnerTask.CONFIGURE, wanted);
-        MemberOwner owner = MemberOwner.of(wanted);
-        if (owner.issuer() != MemberOwner.Issuer.QUORATE) {
-            throw refusal(
-                    "its members are %ss, whose certificates Quorate does not issue".formatted(owner.noun()),
-                    "turn TLS on in the definitions of the members, then run '%s'"
-                            .formatted(MemberOwner.adoptAgain(wanted)));
-        }
+        MemberOwner.require(OwnerTask.TURN_ON_TLS, wanted);
         if (cluster.unverified().isPresent()) {
             throw refusal(
                     "the adopted cluster file has not been compared with all hosts yet",

@@ -28,7 +28,7 @@ import java.util.function.Function;
  */
 record TlsRestart(String title, Setting shown) {
 
-    /** The restart that gives up a switch. */
+    /** The restart that cancels a switch. */
     static final TlsRestart BACK = new TlsRestart("restart without new TLS", Setting.LISTEN_CLIENT_URLS);
 
     /** The restart that completes {@code phase}. */
@@ -59,14 +59,15 @@ record TlsRestart(String title, Setting shown) {
             undo.add(new UpdateMember(new JoiningMember(withPlainPeers(member, cluster)), etcd));
         }
         changes.addFirst(steps.program());
-        var restart = new RestartMember(
-                node, causes, etcd, ExpectedVotes.NONE, RestartRules.allowing(options.outage()));
+        var restart =
+                new RestartMember(node, causes, etcd, ExpectedVotes.NONE, RestartRules.allowing(options.outage()));
         return new SwitchMember(title, member.name(), changes, new WayBack(restart, steps::changedFiles, undo));
     }
 
     private static Node withPlainPeers(NodeLayout member, OperationContext cluster) {
         TlsSwitch before = cluster.spec().tls().underWay().orElseThrow().in(Phase.PEER_CERTIFICATES);
-        return new NodeLayout(before.applyTo(cluster.spec()), member.member(), member.host(), member.state(), true).node();
+        return new NodeLayout(before.applyTo(cluster.spec()), member.member(), member.host(), member.state(), true)
+                .node();
     }
 
     private static List<MemberSteps> steps(OperationContext cluster) {
@@ -76,7 +77,8 @@ record TlsRestart(String title, Setting shown) {
     /** The steps that write the settings of {@code cluster}, to find out in advance whether they are refused. */
     static Stage edits(OperationContext cluster) {
         return Stage.parallel(
-                steps(cluster).stream().flatMap(member -> member.settings().stream())
+                steps(cluster).stream()
+                        .flatMap(member -> member.settings().stream())
                         .toList(),
                 step -> step);
     }

@@ -48,7 +48,7 @@ record TlsStages(OperationContext cluster, TlsSwitch change, PlanOptions options
         return stages;
     }
 
-    /** Gives up an unfinished switch. Members that have dropped their plain listener get it back before any loses TLS. */
+    /** Cancels an unfinished switch. Members that have dropped their plain listener get it back before any loses TLS. */
     List<Stage> back() {
         OperationContext wanted = switched();
         new TlsRequirements(cluster.cluster(), change).requireSamePlaces(in(change.phase()));

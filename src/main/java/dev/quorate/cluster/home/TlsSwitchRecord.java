@@ -53,12 +53,13 @@ public final class TlsSwitchRecord {
     }
 
     public static String text(TlsSwitch change) {
-        return "clients %s %s\npeers %s %s\nphase %s\n".formatted(
-                change.from().clients(),
-                change.to().clients(),
-                change.from().peers(),
-                change.to().peers(),
-                change.phase());
+        return "clients %s %s\npeers %s %s\nphase %s\n"
+                .formatted(
+                        change.from().clients(),
+                        change.to().clients(),
+                        change.from().peers(),
+                        change.to().peers(),
+                        change.phase());
     }
 
     /** {@code spec} in the recorded phase, if there is one. */

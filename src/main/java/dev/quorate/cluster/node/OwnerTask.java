@@ -15,6 +15,8 @@ public enum OwnerTask {
     REPLACE_CA("pki rotate-ca", "pki renew --ca", "recover certificates --new-ca"),
     REPAIR_CERTIFICATES("recover certificates"),
     CHANGE_VERSION("cluster upgrade", "cluster downgrade"),
+    /** Turning TLS on for members whose other settings Quorate may change. */
+    TURN_ON_TLS,
     FORCE_IN_PLACE("recover force-new-cluster --in-place"),
     /** Reading the log of a member on its host, or from its runtime. */
     READ_LOG("host logs"),

@@ -13,7 +13,9 @@ import dev.quorate.session.health.SizeLog;
 import java.nio.file.Files;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What the records of this machine say against the cluster in use, although it may look healthy. */
 public record RecordWarnings(StateDirectory stateDirectory, Sessions sessions, SizeLog sizes, Clock clock) {
@@ -25,8 +27,13 @@ public record RecordWarnings(StateDirectory stateDirectory, Sessions sessions, S
                 .map(_ -> "warning: a recovery of this cluster has not finished. To continue it, run recover");
     }
 
-    /** Says so if a switch to TLS was begun on this machine and is not complete. */
-    public Optional<String> unfinishedTlsSwitch() {
+    /** A warning for each change that was begun on this machine and is not complete. */
+    public List<String> unfinished() {
+        return Stream.concat(unfinishedRecovery().stream(), unfinishedTlsSwitch().stream())
+                .toList();
+    }
+
+    private Optional<String> unfinishedTlsSwitch() {
         return cluster()
                 .filter(known -> Files.exists(known.tlsSwitch()))
                 .map(_ -> "warning: the switch to TLS is not finished. To continue it, run cluster up");

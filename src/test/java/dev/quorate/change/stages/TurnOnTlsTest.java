@@ -118,6 +118,13 @@ class TurnOnTlsTest {
     }
 
     @Test
+    void refusesMembersThatAnotherSystemSetsUp() throws IOException {
+        String pods = "  form: flags\nservice: {manager: static-pod}\netcd: {source: present}\n";
+
+        assertRefused(edited(PLAIN + pods, SECURE + pods), "kubeadm");
+    }
+
+    @Test
     void refusesCertificatesThatWouldBreakTheGateway() throws IOException {
         assertRefused(
                 edited(PLAIN, SECURE + "certificates:\n  server: {extended-key-usages: [serverAuth]}\n"),

@@ -71,6 +71,8 @@ public final class PodRuntime extends AbstractRuntime {
                             "manages their CA",
                             "to renew certificates, run 'pki renew --all'; to replace the CA, follow 'Manual Rotation"
                                     + " of CA Certificates' in the Kubernetes documentation"),
+                    OwnerTask.TURN_ON_TLS,
+                    kubeadm("sets up their TLS", "turn TLS on in the manifests"),
                     OwnerTask.GUARD_ONLY_MEMBER,
                     new Reservation(
                             "the only member of {cluster} is a static pod, which cannot be prevented from starting without its data",

@@ -36,8 +36,7 @@ public record StatusCommands(ClusterStatus status, RecordWarnings records) imple
         invocation.print(report.view());
         status.warning().ifPresent(invocation::note);
         report.problems().forEach(invocation::note);
-        records.unfinishedRecovery().ifPresent(invocation::note);
-        records.unfinishedTlsSwitch().ifPresent(invocation::note);
+        records.unfinished().forEach(invocation::note);
         if (report instanceof MembersReport found) {
             status.nonMembers(found.state()).forEach(invocation::note);
             records.retired(found.state())
