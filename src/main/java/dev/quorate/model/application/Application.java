@@ -12,17 +12,19 @@ public enum Application {
                     .withSessions("members/"),
             new ConnectionSettings("hosts", "protocol", "cacert", "cert", "key", "username", "password"),
             Set.of(Trait.USES_GATEWAY, Trait.DISCOVERS_MEMBERS, Trait.REREADS_CERTIFICATE, Trait.REREADS_AUTHORITY),
-            "demotes its primary",
-            "run 'patronictl pause --wait', restart Patroni on each node, and run 'patronictl resume --wait'",
-            "check with 'patronictl list' that it has one leader"),
+            new Texts(
+                    "demotes its primary",
+                    "run 'patronictl pause --wait', restart Patroni on each node, and run 'patronictl resume --wait'",
+                    "check with 'patronictl list' that it has one leader")),
     KUBERNETES(
             "Kubernetes",
             KeyShape.of("/registry/").withSessions("masterleases/"),
             ConnectionSettings.of("--etcd-servers", "--etcd-cafile", "--etcd-certfile", "--etcd-keyfile"),
             Set.of(Trait.REREADS_CERTIFICATE),
-            "stops serving its API",
-            "restart the API servers, one at a time",
-            "restart every kube-apiserver, then kube-controller-manager, kube-scheduler and the kubelets"),
+            new Texts(
+                    "stops serving its API",
+                    "restart the API servers, one at a time",
+                    "restart every kube-apiserver, then kube-controller-manager, kube-scheduler and the kubelets")),
     VAULT(
             "Vault",
             KeyShape.of("/vault/", "core/keyring", "core/seal-config", "core/mounts", "core/lock/")
@@ -30,50 +32,56 @@ public enum Application {
             ConnectionSettings.of("address", "tls_ca_file", "tls_cert_file", "tls_key_file")
                     .withLogin("username", "password"),
             Set.of(Trait.REREADS_CERTIFICATE),
-            "stops serving secrets",
-            "restart and unseal each Vault server, the active one last",
-            "restart and unseal every Vault server, because it caches the old data"),
+            new Texts(
+                    "stops serving secrets",
+                    "restart and unseal each Vault server, the active one last",
+                    "restart and unseal every Vault server, because it caches the old data")),
     APISIX(
             "APISIX",
             KeyShape.of("/apisix/").withSessions("data_plane/server_info/"),
             ConnectionSettings.of("deployment.etcd.host", "apisix.ssl.ssl_trusted_certificate", "tls.cert", "tls.key")
                     .withLogin("user", "password"),
             Set.of(Trait.USES_GATEWAY),
-            "stops receiving changes of its configuration",
-            "restart each APISIX instance",
-            "restart each APISIX instance, so that it reads its configuration again"),
+            new Texts(
+                    "stops receiving changes of its configuration",
+                    "restart each APISIX instance",
+                    "restart each APISIX instance, so that it reads its configuration again")),
     MILVUS(
             "Milvus",
             KeyShape.of("by-dev/", "meta/session/").withSessions("meta/session/"),
             ConnectionSettings.of("etcd.endpoints", "", "", ""),
             Set.of(),
-            "exits when its leases expire",
-            "restart the components of Milvus",
-            "restart the components of Milvus"),
+            new Texts(
+                    "exits when its leases expire",
+                    "restart the components of Milvus",
+                    "restart the components of Milvus")),
     COREDNS(
             "CoreDNS",
             KeyShape.of("/skydns/"),
             ConnectionSettings.of("endpoint", "tls", "tls", "tls"),
             Set.of(),
-            "stops answering for its records in etcd",
-            "restart each CoreDNS server",
-            "check that the DNS records are still current"),
+            new Texts(
+                    "stops answering for its records in etcd",
+                    "restart each CoreDNS server",
+                    "check that the DNS records are still current")),
     CALICO(
             "Calico",
             KeyShape.of("/calico/"),
             ConnectionSettings.of("etcd_endpoints", "etcd_ca", "etcd_cert", "etcd_key"),
             Set.of(Trait.REREADS_CERTIFICATE),
-            "cannot set up the network of new pods",
-            "restart calico-node and calico-kube-controllers",
-            "restart calico-node and calico-kube-controllers"),
+            new Texts(
+                    "cannot set up the network of new pods",
+                    "restart calico-node and calico-kube-controllers",
+                    "restart calico-node and calico-kube-controllers")),
     CILIUM(
             "Cilium",
             KeyShape.of("cilium/"),
             ConnectionSettings.of("endpoints", "trusted-ca-file", "cert-file", "key-file"),
             Set.of(Trait.REREADS_CERTIFICATE),
-            "cannot give identities to new pods",
-            "restart the agents and the operator of Cilium",
-            "restart the agents and the operator of Cilium"),
+            new Texts(
+                    "cannot give identities to new pods",
+                    "restart the agents and the operator of Cilium",
+                    "restart the agents and the operator of Cilium")),
     VITESS(
             "Vitess",
             KeyShape.of("/vitess/", "keyspaces/", "cells/"),
@@ -83,17 +91,16 @@ public enum Application {
                     "--topo_etcd_tls_cert",
                     "--topo_etcd_tls_key"),
             Set.of(),
-            "cannot change its topology",
-            "restart the components of Vitess",
-            "check that each shard still names its present primary"),
+            new Texts(
+                    "cannot change its topology",
+                    "restart the components of Vitess",
+                    "check that each shard still names its present primary")),
     FLANNEL(
             "flannel",
             KeyShape.of("/coreos.com/network/"),
             ConnectionSettings.of("--etcd-endpoints", "--etcd-cafile", "--etcd-certfile", "--etcd-keyfile"),
             Set.of(),
-            "stops updating its routes",
-            "restart flanneld",
-            "restart flanneld");
+            new Texts("stops updating its routes", "restart flanneld", "restart flanneld"));
 
     /** How an application differs from a plain gRPC client that reads its settings and files once. */
     public enum Trait {
@@ -107,6 +114,9 @@ public enum Application {
         REREADS_AUTHORITY
     }
 
+    /** What messages say about an application; see the methods with these names. */
+    private record Texts(String withoutEtcd, String toRestart, String afterRecovery) {}
+
     /** Patroni's {@code ttl} unless its configuration sets one. */
     public static final Duration DEFAULT_TTL = Duration.ofSeconds(30);
 
@@ -114,25 +124,14 @@ public enum Application {
     private final KeyShape keys;
     private final ConnectionSettings settings;
     private final Set<Trait> traits;
-    private final String withoutEtcd;
-    private final String toRestart;
-    private final String afterRecovery;
+    private final Texts texts;
 
-    Application(
-            String title,
-            KeyShape keys,
-            ConnectionSettings settings,
-            Set<Trait> traits,
-            String withoutEtcd,
-            String toRestart,
-            String afterRecovery) {
+    Application(String title, KeyShape keys, ConnectionSettings settings, Set<Trait> traits, Texts texts) {
         this.title = title;
         this.keys = keys;
         this.settings = settings;
         this.traits = traits;
-        this.withoutEtcd = withoutEtcd;
-        this.toRestart = toRestart;
-        this.afterRecovery = afterRecovery;
+        this.texts = texts;
     }
 
     /** Its name in JSON and in options. */
@@ -163,16 +162,16 @@ public enum Application {
 
     /** What it does when it cannot use etcd, to follow its title: {@code demotes its primary}. */
     public String withoutEtcd() {
-        return withoutEtcd;
+        return texts.withoutEtcd();
     }
 
     /** How to make it read new connection settings without an outage, as an imperative. */
     public String toRestart() {
-        return toRestart;
+        return texts.toRestart();
     }
 
     /** What to do after its data has gone back in time, as an imperative. */
     public String afterRecovery() {
-        return afterRecovery;
+        return texts.afterRecovery();
     }
 }
