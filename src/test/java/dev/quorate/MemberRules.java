@@ -129,7 +129,7 @@ abstract class MemberRules {
         AddAuthority BackupAgentChange ChangeVersion ClusterDown CompleteSandbox EndDrill ForceInPlace GuardCluster
         InstallCertificates IssueForAdopted KubeadmRenewal MemberChange PurgeSandbox RecoverAuthentication
         RecoverCertificates RemoveDropIn ReplaceExpiredAuthority RestartApiServers RotateAuthority SandboxUp
-        ShrinkCluster StartDrill
+        ShrinkCluster StartDrill TrustOldAuthority
         """.split("\\s+"));
     }
 

@@ -6,9 +6,15 @@ import dev.quorate.change.operation.OperationContext;
 import dev.quorate.cluster.clients.ClientChange;
 import dev.quorate.cluster.clients.ClientNotice;
 import dev.quorate.cluster.clients.ClientSurvey;
+import dev.quorate.cluster.node.MemberMove;
+import dev.quorate.cluster.node.Node;
 import dev.quorate.kernel.plan.PlanQuestions;
 import dev.quorate.kernel.plan.Stage;
+import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.session.clients.ApplicationSurvey;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Stops a running plan for the sake of its clients. */
 public final class ClientStages {
@@ -34,14 +40,26 @@ public final class ClientStages {
             throws InterruptedException {
         ClientNotice notice = new ClientNotice(change, applications(cluster));
         notice.lines().forEach(operator::tell);
-        ClientSurvey.of(
-                        OperationContext.nodes(cluster.current()),
-                        cluster.tools().clock().instant())
+        ClientSurvey.of(serving(cluster), cluster.tools().clock().instant())
                 .lines()
                 .forEach(operator::tell);
         if (operator.isUnattended()) {
             notice.continueUnattended(operator::tell, cluster.tools().pause());
         }
+    }
+
+    /** The current members. One that changes its URLs may be listening at the former or at the new ones. */
+    static List<Node> serving(OperationContext cluster) {
+        return cluster.current().stream()
+                .map(layout -> layout.move().map(ClientStages::withBothUrls).orElse(layout.node()))
+                .toList();
+    }
+
+    private static Node withBothUrls(MemberMove move) {
+        String urls = Stream.of(move.former(), move.node())
+                .flatMap(node -> node.settings().list(Setting.LISTEN_CLIENT_URLS).stream())
+                .collect(Collectors.joining(","));
+        return move.node().with(move.node().settings().with(Setting.LISTEN_CLIENT_URLS, urls));
     }
 
     /** Needs only etcd's API. */

@@ -57,7 +57,7 @@ public final class RefusalGate implements StepGate {
                         .filter(ClientChange::endsOldAccess)
                         .isPresent();
         return new RefusalGate(
-                watched ? OperationContext.nodes(cluster.current()) : List.of(),
+                watched ? ClientStages.serving(cluster) : List.of(),
                 new Polling(cluster.tools().pause(), risky ? TO_RECONNECT : Duration.ZERO, Duration.ofSeconds(1)),
                 Hint.fix("to go back, " + operation.wayBackForClients(cluster.cluster()))
                         .plus("; ", Hint.repeat("to continue, update the client and run the command again")),

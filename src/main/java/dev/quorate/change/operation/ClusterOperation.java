@@ -84,6 +84,11 @@ public interface ClusterOperation {
         return Optional.empty();
     }
 
+    /** The cluster as it serves clients before the operation, if {@code cluster} already has a member on its new host. */
+    default KnownCluster serving(KnownCluster cluster) {
+        return cluster;
+    }
+
     /** Whether its plan has a stop of {@code ClientStages}. If not, the confirmation of the plan is that stop. */
     default boolean stopsForClients() {
         return false;

@@ -24,7 +24,7 @@ final class ClientBriefing {
     private final OperationContext cluster;
     private final ClusterHosts hosts;
     private final Optional<ClientChange> change;
-    private final boolean stopsLater;
+    private final ClusterOperation operation;
     private Optional<ClientNotice> shown = Optional.empty();
 
     /** @param cluster without access to the hosts */
@@ -35,7 +35,7 @@ final class ClientBriefing {
         this.change = cluster.cluster().isNew()
                 ? Optional.empty()
                 : operation.clientChange(cluster).or(() -> outage(invocation, cluster, operation));
-        this.stopsLater = operation.stopsForClients();
+        this.operation = operation;
     }
 
     private static Optional<ClientChange> outage(
@@ -49,7 +49,8 @@ final class ClientBriefing {
 
     /** Whether the confirmation of the plan is the last stop before clients lose their old way in. */
     private boolean isLastStop() {
-        return !stopsLater && change.filter(ClientChange::endsOldAccess).isPresent();
+        return !operation.stopsForClients()
+                && change.filter(ClientChange::endsOldAccess).isPresent();
     }
 
     /** Shows the notice below a dry run, if that has found something to do. */
@@ -74,7 +75,9 @@ final class ClientBriefing {
     private ClientSurvey connections() {
         try {
             return ClientSurvey.of(
-                    hosts, cluster.cluster(), cluster.tools().clock().instant());
+                    hosts,
+                    operation.serving(cluster.cluster()),
+                    cluster.tools().clock().instant());
         } catch (InterruptedException e) {
             throw new Interruption(e);
         }

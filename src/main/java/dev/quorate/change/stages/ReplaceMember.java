@@ -63,6 +63,18 @@ public record ReplaceMember(
         this(name, old, member, options, snapshots, Optional.empty());
     }
 
+    /** The same replacement, by a command that ends with the cluster {@code complete}. */
+    public ReplaceMember partOf(KnownCluster complete) {
+        return new ReplaceMember(name, old, member, options, snapshots, Optional.of(complete.spec()));
+    }
+
+    @Override
+    public KnownCluster serving(KnownCluster cluster) {
+        return old.address().equals(member.address())
+                ? cluster
+                : cluster.with(text -> text.withAddress(member.name(), old.address()));
+    }
+
     @Override
     public Optional<ClientChange> clientChange(OperationContext cluster) {
         ClusterSpec spec = cluster.spec();

@@ -104,10 +104,16 @@ public record ClientSurvey(
     /** Who is connected and who is refused, as sentences for an operator who is about to decide. */
     public List<String> lines() {
         List<String> lines = new ArrayList<>();
+        List<String> listed = connections.stream()
+                .filter(reply -> reply.value().isPresent())
+                .map(HostReply::member)
+                .toList();
         if (!connected().isEmpty()) {
             lines.add("Still connected: " + clients() + ".");
-        } else if (connections.stream().anyMatch(reply -> reply.value().isPresent())) {
-            lines.add("No connection was seen. A client that is idle or not running may still have the old settings.");
+        } else if (!listed.isEmpty()) {
+            lines.add(
+                    "No connection to %s was seen. A client that is idle or not running may still have the old settings."
+                            .formatted(String.join(", ", listed)));
         }
         refused().stream()
                 .filter(each -> !each.mayBeOwn())

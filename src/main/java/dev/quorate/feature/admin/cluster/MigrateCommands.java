@@ -94,14 +94,9 @@ record MigrateCommands(MemberChanges changes) implements CommandGroup {
         KnownCluster moved = migration.to(before, member);
         NodeSpec wanted = moved.member(member);
         invocation.note("%s will move to %s".formatted(member, wanted.address()));
-        ReplaceMember replacement = new ReplaceMember(
-                "cluster migrate",
-                before.member(member),
-                wanted,
-                options,
-                changes.snapshots(),
-                Optional.of(migration.complete(before).spec()));
-        changes.operations().get().run(invocation, moved, replacement);
+        var replacement =
+                new ReplaceMember("cluster migrate", before.member(member), wanted, options, changes.snapshots());
+        changes.operations().get().run(invocation, moved, replacement.partOf(migration.complete(before)));
         changes.updateConnection(invocation, moved);
         changes.backups().get().run(invocation, moved, member);
     }

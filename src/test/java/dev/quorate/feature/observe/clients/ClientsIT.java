@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.Program;
 import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.feature.practice.sandbox.SandboxProcesses;
 import dev.quorate.testing.LocalCluster;
 import dev.quorate.testing.Tools;
@@ -163,6 +164,30 @@ class ClientsIT {
 
     @Test
     @Order(5)
+    void aMoveShowsWhoIsConnectedToTheLastOldAddress() throws IOException {
+        String network = cluster.settings().endpoints().getFirst().host().replaceFirst("\\d+$", "");
+        startWatcher("ca.crt");
+        Files.writeString(
+                new ClusterDirectory(home.resolve("clusters/lab")).addedEndpoints(),
+                cluster.settings().endpoints().stream()
+                        .limit(2)
+                        .map(each -> each + "\n")
+                        .collect(Collectors.joining()));
+
+        String last = program()
+                .commandSucceeds("member replace etcd3 --host %s9 --dry-run".formatted(network))
+                .errorText();
+        String other =
+                program().commandSucceeds("cluster shrink etcd1 --dry-run").errorText();
+
+        assertThat(last)
+                .contains("knows only the old addresses", network + "9:", "Patroni has keys")
+                .containsPattern("Still connected: etcdctl at .*etcd3");
+        assertThat(other).contains("Clients will no longer reach a member at").doesNotContain("Still connected");
+    }
+
+    @Test
+    @Order(6)
     void findsAnApplicationByItsLeaseAmongManyKeys() {
         try (EtcdClient client = cluster.connect()) {
             for (int batch = 0; batch < 30; batch++) {
