@@ -37,7 +37,7 @@ record TrustOldAuthority(RestartRules rules) implements ClusterOperation {
                 rotation::trustFormerAgain);
         // The store is last, so that an interrupted run is found to be incomplete.
         return List.of(
-                installation.distribute(),
+                installation.distributeWithRestarts(),
                 installation.restart(rules),
                 Stage.of(cluster.awaitHealthy()),
                 Stage.of(trust),
