@@ -98,7 +98,11 @@ public final class TrialStart extends InformedStep<Optional<TrialStart.Candidate
                 copy.installation().apply();
             }
             if (copy.installation().inspect() instanceof StepState.Blocked blocked) {
-                throw blocked.failure();
+                throw OperatorException.of(
+                        ExitCode.INVALID_INPUT,
+                        "the new binary was copied to %s for a trial start, but %s"
+                                .formatted(candidate.layout().host().name(), blocked.reason()),
+                        blocked.hint());
             }
             return start(candidate, copy.path());
         } finally {

@@ -62,10 +62,18 @@ class BadChangesE2E {
         assertThat(failed(OPTIONS, options(pair))).contains(TRIAL, "requires experimental-enable-lease-checkpoint");
     }
 
-    /** The port is that of sshd. A trial start has no ports. */
+    /** The port is still taken after a reboot. A trial start has no ports. */
     @Test
     void aTakenPort() throws Exception {
-        String error = failed(OPTIONS, options("listen-client-http-urls: 'https://0.0.0.0:22'"));
+        String listen = """
+                cd /etc/systemd/system
+                printf '[Socket]\\nListenStream=0.0.0.0:2390\\n[Install]\\nWantedBy=sockets.target\\n' >other.socket
+                printf '[Service]\\nExecStart=/bin/sleep infinity\\n' >other.service
+                systemctl enable --now other.socket
+                """;
+        cluster.hostNames().forEach(host -> hosts.run(host, "sh", "-ec", listen));
+
+        String error = failed(OPTIONS, options("listen-client-http-urls: 'https://0.0.0.0:2390'"));
 
         assertThat(error).contains("address already in use", PUT_BACK, "is serving again");
         assertThat(error).containsPattern("This run did not change etcd\\d and etcd\\d\\.");
