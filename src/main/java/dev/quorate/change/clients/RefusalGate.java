@@ -54,7 +54,7 @@ public final class RefusalGate implements StepGate {
         boolean risky = watched
                 && operation
                         .clientChange(cluster)
-                        .filter(ClientChange::endsOldAccess)
+                        .filter(ClientChange::mayRefuseClients)
                         .isPresent();
         return new RefusalGate(
                 watched ? ClientStages.serving(cluster) : List.of(),

@@ -8,6 +8,7 @@ import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.step.host.KeepRecord;
 import dev.quorate.cluster.clients.AddressChange;
 import dev.quorate.cluster.clients.ClientChange;
+import dev.quorate.cluster.clients.LimitChange;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.HostNeeds;
 import dev.quorate.cluster.node.MemberOwner;
@@ -104,7 +105,7 @@ public record ClusterUp(String name, PlanOptions options, Ending ending) impleme
 
     @Override
     public Optional<ClientChange> clientChange(OperationContext cluster) {
-        return AddressChange.sinceApplied(cluster.cluster());
+        return AddressChange.sinceApplied(cluster.cluster()).or(() -> LimitChange.of(cluster.all()));
     }
 
     @Override

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Something that an operation changes, and that clients notice or must follow. */
-public sealed interface ClientChange permits AddressChange, TrustChange, SchemeChange, ServiceOutage {
+public sealed interface ClientChange permits AddressChange, TrustChange, SchemeChange, LimitChange, ServiceOutage {
 
     /** What clients will notice and what they must do, as sentences. */
     List<String> effect();
@@ -16,6 +16,11 @@ public sealed interface ClientChange permits AddressChange, TrustChange, SchemeC
 
     /** Whether it takes away a way in that clients may have no other for. The operator is then shown who is connected. */
     boolean endsOldAccess();
+
+    /** Whether a member that has the change may refuse a client that it has served. */
+    default boolean mayRefuseClients() {
+        return endsOldAccess();
+    }
 
     /** Whether an application that discovers members can follow the change by itself, if it is given the time. */
     default boolean isDiscoverable() {

@@ -127,7 +127,14 @@ class ClientsIT {
 
     @Test
     @Order(3)
-    void aHarmlessPlanSaysNothingAboutClients() {
+    void onlyAPlanThatClientsCanNoticeMentionsThem() throws IOException {
+        String text = cluster.known().document().text().replaceFirst("( +)election-timeout:", "$1max-txn-ops: 64\n$0");
+        Path file = Files.writeString(home.resolve("changed.yaml"), text);
+
+        assertThat(program()
+                        .commandSucceeds("cluster up --dry-run --file " + file)
+                        .errorText())
+                .contains("The setting max-txn-ops changes", "Patroni has keys");
         assertThat(program().commandSucceeds("cluster restart lab --dry-run").text())
                 .doesNotContain("Patroni");
     }
