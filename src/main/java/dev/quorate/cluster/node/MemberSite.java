@@ -51,6 +51,11 @@ public interface MemberSite {
         return Optional.empty();
     }
 
+    /** How to keep a data directory that the cluster file does not name, if {@code edit} would name it there; as an imperative. */
+    default String toKeepDataDirectory(String edit) {
+        return edit;
+    }
+
     /** How long it may take until the host of a member runs its first command. */
     default Duration connectTimeout() {
         return MemberRuntime.SSH_TIMEOUT;

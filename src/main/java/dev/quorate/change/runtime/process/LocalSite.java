@@ -21,6 +21,12 @@ record LocalSite() implements MemberSite {
         return new MemberProcesses(directory, pause).of(cluster, member);
     }
 
+    /** The cluster file cannot give a process on this machine a directory of its own. */
+    @Override
+    public String toKeepDataDirectory(String edit) {
+        return "stop etcd, and put that directory in the place of the other one";
+    }
+
     @Override
     public boolean isLocal() {
         return true;

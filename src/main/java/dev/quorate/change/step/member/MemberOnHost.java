@@ -86,12 +86,9 @@ public record MemberOnHost(NodeLayout layout) {
                         .formatted(used, keeping(used), wanted));
     }
 
-    /** The cluster file cannot give a process on this machine a directory of its own. */
     private String keeping(Path used) {
-        return layout.runtime().site().isLocal()
-                ? "stop etcd, and put that directory in the place of the other one"
-                : "update the cluster file: "
-                        + update("add 'options: {data-dir: %s}' to the member %s".formatted(used, layout.name()));
+        String edit = update("add 'options: {data-dir: %s}' to the member %s".formatted(used, layout.name()));
+        return layout.runtime().site().toKeepDataDirectory("update the cluster file: " + edit);
     }
 
     private String update(String edit) {
