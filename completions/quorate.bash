@@ -507,7 +507,7 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--since=' '--file=file' '1=live')
         ;;
     'recover member')
-        flags=(--file --passphrase-file --passphrase-env --sudo-password-file --sudo-password-env --approve)
+        flags=(--discard-writes --file --passphrase-file --passphrase-env --sudo-password-file --sudo-password-env --approve)
         kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '1=live' '2=live')
         ;;
     'recover restore')

@@ -507,7 +507,7 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--since=' '--file=file' '1=live')
         ;;
     'recover member')
-        flags=('--file:cluster file to use instead of the file saved under the cluster'\''s name' '--passphrase-file:read the passphrase from the first line of this file' '--passphrase-env:read the passphrase from this environment variable' '--sudo-password-file:read the sudo password for the hosts from the first line of this file' '--sudo-password-env:read the sudo password for the hosts from this environment variable' '--approve:runs without confirmation, but only if the plan matches this hash from --dry-run')
+        flags=('--discard-writes:rebuilds the member even if it has a higher revision than the majority' '--file:cluster file to use instead of the file saved under the cluster'\''s name' '--passphrase-file:read the passphrase from the first line of this file' '--passphrase-env:read the passphrase from this environment variable' '--sudo-password-file:read the sudo password for the hosts from the first line of this file' '--sudo-password-env:read the sudo password for the hosts from this environment variable' '--approve:runs without confirmation, but only if the plan matches this hash from --dry-run')
         kinds=('--file=file' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '1=live' '2=live')
         ;;
     'recover restore')
