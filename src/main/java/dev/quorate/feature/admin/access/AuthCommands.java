@@ -35,7 +35,7 @@ record AuthCommands(Connections connections, AuthGuard guard, AuthGuard.Notice n
                         .details("""
                             The user root must exist. It is granted the role root if it does not have that role yet.
 
-                            At a terminal, Quorate first shows the clients that need a login, as far as it can tell.
+                            At a terminal, Quorate first shows the known clients that need a login; there may be others.
                             It then tests the login of root on a second connection. If the login fails, or if
                             you do not confirm in time, authentication is disabled again. A background process does this even
                             if the console is killed. In a script or with --yes, authentication is enabled immediately, as

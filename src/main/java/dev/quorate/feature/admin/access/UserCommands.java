@@ -25,6 +25,12 @@ record UserCommands(Connections connections, CutOffNotice notice, boolean asEtcd
               user add ann --new-user-password @file:password-file
               user add ann --no-password       # ann is the common name of a certificate
             """;
+    private static final String DELETE_DETAILS =
+            "At a terminal, shows which clients may log in as the user, and asks you to confirm. Scripts are not asked.";
+    private static final String PASSWORD_DETAILS = """
+            Asks for the password twice. With --interactive=false, the password is read from standard input.
+            Clients that have the old password are refused at once. At a terminal, Quorate first shows which clients
+            these may be.""";
     private static final Argument<String> NEW_USER =
             Argument.required("user[:password]", ValueTypes.LOGIN.named("user"), "name of the new user");
     private static final Flag<Boolean> DETAIL = Flag.bool("detail", "also show the permissions of each role");
@@ -41,8 +47,7 @@ record UserCommands(Connections connections, CutOffNotice notice, boolean asEtcd
                         .runs(this::add),
                 command("user delete", "Deletes a user")
                         .example("user delete ann")
-                        .details(
-                                "At a terminal, shows which clients may log in as the user, and asks you to confirm. Scripts are not asked.")
+                        .details(DELETE_DETAILS)
                         .effect(Effect.DISRUPTS)
                         .arguments(AccessWords.USER)
                         .runs(this::delete),
@@ -56,8 +61,7 @@ record UserCommands(Connections connections, CutOffNotice notice, boolean asEtcd
                         .sends("Auth.UserChangePassword")
                         .example("user passwd ann")
                         .effect(Effect.DISRUPTS)
-                        .details(
-                                "Asks for the password twice. With --interactive=false, the password is read from standard input. Clients that have the old password are refused at once; at a terminal, Quorate first shows which clients these may be.")
+                        .details(PASSWORD_DETAILS)
                         .arguments(AccessWords.USER_WITH_PASSWORD)
                         .flags(NewPassword.INTERACTIVE)
                         .runs(this::changePassword),

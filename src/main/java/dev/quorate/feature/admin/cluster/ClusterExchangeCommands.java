@@ -1,5 +1,6 @@
 package dev.quorate.feature.admin.cluster;
 
+import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.cluster.home.ClientSettings;
 import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.cluster.home.ClusterDirectory;
@@ -23,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** {@code cluster import} and {@code cluster export}: exchange members and settings with other tools. */
 public record ClusterExchangeCommands(
@@ -106,13 +108,9 @@ public record ClusterExchangeCommands(
         MemberOwner.require(OwnerTask.EXPORT, spec);
         ClusterDirectory kept = new ClusterDirectory(stateDirectory.cluster(spec.name()));
         PkiStore store = PkiStore.at(kept.pki(), Clock.systemUTC());
-        Export.Result result = invocation
-                .get(WHAT)
-                .write(
-                        spec,
-                        () -> ClientSettings.of(spec, kept, store, wayIn).tls(),
-                        store,
-                        invocation.get(CERTIFICATE));
+        Supplier<EtcdSettings.Tls> tls =
+                () -> ClientSettings.of(spec, kept, store, wayIn).tls();
+        Export.Result result = invocation.get(WHAT).write(spec, tls, store, invocation.get(CERTIFICATE));
         invocation.output().write(result.text().getBytes(StandardCharsets.UTF_8));
         invocation.output().flush();
         result.notes().forEach(invocation::note);

@@ -118,6 +118,15 @@ record CertificateIssue(PkiStore store, Clock clock) {
         return new CertificateListView(rows, clock.instant());
     }
 
+    /** Says where the files of {@code requests} are. */
+    String location(List<CertificateRequest> requests) {
+        String files = requests.size() == 1
+                ? requests.getFirst().files().certificate() + " and "
+                        + requests.getFirst().files().key()
+                : "the certificates and keys";
+        return files + " are in " + store.directory();
+    }
+
     View rows(List<IssuedCertificate> certificates, String state) {
         return new CertificateListView(
                 certificates.stream()

@@ -102,23 +102,18 @@ record IssueCommands(
             return;
         }
         CertificateIssue issuing = new CertificateIssue(store, stores.clock());
-        List<CertificateRequest> requests = issuing.requests(wanted(invocation, store), invocation);
+        issue(invocation, issuing, issuing.requests(wanted(invocation, store), invocation));
+    }
+
+    private void issue(Invocation invocation, CertificateIssue issuing, List<CertificateRequest> requests) {
         if (invocation.dryRun()) {
             invocation.print(issuing.preview(requests));
             return;
         }
-        issue(invocation, issuing, requests);
-    }
-
-    private void issue(Invocation invocation, CertificateIssue issuing, List<CertificateRequest> requests) {
         CertificateAuthority authority = passphrases.authority(invocation, issuing.store());
         issuing.notes(requests, authority).forEach(invocation::note);
         invocation.print(issuing.issue(authority, requests));
-        String files = requests.size() == 1
-                ? requests.getFirst().files().certificate() + " and "
-                        + requests.getFirst().files().key()
-                : "the certificates and keys";
-        invocation.note(files + " are in " + issuing.store().directory());
+        invocation.note(issuing.location(requests));
         GatewayCertificate.advice(invocation, requests).ifPresent(invocation::note);
     }
 
@@ -160,10 +155,8 @@ record IssueCommands(
     }
 
     private void request(Invocation invocation) {
-        GatewayCertificate.requireValid(
-                invocation, Optional.of(invocation.get(REQUESTED)), stores.clusterSpec(invocation));
         PkiStore store = stores.of(invocation);
-        CertificateRequest request = wanted(invocation, store).one(invocation.get(REQUESTED));
+        CertificateRequest request = requested(invocation, store);
         if (invocation.dryRun()) {
             invocation.print(new CertificateIssue(store, stores.clock()).preview(List.of(request)));
             return;
@@ -174,6 +167,12 @@ record IssueCommands(
         invocation.print(PropertiesView.of(
                 new PropertiesView.Property("request", file.toString()),
                 new PropertiesView.Property("key", key.toString())));
+    }
+
+    private CertificateRequest requested(Invocation invocation, PkiStore store) {
+        String name = invocation.get(REQUESTED);
+        GatewayCertificate.requireValid(invocation, Optional.of(name), stores.clusterSpec(invocation));
+        return wanted(invocation, store).one(name);
     }
 
     private CommandSpec renew() {

@@ -126,12 +126,6 @@ record PkiExchangeCommands(Stores stores, Passphrases passphrases) implements Co
         invocation.print(PropertiesView.of(
                 new PropertiesView.Property("certificate", name),
                 new PropertiesView.Property(invocation.dryRun() ? "would write" : "written", target.toString())));
-        if (format == Format.FILES && !invocation.dryRun()) {
-            invocation.note(
-                    ("the files are ca.crt, %1$s.crt and %1$s.key. The user who runs the application must be able to"
-                                    + " read them and their directory; renewals keep their owner and mode")
-                            .formatted(name));
-        }
     }
 
     /** The exported files have the same names as the files of the PKI, which must not be replaced. */
@@ -165,7 +159,10 @@ record PkiExchangeCommands(Stores stores, Passphrases passphrases) implements Co
     private void export(Invocation invocation, Exports exports, IssuedCertificate certificate, Path target) {
         switch (invocation.get(FORMAT)) {
             case PEM -> exports.bundle(certificate, target);
-            case FILES -> exports.files(certificate, target);
+            case FILES -> {
+                exports.files(certificate, target);
+                invocation.note(filesNote(certificate.name()));
+            }
             case KUBEADM -> exports.kubeadm(certificate, target);
             case PKCS12 -> {
                 try (Passphrase passphrase = passphrases.chosen(invocation, target.toString())) {
@@ -173,6 +170,12 @@ record PkiExchangeCommands(Stores stores, Passphrases passphrases) implements Co
                 }
             }
         }
+    }
+
+    private static String filesNote(String name) {
+        return ("the files are ca.crt, %1$s.crt and %1$s.key. The user who runs the application must be able to"
+                        + " read them and their directory; renewals keep their owner and mode")
+                .formatted(name);
     }
 
     /** The path to write to. In an existing directory, a file gets its default name. */
