@@ -12,7 +12,6 @@ import dev.quorate.cluster.advice.Precondition;
 import dev.quorate.cluster.advice.RepairOptions;
 import dev.quorate.cluster.node.MachineAdvice;
 import dev.quorate.cluster.node.MemberOwner;
-import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.cluster.node.StartObstacle;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.KubeadmNodes;
@@ -283,7 +282,9 @@ public record MemberAdvice(Repairs repairs, ClusterEvidence evidence) {
                 && evidence.site()
                         .runs()
                         .cluster()
-                        .filter(cluster -> MemberOwner.of(cluster).refusal("cluster shrink").isEmpty())
+                        .filter(cluster -> MemberOwner.of(cluster)
+                                .refusal("cluster shrink")
+                                .isEmpty())
                         .isPresent();
         return broken.stream()
                 .filter(member -> possible && !member.listed())

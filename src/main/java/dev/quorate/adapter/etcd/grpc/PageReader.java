@@ -130,8 +130,9 @@ final class PageReader implements AutoCloseable {
         URI page = pages.address(peerUrl, "/members/hashkv");
         var request = BodyPublishers.ofString("{\"revision\":" + revision + "}");
         // The peer port offers HTTP/2 in its handshake, but does not speak it.
-        var builder =
-                HttpRequest.newBuilder(page).version(HttpClient.Version.HTTP_1_1).method("GET", request);
+        var builder = HttpRequest.newBuilder(page)
+                .version(HttpClient.Version.HTTP_1_1)
+                .method("GET", request);
         Page answer = send(peerUrl, page, builder, toHash);
         Matcher hash = PEER_HASH.matcher(answer.text());
         if (answer.status() != 200 || !hash.find()) {
