@@ -14,6 +14,8 @@ public final class PageScan {
     private static final int LARGEST_PAGE = 1 << 16;
     private static final long LARGEST_RUN = 128L << 20;
     private static final int SAMPLES = 64;
+    private static final int SECTOR = 512;
+    private static final byte[] ZEROS = new byte[SECTOR];
 
     private final FileChannel file;
     private final long size;
@@ -165,14 +167,17 @@ public final class PageScan {
         }
     }
 
-    /** Whether an overflow page within {@code value} looks lost: it begins with a sector of zeros, or with its own ID. */
+    /** Whether a part of {@code value} looks lost: a sector has only zeros, or an overflow page begins with its own ID. */
     public boolean hasLostPage(TreePage page, Slice value) {
         long start = page.position() + value.offset();
-        for (long id = start / pageSize + 1; id * pageSize + Page.HEADER <= start + value.length(); id++) {
-            int offset = (int) (id * pageSize - page.position());
-            int length = Math.min(512, value.offset() + value.length() - offset);
-            if (new Page(value.page(), offset).id() == id
-                    || Arrays.equals(value.page(), offset, offset + length, new byte[length], 0, length)) {
+        long end = start + value.length();
+        for (long sector = Math.ceilDiv(start, SECTOR) * SECTOR; sector + Page.HEADER <= end; sector += SECTOR) {
+            int offset = (int) (sector - page.position());
+            int length = (int) Math.min(SECTOR, end - sector);
+            boolean first = sector % pageSize == 0;
+            if ((first && new Page(value.page(), offset).id() == sector / pageSize)
+                    || ((first || length == SECTOR)
+                            && Arrays.equals(value.page(), offset, offset + length, ZEROS, 0, length))) {
                 return true;
             }
         }

@@ -253,6 +253,17 @@ class DatabaseSalvageTest {
     }
 
     @Test
+    void doubtsAnOldValueWithASectorOfZeros() throws Exception {
+        byte[] file = member.commit();
+        int sector = (positionOf(file, "old4") / 512 + 1) * 512;
+        Arrays.fill(file, sector, sector + 512, (byte) 0);
+        DatabaseSalvage salvage = member.salvage(file);
+
+        assertThat(salvage.exact()).isEmpty();
+        assertThat(uncertain(salvage.partial(true).orElseThrow())).containsExactly("old4");
+    }
+
+    @Test
     void staysExactIfNoOtherWriteCanHaveMadeALostRevision() throws Exception {
         member.database.set("auth", "authEnabled", new byte[] {1});
         member.update("lock", "first").log(Requests.update("old1", 1, value("conflict")));

@@ -104,7 +104,10 @@ class GeneratedDamageIT {
         // The log alone does not say whether a retry has succeeded, or the attempt before it.
         double inFiles = SalvageResult.share(
                 truth,
-                key -> (log.has(key.getValue().toString()) && !history.files().retries().contains(key.getValue().toString().substring(0, 8)))
+                key -> (log.has(key.getValue().toString())
+                                && !history.files()
+                                        .retries()
+                                        .contains(key.getValue().toString().substring(0, 8)))
                         || pages.hasOnPage(key.getValue().toString()));
         boolean equal =
                 right == 100 && result.differences(truth, StatedLoss.NONE, log).isEmpty();
