@@ -62,13 +62,9 @@ bench_damage() {
     done
 }
 
-# Leaves a killed member's data in $work/damage. etcd would need long to write so many revisions, so it restores them:
-# revisions_data DIRECTORY_OF_ETCD COUNT
+# Leaves a killed member's data in $work/damage, with the revisions of $work/damage.db: revisions_data DIRECTORY_OF_ETCD
 revisions_data() {
-    say "writing $(thousands "$2") revisions"
-    "${from_source[@]}" "$loads/BenchDatabase.java" "$work/damage.db" "$2"
     "$1/etcdutl" snapshot restore "$work/damage.db" --skip-hash-check --data-dir "$work/cost" 2>>"$work/errors"
-    rm "$work/damage.db"
     "$1/etcd" --data-dir "$work/cost" --listen-client-urls "$cost_url" --advertise-client-urls "$cost_url" \
         --listen-peer-urls http://127.0.0.1:22380 --quota-backend-bytes "$cost_quota" --unsafe-no-fsync 2>/dev/null &
     destination_etcd=$!
@@ -91,13 +87,18 @@ bench_revisions() {
     local etcd count=${BENCH_REVISIONS:-5000000} copy=(snapshot copy "$work/damage" "$work/result/saved.db")
     [[ -x /usr/bin/time ]] || die "the row revisions needs GNU time"
     etcd=$("$root/scripts/fetch-etcd" 3.6.16)
-    revisions_data "$etcd" "$count"
-    heading "$(thousands "$count") revisions in $(($(stat -c %s "$work/damage/member/snap/db") / 1000000)) MB" Duration "CPU time" Memory
+    say "writing $(thousands "$count") revisions" # etcd would need much longer for them
+    "${from_source[@]}" "$loads/BenchDatabase.java" "$work/damage.db" "$count"
+    revisions_data "$etcd"
+    heading "$(thousands "$count") revisions in $(($(stat -c %s "$work/damage.db") / 1000000)) MB" Duration "CPU time" Memory
     damage_zero 0 2
     PATH=$etcd:$PATH revisions_row "an exact salvage without meta pages" "$quorate" "${copy[@]}"
     damage_zero 1024 256
-    # With -c, the launcher chooses the options of a console.
-    revisions_row "a salvage with 1 MiB zeroed, in a console" "$quorate" -c "${copy[*]} --salvage --yes"
+    revisions_row "a salvage with 1 MiB zeroed" "$quorate" "${copy[@]}" --salvage --yes
+    # The written file has no raft index, so no page of it is trusted. With -c, the launcher chooses the options of a console.
+    rm -r "$work/damage/member/wal" && mv "$work/damage.db" "$work/damage/member/snap/db"
+    damage_zero 1024 256
+    revisions_row "a salvage in which every key is uncertain, in a console" "$quorate" -c "${copy[*]} --salvage --yes"
     # shellcheck disable=SC2016 # for the inner shell
     QUORATE_JAVA_OPTIONS=-Xmx$((count / 5000))m revisions_row "its refusal in too small a heap" \
         sh -c '"$@" 2>&1 | grep -q "has memory for only"' sh "$quorate" "${copy[@]}" --salvage --yes

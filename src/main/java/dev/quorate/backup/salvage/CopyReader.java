@@ -1,7 +1,7 @@
 package dev.quorate.backup.salvage;
 
+import dev.quorate.format.snapshot.SnapshotFile;
 import dev.quorate.adapter.remote.Host;
-import dev.quorate.backup.snapshot.VerifiedSnapshot;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.format.datadir.DataDirectories;
@@ -109,7 +109,11 @@ public record CopyReader(Host here, Consumer<String> notes) {
     /** What is wrong with a database, without a look at its log. */
     private static Optional<String> damageOf(Path file) {
         try {
-            VerifiedSnapshot.ofSnapshotOrDatabase(file);
+            SnapshotFile database = SnapshotFile.existing(file.toString());
+            if (!database.isDatabaseCopy()) {
+                database.checkedDigest();
+            }
+            database.inspect();
             return Optional.empty();
         } catch (OperatorException e) {
             return Optional.of(e.failure().what().replace(file.toString(), "the database"));

@@ -191,10 +191,14 @@ class DamagedDataIT {
                         .text())
                 .contains("may be missing", "without a checksum");
         assertThat(program()
-                        .scriptSucceeds("recover force-new-cluster --salvage --yes")
+                        .scriptSucceeds("recover force-new-cluster --salvage --omit-uncertain-prefix none --yes")
                         .errorText())
                 .contains("is not exact", ".loss.txt");
         assertThat(cluster.missing(keys)).contains("second-7").hasSizeLessThan(15);
+
+        Shell.run(home, List.of("sh", "-c", "cp clusters/lab/snapshots/*.db salvaged.db"));
+        assertThat(program().scriptFails("recover restore " + home.resolve("salvaged.db")).errorText())
+                .contains("the salvaged data is not exact", "may be missing");
     }
 
     /** Also deletes the snapshots, to which the log could be applied. */

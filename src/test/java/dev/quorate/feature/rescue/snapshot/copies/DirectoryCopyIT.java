@@ -153,6 +153,14 @@ class DirectoryCopyIT {
     }
 
     @Test
+    void skipsADirectoryThatCannotBeRead() {
+        sh("cd in; cp -r data lost; ln -sf /nowhere lost/member/wal/*.wal");
+
+        assertThat(copy("lost data").errorText())
+                .contains("warning: skipping " + home.resolve("in/lost"), "no acknowledged write is lost");
+    }
+
+    @Test
     void writesNeitherIntoADataDirectoryNorOverAFile() {
         Path in = home.resolve("in");
 
