@@ -1,6 +1,5 @@
 package dev.quorate.backup.salvage;
 
-import dev.quorate.format.snapshot.SnapshotFile;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
@@ -10,6 +9,7 @@ import dev.quorate.format.datadir.LogEnd;
 import dev.quorate.format.datadir.LogPosition;
 import dev.quorate.format.datadir.MemberDatabase;
 import dev.quorate.format.datadir.MemberLog;
+import dev.quorate.format.snapshot.SnapshotFile;
 import dev.quorate.format.snapshot.TrailingDigest;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -10,8 +10,8 @@ import java.util.Locale;
 /** Says in advance whether a salvage fits into the heap. It keeps every entry of its databases and of the log in memory, without the values. */
 final class SalvageMemory {
 
-    /** Measured with a new key of 40 bytes in each entry, with room for the garbage collector and for longer keys. */
-    private static final long BYTES_PER_ENTRY = 400;
+    /** An entry with a new, uncertain key of 40 bytes was measured at 390. The rest is for the collector and for longer keys. */
+    private static final long BYTES_PER_ENTRY = 500;
 
     private final long limit;
     private long entries;

@@ -18,7 +18,7 @@ class SalvageMemoryTest {
     void countsTheEntriesOfAllFilesAndOfTheLog(@TempDir Path directory) throws IOException {
         var database = new WrittenDatabase();
         IntStream.range(0, 1000).forEach(each -> database.change(each + "=v"));
-        var memory = new SalvageMemory(1_000_000);
+        var memory = new SalvageMemory(1_250_000);
 
         try (FileChannel file = FileChannel.open(database.write(directory.resolve("db")))) {
             assertThatThrownBy(() -> memory.require("etcd1", file, 5_000_000))

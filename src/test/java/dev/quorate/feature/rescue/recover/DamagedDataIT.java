@@ -197,7 +197,9 @@ class DamagedDataIT {
         assertThat(cluster.missing(keys)).contains("second-7").hasSizeLessThan(15);
 
         Shell.run(home, List.of("sh", "-c", "cp clusters/lab/snapshots/*.db salvaged.db"));
-        assertThat(program().scriptFails("recover restore " + home.resolve("salvaged.db")).errorText())
+        assertThat(program()
+                        .scriptFails("recover restore " + home.resolve("salvaged.db"))
+                        .errorText())
                 .contains("the salvaged data is not exact", "may be missing");
     }
 
