@@ -192,7 +192,7 @@ public final class RestoreCluster implements RecoveryOperation, AutoCloseable {
         if (source.remote().isPresent() && !recovery.apiServers().names().isEmpty()) {
             losses.add("stop any Kubernetes API server yourself that is not a pod on one of these hosts");
         }
-        source.salvageLoss().ifPresent(loss -> losses.add(loss.headline() + "; " + String.join("; ", loss.summary())));
+        source.salvageLoss().ifPresent(loss -> losses.add(loss.headline()));
         losses.addAll(recovery.warnings());
         losses.addAll(recovery.apiServersMeanwhile(Optional.of(source.snapshot())));
         return new Risk.Loss(String.join("; ", losses), name);

@@ -69,7 +69,9 @@ public record RestoreSource(
         KnownCluster cluster = readers.cluster();
         if (!backups.isDestination(word)) {
             PointFlags.requireNone(invocation, word);
-            return ofSnapshot(backups.locations(), invocation, word, cluster, readers.members());
+            RestoreSource source = ofSnapshot(backups.locations(), invocation, word, cluster, readers.members());
+            source.salvageLoss().ifPresent(loss -> loss.warning().forEach(invocation::note));
+            return source;
         }
         try (BackupDestination destination = backups.open(word)) {
             RestorePoint point = PointFlags.point(invocation, destination, clock);

@@ -196,11 +196,11 @@ class DamagedDataIT {
                 .contains("is not exact", ".loss.txt");
         assertThat(cluster.missing(keys)).contains("second-7").hasSizeLessThan(15);
 
-        Shell.run(home, List.of("sh", "-c", "cp clusters/lab/snapshots/*.db salvaged.db"));
-        assertThat(program()
-                        .scriptFails("recover restore " + home.resolve("salvaged.db"))
-                        .errorText())
-                .contains("the salvaged data is not exact", "may be missing");
+        String list = Shell.run(home, List.of("find", "clusters", "-name", "*.loss.txt"))
+                .strip();
+        Path saved = home.resolve(list.replace(".loss.txt", ""));
+        assertThat(program().scriptFails("recover restore " + saved).errorText())
+                .contains("this snapshot was salvaged", "may be missing");
     }
 
     /** Also deletes the snapshots, to which the log could be applied. */
