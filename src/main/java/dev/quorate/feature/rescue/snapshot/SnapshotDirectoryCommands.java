@@ -55,6 +55,23 @@ public record SnapshotDirectoryCommands(
     static final Flag<Duration> WITHIN =
             Flag.value("within", ValueTypes.DURATION, Duration.ZERO, "also keep snapshots newer than this, such as 7d");
 
+    private static final String COPY = """
+            The manifest is copied too, and no snapshot is overwritten. S3 and other storage require rclone on
+            this machine, with a remote created by 'rclone config'. From a continuous backup, the command writes
+            an ordinary snapshot of the latest or the selected point. "Newest" skips the snapshots of a cluster
+            that had lost its data.
+
+            From copies of data directories, files in them or archives of them, it makes the best possible snapshot
+            and says what is lost. If a database is damaged, add any older snapshot; an inexact result needs
+            --salvage. --omit-uncertain also works on a snapshot that was salvaged earlier.
+
+              snapshot copy etcd1:
+              snapshot copy backup.db ops@vault:/srv/etcd/
+              snapshot copy rclone:s3:backups/prod/ .
+              snapshot copy rclone:s3:backups/prod before.db --at 10:42
+              snapshot copy etcd1.tar.gz /mnt/disk/var/lib/etcd rescued.db
+            """;
+
     @Override
     public List<CommandSpec> commands() {
         return List.of(
@@ -78,22 +95,7 @@ public record SnapshotDirectoryCommands(
 
     private CommandSpec copy() {
         return command("snapshot copy", "Copies a snapshot to or from a host or S3, and verifies it")
-                .details("""
-                                The manifest is copied too, and no snapshot is overwritten. S3 and other storage require rclone on
-                                this machine, with a remote created by 'rclone config'. From a continuous backup, the command writes
-                                an ordinary snapshot of the latest or the selected point. "Newest" skips the snapshots of a cluster
-                                that had lost its data.
-
-                                From copies of data directories, files in them or archives of them, it makes the best possible snapshot
-                                and says what is lost. If a database is damaged, add any older snapshot; an inexact result needs
-                                --salvage. --omit-uncertain also works on a snapshot that was salvaged earlier.
-
-                                  snapshot copy etcd1:
-                                  snapshot copy backup.db ops@vault:/srv/etcd/
-                                  snapshot copy rclone:s3:backups/prod/ .
-                                  snapshot copy rclone:s3:backups/prod before.db --at 10:42
-                                  snapshot copy etcd1.tar.gz /mnt/disk/var/lib/etcd rescued.db
-                                """)
+                .details(COPY)
                 .effect(Effect.WRITES)
                 .onProtected(OnProtected.RUNS)
                 .arguments(SOURCE, DESTINATION, MORE)
