@@ -15,6 +15,7 @@ import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.feature.admin.pki.RotateAuthority.Phase;
 import dev.quorate.kernel.plan.PlanListener;
+import dev.quorate.kernel.plan.Step;
 import dev.quorate.model.pki.ClientBundle;
 import dev.quorate.model.pki.Exports;
 import dev.quorate.model.pki.PkiStore;
@@ -28,6 +29,7 @@ import dev.quorate.testing.etcd.SteadyWriter;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -69,7 +71,7 @@ class CertificateInstallationIT {
         new ClientBundle(ClientBundle.Format.KUBEADM, "client", bundle).recordIn(store());
 
         try (SteadyWriter writer = writer("both-")) {
-            run(rotate(Phase.TRUST_BOTH));
+            assertThat(trustingBothBeforeEachRestart(Phase.TRUST_BOTH)).containsExactly(0L, 1L, 2L);
             assertThat(PemFiles.certificates(bundle.resolve("etcd/ca.crt")))
                     .hasSize(2)
                     .contains(old);
@@ -80,7 +82,7 @@ class CertificateInstallationIT {
             TimeBounds.measure("longest pause of writes during a new CA", writer.longestGap(), Duration.ofSeconds(8));
         }
         try (SteadyWriter writer = writer("new-")) {
-            run(rotate(Phase.DROP_OLD));
+            assertThat(trustingBothBeforeEachRestart(Phase.DROP_OLD)).containsExactly(3L, 2L, 1L);
             assertThat(cluster.missing(writer.end())).isNotNull().isEmpty();
         }
 
@@ -147,6 +149,28 @@ class CertificateInstallationIT {
         KnownCluster known = cluster.known();
         operation.begin(known);
         cluster.operations().change(known, operation, PlanListener.NONE).requireClear();
+    }
+
+    /** Runs {@code phase}, and returns how many members had two CAs on their disks when each restart began. */
+    private static List<Long> trustingBothBeforeEachRestart(Phase phase) {
+        KnownCluster known = cluster.known();
+        List<Path> files = known.spec().members().stream()
+                .map(member ->
+                        new ClusterCertificates(cluster.layout(member.name()).spec()).authority())
+                .toList();
+        List<Long> counts = new ArrayList<>();
+        PlanListener counting = new PlanListener() {
+            @Override
+            public void stepApplying(Step step) {
+                if (step.isPausePoint()) {
+                    counts.add(files.stream()
+                            .filter(file -> PemFiles.certificates(file).size() == 2)
+                            .count());
+                }
+            }
+        };
+        cluster.operations().change(known, rotate(phase), counting).requireClear();
+        return counts;
     }
 
     private static PkiStore store() {
