@@ -151,7 +151,7 @@ public final class RefusalGate implements StepGate {
                     .filter(line -> !changed.getValue().contains(line))
                     .toList();
             RefusedClient.in(changed.getKey().name(), lines).stream()
-                    .filter(each -> addresses.contains(each.source()) && (each.times() > 1 || !each.mayBeOwn()))
+                    .filter(each -> addresses.contains(each.source()) && each.isLockedOut())
                     .filter(each -> !earlierRefusals.contains(List.of(each.source(), each.reason())))
                     .forEach(refused::add);
         }

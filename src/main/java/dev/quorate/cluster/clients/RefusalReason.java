@@ -21,9 +21,14 @@ public enum RefusalReason {
             "it sent no certificate, or has none from a CA that the member trusts",
             "give the client a certificate from the present CA, with pki export"),
     DISTRUST(
-            "remote error: tls: (bad certificate|unknown certificate|expired certificate|unsupported certificate)|bad record MAC",
+            "remote error: tls: (bad certificate|unknown certificate|expired certificate|unsupported certificate)",
             "it does not accept the member's certificate",
             "give the client the present CA file, and check the name that it connects to"),
+    /** With TLS 1.3, OpenSSL rejects a certificate in a way that etcd cannot decrypt. Java closes an unused connection like that too. */
+    ABANDONED(
+            "bad record MAC",
+            "it broke off the handshake, perhaps because it does not accept the member's certificate",
+            "read the client's log; if it does not trust the member, give it the present CA file"),
     NO_TLS(
             "first record does not look like a TLS handshake",
             "it does not use TLS",
@@ -67,8 +72,8 @@ public enum RefusalReason {
         return remedy;
     }
 
-    /** Whether Quorate causes it when it reads the certificate of a member, or finds out whether a port has TLS. */
+    /** Whether Quorate causes it when it reads the certificate of a member, finds out whether a port has TLS, or polls a member that starts. */
     boolean followsFromProbes() {
-        return this == NO_CERTIFICATE || this == NO_TLS;
+        return this == NO_CERTIFICATE || this == NO_TLS || this == ABANDONED;
     }
 }

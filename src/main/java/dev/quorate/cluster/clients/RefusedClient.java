@@ -87,6 +87,11 @@ public record RefusedClient(
         return times >= (reason == RefusalReason.LOGIN || OwnSockets.isThisMachine(source) ? MORE_THAN_PROBES : 3);
     }
 
+    /** Whether it shows that a client is locked out of a member that has just been restarted, and that Quorate has been polling. */
+    public boolean isLockedOut() {
+        return reason == RefusalReason.ABANDONED ? isPersistent() : times > 1 || !mayBeOwn();
+    }
+
     /** {@code 10.0.0.7}, or {@code user patroni}. */
     public String client() {
         return reason == RefusalReason.LOGIN ? "user " + source : source;

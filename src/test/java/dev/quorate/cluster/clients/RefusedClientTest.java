@@ -59,4 +59,16 @@ class RefusedClientTest {
                 .contains("192.0.2.7 no-certificate 1")
                 .noneMatch(text -> text.contains("\u001b"));
     }
+
+    @Test
+    void aFewAbandonedHandshakesAreNoLockOut() {
+        String line = rejected("11:59", "client", "192.0.2.7:1", "local error: tls: bad record MAC");
+
+        assertThat(RefusedClient.in("etcd1", List.of(line, line)))
+                .singleElement()
+                .matches(each -> !each.isLockedOut());
+        assertThat(RefusedClient.in("etcd1", List.of(line, line, line)))
+                .singleElement()
+                .matches(RefusedClient::isLockedOut);
+    }
 }

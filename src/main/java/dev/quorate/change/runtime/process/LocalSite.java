@@ -24,7 +24,7 @@ record LocalSite() implements MemberSite {
     /** The cluster file cannot give a process on this machine a directory of its own. */
     @Override
     public String toKeepDataDirectory(String edit) {
-        return "stop etcd, and put that directory in the place of the other one";
+        return "stop etcd, and replace the other directory with that one";
     }
 
     @Override
