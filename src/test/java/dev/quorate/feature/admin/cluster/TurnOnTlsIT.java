@@ -31,12 +31,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** TLS is turned on for members that serve. */
+@Tag("long")
 class TurnOnTlsIT {
 
     @TempDir
     Path directory;
 
-    @Tag("long")
     @Test
     void clientsKeepWritingWhileTheConsoleIsKilledAfterEveryStep() throws Exception {
         try (LocalCluster cluster = started(3, TlsMode.NONE, TlsMode.NONE)) {
@@ -107,7 +107,6 @@ class TurnOnTlsIT {
         }
     }
 
-    @Tag("long")
     @ParameterizedTest
     @CsvSource({"NONE, NONE, NONE, MUTUAL", "NONE, MUTUAL, SERVER_ONLY, MUTUAL", "NONE, NONE, AUTO, AUTO"})
     void otherModesAreTurnedOn(TlsMode oldClients, TlsMode oldPeers, TlsMode clients, TlsMode peers) throws Exception {
@@ -123,7 +122,6 @@ class TurnOnTlsIT {
         }
     }
 
-    @Tag("long")
     @Test
     void aMemberThatLosesItsDataHalfwayIsReplaced() throws Exception {
         try (LocalCluster cluster = started(3, TlsMode.NONE, TlsMode.NONE)) {
@@ -146,7 +144,6 @@ class TurnOnTlsIT {
         }
     }
 
-    @Tag("long")
     @Test
     void theClientPortGoesBackAfterOneMemberHasDroppedItsPlainListener() throws Exception {
         try (LocalCluster cluster = started(3, TlsMode.NONE, TlsMode.MUTUAL);
