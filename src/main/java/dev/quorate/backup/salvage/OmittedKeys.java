@@ -27,8 +27,7 @@ import org.jspecify.annotations.Nullable;
 /** The uncertain keys that the operator wants to omit from a salvaged database: those that have one of {@code prefixes}. */
 public record OmittedKeys(List<Bytes> prefixes) {
 
-    public static final Flag<Boolean> ALL =
-            Flag.bool("omit-uncertain", "omit all uncertain keys from salvaged data");
+    public static final Flag<Boolean> ALL = Flag.bool("omit-uncertain", "omit all uncertain keys from salvaged data");
     public static final Flag<List<String>> PREFIX = Flag.repeated(
             "omit-uncertain-prefix",
             ValueTypes.BYTES.named("prefix"),
