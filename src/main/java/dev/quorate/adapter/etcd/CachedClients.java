@@ -118,6 +118,11 @@ public final class CachedClients implements EtcdClientFactory, AutoCloseable {
         }
 
         @Override
+        public Optional<HashKv> peerHash(Endpoint peerUrl, long revision, Duration timeout) {
+            return client.peerHash(peerUrl, revision, timeout);
+        }
+
+        @Override
         public GatewayAnswer gateway(Endpoint endpoint) {
             return client.gateway(endpoint);
         }

@@ -41,8 +41,9 @@ class JoinedDataIT {
     void otherValuesFailTheJoinEvenIfItIsRepeated(@TempDir Path directory) throws Exception {
         diverge(directory, 1);
 
-        assertThatThrownBy(cluster::up).hasStackTraceContaining("etcd2 has joined, but its data differs");
-        assertThatThrownBy(cluster::up).hasStackTraceContaining("etcd2 has joined, but its data differs");
+        assertThatThrownBy(cluster::up).hasStackTraceContaining("etcd2 has other data than the voting members");
+        assertThatThrownBy(cluster::up).hasStackTraceContaining("etcd2 has other data than the voting members");
+        assertThat(cluster.state().votes().voters()).isEqualTo(1);
     }
 
     /** The log gets {@code writes} other writes than the one in the database. The cluster file gets a second member. */
