@@ -3,6 +3,7 @@ package dev.quorate.change.stages;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
@@ -113,6 +114,24 @@ class RollingFilesIT {
         assertThat(configurations()).isEqualTo(files);
         assertThat(cluster.state().votes().healthy()).isEqualTo(3);
         forgetTheChange();
+        assertThat(cluster.up().changes()).isZero();
+    }
+
+    @Test
+    void aMemberThatDoesNotStartAtOtherPortsReturnsToItsOwn() throws Exception {
+        String address = cluster.known().member("etcd1").address();
+        List<Member> members = cluster.state().listed();
+
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName(address))) {
+            set(Setting.LISTEN_CLIENT_HTTP_URLS, "https://%s:%d".formatted(address, taken.getLocalPort()));
+            cluster.changed(spec ->
+                    spec.withConfiguration(spec.configuration().withPorts(ConfigurationSpec.Ports.of(3379, 3380))));
+            assertThatThrownBy(cluster::up)
+                    .hasMessageContainingAll("at the new address", "put back the previous", "is serving again");
+        }
+
+        forgetTheChange();
+        assertThat(cluster.state().listed()).containsExactlyInAnyOrderElementsOf(members);
         assertThat(cluster.up().changes()).isZero();
     }
 
