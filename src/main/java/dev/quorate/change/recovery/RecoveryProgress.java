@@ -5,6 +5,7 @@ import dev.quorate.adapter.remote.OnDemandHost;
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.backup.snapshot.VerifiedSnapshot;
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.PlanOptions;
@@ -144,8 +145,8 @@ public final class RecoveryProgress {
             throw OperatorException.of(
                     ExitCode.ERROR,
                     "a recovery has not finished, and only some members have their new data, so they must not be started",
-                    "run 'recover %1$s' to see how to continue it, or 'recover abort %1$s' to put the old data back"
-                            .formatted(cluster.name()));
+                    Hint.diagnose("run 'recover %s' to see how to continue it".formatted(cluster.name()))
+                            .plus("; ", "to put the old data back, run 'recover abort %s'".formatted(cluster.name())));
         }
     }
 

@@ -37,10 +37,7 @@ public enum RefusalReason {
             "unsupported versions|no cipher suite|protocol version",
             "it shares no TLS version or cipher suite with the member",
             "update the client, or allow its TLS version and cipher suites in the cluster file"),
-    OTHER_TLS(
-            "tls: |x509: ",
-            "the TLS handshake failed",
-            "read the reason in the member's log, with host logs --explain"),
+    OTHER_TLS("tls: |x509: ", "the TLS handshake failed", "read the reason in the member's log"),
     LOGIN("(?!)", "the user name or the password is wrong", "correct the client's user name and password");
 
     private final Pattern error;

@@ -53,13 +53,13 @@ public final class TlsSwitchRecord {
     }
 
     public static String text(TlsSwitch change) {
-        return "clients %s %s\npeers %s %s\nphase %s\n"
-                .formatted(
-                        change.from().clients(),
-                        change.to().clients(),
-                        change.from().peers(),
-                        change.to().peers(),
-                        change.phase());
+        return line("clients", change.from().clients(), change.to().clients())
+                + line("peers", change.from().peers(), change.to().peers())
+                + "phase %s\n".formatted(change.phase());
+    }
+
+    private static String line(String port, TlsMode from, TlsMode to) {
+        return "%s %s %s\n".formatted(port, from, to);
     }
 
     /** {@code spec} in the recorded phase, if there is one. */

@@ -58,7 +58,7 @@ public final class BundleUpdate {
                 skip(
                         together,
                         "the content of " + each.file() + " was changed after the export",
-                        "to replace it, run 'pki export' again");
+                        "to replace it, export the certificate with 'pki export'");
                 return;
             }
         }

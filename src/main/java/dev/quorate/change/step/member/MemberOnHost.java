@@ -95,7 +95,7 @@ public record MemberOnHost(NodeLayout layout) {
         return layout.adopted()
                 ? "run 'cluster adopt %s --hosts %s --force'"
                         .formatted(layout.spec().name(), layout.member().sshHost())
-                : "run 'cluster edit %s', and %s".formatted(layout.spec().name(), edit);
+                : edit;
     }
 
     private String content(Path directory) throws InterruptedException {

@@ -54,8 +54,8 @@ public enum OwnWrites {
         StepState.Blocked refusal(MemberIdentity member, String cluster) {
             String name = ShellCommand.quote(member.name());
             String remedy = member.managed().isPresent()
-                    ? "to keep these writes, run 'recover force-new-cluster %2$s --from %1$s'; to discard them, run 'recover member %1$s %2$s --%3$s'"
-                            .formatted(name, cluster, FLAG)
+                    ? "to keep these writes, run 'recover force-new-cluster %2$s --from %1$s'; to discard them, run 'recover member %1$s %2$s --discard-writes'"
+                            .formatted(name, cluster)
                     : "save its data with 'snapshot save FILE --endpoints URL'; to discard these writes, stop %s and run this command again"
                             .formatted(name);
             return new StepState.Blocked(

@@ -117,8 +117,8 @@ record StoppedData(Node node, RunningCluster cluster, Duration deadline) {
         return new StepState.Blocked(
                 node.name() + " has writes that the cluster does not have, and could lose them if it is started",
                 ("to keep these writes, run 'recover force-new-cluster %1$s --from %2$s'; to discard them,"
-                                + " run 'recover member %2$s %1$s --%3$s'")
-                        .formatted(cluster.name(), node.name(), OwnWrites.FLAG));
+                                + " run 'recover member %2$s %1$s --discard-writes'")
+                        .formatted(cluster.name(), node.name()));
     }
 
     private StepState.Blocked undecided() {

@@ -7,10 +7,12 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.feature.admin.pki.PkiValues.ForRole;
 import dev.quorate.kernel.command.Values;
+import dev.quorate.model.application.Application;
 import dev.quorate.model.spec.ClusterCertificates;
 import dev.quorate.model.spec.ClusterSpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -72,10 +74,17 @@ final class GatewayCertificate {
         }
         return request.subject()
                 .commonName()
+                .filter(GatewayCertificate::suggestsGateway)
                 .map(
                         _ ->
                                 "if the certificate is for Patroni, APISIX or another client of the JSON gateway, issue it with"
                                         + " --gateway: with authentication enabled, the gateway refuses a certificate that has a common name");
+    }
+
+    private static boolean suggestsGateway(String name) {
+        return Stream.of(Application.values())
+                .filter(application -> application.has(Application.Trait.USES_GATEWAY))
+                .anyMatch(application -> name.toLowerCase(Locale.ROOT).contains(application.id()));
     }
 
     private static OperatorException refused(String what, String hint) {
