@@ -86,7 +86,9 @@ public record ClusterUp(String name, PlanOptions options, Ending ending) impleme
                 cluster.inspectedTogether(List.of(
                         stages.awaitHealthy(),
                         stages.rememberMembers(),
-                        stages.preventEmptyStart()
+                        // It reloads systemd, after which a postponed unit would no longer be found outdated.
+                        stages.rolling()
+                                .postponing(stages.preventEmptyStart())
                                 .onlyIf(!cluster.clusterDirectory().isAdopted()),
                         stages.recordCluster()
                                 .onlyIf(!cluster.clusterDirectory().isAdopted()),
