@@ -23,15 +23,17 @@
     <jline.version>4.6.0</jline.version>
     <jetcd.version>0.8.7</jetcd.version>
     <vertx.version>5.1.2</vertx.version>
-    <!-- Of the code generators; the libraries of the same versions come with Spring Boot. -->
-    <grpc.version>1.84.1</grpc.version>
+    <grpc.version>1.85.1</grpc.version>
+    <netty.version>4.2.21.Final</netty.version>
+    <commons-lang3.version>3.22.0</commons-lang3.version>
+    <!-- Of the code generator; the library of the same version comes with Spring Boot. -->
     <protobuf.version>4.36.2</protobuf.version>
     <sshj.version>0.41.2</sshj.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <jackson.version>2.23.0</jackson.version>
     <guava.version>33.8.0-jre</guava.version>
     <archunit.version>1.5.1</archunit.version>
-    <error-prone.version>2.50.0</error-prone.version>
+    <error-prone.version>2.53.0</error-prone.version>
     <error-prone.off>-Xep:MissingSummary:OFF -Xep:DefaultCharset:OFF -Xep:OperatorPrecedence:OFF -Xep:InvalidInlineTag:OFF -Xep:InvalidBlockTag:OFF -Xep:EmptyBlockTag:OFF -Xep:AnnotateFormatMethod:OFF -Xep:ArrayRecordComponent:OFF -Xep:JavaLangClash:OFF -Xep:StringSplitter:OFF -Xep:InlineMeSuggester:OFF -Xep:EffectivelyPrivate:OFF -Xep:ImmutableEnumChecker:OFF -Xep:AddressSelection:OFF</error-prone.off>
     <nullaway.version>0.14.4</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
@@ -56,11 +58,30 @@
         <scope>import</scope>
       </dependency>
       <dependency>
+        <groupId>io.grpc</groupId>
+        <artifactId>grpc-bom</artifactId>
+        <version>${grpc.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-bom</artifactId>
+        <version>${netty.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-dependencies</artifactId>
         <version>${spring-boot.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-lang3</artifactId>
+        <version>${commons-lang3.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.guava</groupId>
