@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -32,36 +33,62 @@ public record ExternalPager(String command, int columns, int rows) implements Pa
     /** Quits if all fits, passes colours on, leaves the text on the screen, and ends with Ctrl-C. */
     private static final String LESS_OPTIONS = "-FRXK";
 
+    /** For each of the three lengths of prompt. A prompt in the operator's own {@code LESS} comes later, and so replaces it. */
+    private static final String LESS_PROMPTS = "-Ps%1$s$ -Pm%1$s$ -PM%1$s$"
+            .formatted("?e(END) Press q to quit:Press q to quit, Space for the next page, / to search.");
+
+    /**
+     * An operator who takes the pager for the prompt types commands into it, and to less, {@code status} means "save as tatus". With
+     * these variables, less and the programs that call it write no file and run nothing.
+     */
+    private static final String SECURE = "export LESSSECURE=1 LESSHISTFILE=-; unset LESSSECURE_ALLOW; ";
+
+    /** Their keys save files or run commands, and not every version can be told not to. BusyBox has its own less. */
+    private static final Set<String> UNSAFE = Set.of("more", "most", "pg", "lv", "w3m", "busybox");
+
     /** The program of a command that begins without quotes, variables and assignments. */
     private static final Pattern PROGRAM = Pattern.compile("([\\w./+-]+)(\\s.*)?");
 
     /**
-     * A pager for a terminal of this size: {@code PAGER} of {@code environment}, else {@code less}; empty if neither is installed. As
+     * A pager for a terminal of this size: {@code PAGER} of {@code environment}, else {@code less}; empty if neither is installed and safe. As
      * in git, an empty {@code PAGER} means no paging, and {@code LESS} gets a default.
      */
     public static Optional<Pager> of(Map<String, String> environment, int columns, int rows) {
         String chosen = environment.getOrDefault("PAGER", "less").strip();
         return Stream.of(chosen.isEmpty() ? "cat" : chosen, "less")
-                .filter(command -> !isMissing(command, environment))
+                .filter(command -> isUsable(command, environment))
                 .findFirst()
                 .map(command -> new ExternalPager(withOptions(command), columns, rows));
     }
 
     private static String withOptions(String command) {
-        return command.equals("less")
-                ? "exec less " + LESS_OPTIONS
-                : "export LESS=\"${LESS-%s}\"; %s".formatted(LESS_OPTIONS, command);
+        return SECURE
+                + "export LESS='%s '\"${LESS-%s}\"; ".formatted(LESS_PROMPTS, LESS_OPTIONS)
+                + (command.equals("less") ? "exec less " + LESS_OPTIONS : command);
     }
 
-    private static boolean isMissing(String command, Map<String, String> environment) {
+    private static boolean isUsable(String command, Map<String, String> environment) {
         Matcher words = PROGRAM.matcher(command);
         if (!words.matches()) {
-            return false;
+            return true;
         }
         String program = words.group(1);
         String path = program.contains("/") ? "." : environment.getOrDefault("PATH", "");
         return Arrays.stream(path.split(File.pathSeparator))
-                .noneMatch(directory -> Files.isExecutable(Path.of(directory).resolve(program)));
+                .map(directory -> Path.of(directory).resolve(program))
+                .filter(Files::isExecutable)
+                .findFirst()
+                .filter(file -> program.equals("cat") || isSafe(file))
+                .isPresent();
+    }
+
+    /** Follows links, because {@code pager} is one. */
+    private static boolean isSafe(Path program) {
+        try {
+            return !UNSAFE.contains(String.valueOf(program.toRealPath().getFileName()));
+        } catch (IOException _) {
+            return false;
+        }
     }
 
     @Override

@@ -6,8 +6,11 @@ import dev.quorate.base.time.Sleeper;
 import dev.quorate.testing.Tools;
 import dev.quorate.testing.terminal.Key;
 import dev.quorate.testing.terminal.TerminalDriver;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -42,7 +45,7 @@ class PipesIT extends SharedConsole {
         console.enter("numbers");
         console.await(
                 "first page",
-                screen -> screen.contains("no5 ") && screen.cursorLine().startsWith(":"));
+                screen -> screen.contains("no5 ") && screen.cursorLine().startsWith("Press q to quit"));
 
         console.type("G").await("no100");
         console.type("q").awaitCursorLine(PROMPT);
@@ -63,11 +66,33 @@ class PipesIT extends SharedConsole {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"less, ''", "less -S, -M", "more, ''"})
+    void whatIsTypedIntoThePagerWritesNoFileAndRunsNothing(String pager, String options, @TempDir Path files)
+            throws Exception {
+        Tools.require("less");
+        try (TerminalDriver own = console(home)
+                .directory(files)
+                .environment("PAGER", pager)
+                .environment("LESS", options)
+                .environment("LESSHISTFILE", files.resolve("history").toString())
+                .start()) {
+            own.awaitCursorLine(PROMPT);
+            own.enter("numbers").await("no5 ");
+
+            Stream.of("status", "-oo", "!>ran", "|.>ran", "v", "/no7")
+                    .forEach(typed -> own.enter(typed).press(Key.ENTER));
+            own.type("G").await("no100");
+            own.type("q").awaitCursorLine(PROMPT);
+        }
+        assertThat(files).isEmptyDirectory();
+    }
+
     @Test
     void ctrlCEndsThePagerAndNotTheConsole() throws Exception {
         Tools.require("less");
         console.enter("numbers");
-        console.await("first page", screen -> screen.cursorLine().startsWith(":"));
+        console.await("first page", screen -> screen.cursorLine().startsWith("Press q to quit"));
 
         console.press(Key.CTRL_C).awaitCursorLine(PROMPT);
 
@@ -97,7 +122,7 @@ class PipesIT extends SharedConsole {
     void completesFiltersAndColumns() throws Exception {
         Tools.require("less");
         console.enter("numbers")
-                .await("first page", screen -> screen.cursorLine().startsWith(":"));
+                .await("first page", screen -> screen.cursorLine().startsWith("Press q to quit"));
         console.type("q").awaitCursorLine(PROMPT);
 
         console.type("numbers  | ").await("where|sort|select|head");
