@@ -220,7 +220,8 @@ final class ConsoleWiring {
     }
 
     ScriptRunner scriptRunner() {
-        return new ScriptRunner(executor(), scriptLines(), conditions.get(), shared.sessions(), safeText.get());
+        return new ScriptRunner(
+                executor(), scriptLines(), conditions.get(), shared.sessions(), shared.resolver(), safeText.get());
     }
 
     InteractiveConsole interactive() {

@@ -1,10 +1,7 @@
 package dev.quorate.session;
 
-import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import java.nio.file.Path;
-import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -53,7 +50,7 @@ public record ClusterContexts(
     private Session following(Session before, Context context) {
         Session fresh = resolver.using(before, context);
         boolean sameName = before.cluster().equals(fresh.cluster());
-        if (!sameName && Collections.disjoint(addresses(before), addresses(fresh))) {
+        if (!sameName && !resolver.shareAddress(before, fresh)) {
             return sessions.lastOn(context.name())
                     .map(last -> resolver.withLoginOf(last, fresh))
                     .orElse(fresh);
@@ -61,10 +58,6 @@ public record ClusterContexts(
         Session next = resolver.keepingLogin(before, sameName ? resolver.reloaded(before, context) : fresh);
         connections.keepPassword(before, next);
         return next;
-    }
-
-    private static List<String> addresses(Session session) {
-        return session.etcd().endpoints().stream().map(Endpoint::authority).toList();
     }
 
     /**

@@ -21,7 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Finds the password of a session's user: given, in a file, or asked for once and kept in memory. */
 final class Passwords {
 
-    private record Account(List<Endpoint> endpoints, String user) {}
+    private record Account(List<Endpoint> endpoints, Optional<String> route, String user) {}
 
     /** @param proven whether a server has accepted it */
     private record Typed(String password, boolean proven) {}
@@ -102,7 +102,7 @@ final class Passwords {
 
     private static Account account(Session session) {
         String user = session.login().map(Login::user).orElse("");
-        return new Account(session.etcd().endpoints(), user);
+        return new Account(session.etcd().endpoints(), session.etcd().route(), user);
     }
 
     private static EtcdSettings with(Session session, String user, String password) {

@@ -7,6 +7,7 @@ import dev.quorate.kernel.output.OutputFormat;
 import dev.quorate.session.audit.SecretRule;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -56,6 +57,20 @@ public record Session(
     /** The same session with other endpoints. */
     Session withEndpoints(List<Endpoint> endpoints) {
         return new Session(cluster, etcd.withEndpoints(endpoints), options, login, layers);
+    }
+
+    Session confining(Predicate<SettingName> names) {
+        return new Session(cluster, etcd, options, login, layers.confining(names));
+    }
+
+    /** The same session after a script has given {@code name} a value of its own, which then applies to any endpoints. */
+    public Session releasing(SettingName name) {
+        return confining(each -> each != name && layers.confined().contains(each));
+    }
+
+    /** Pods of different StatefulSets can have the same names, so the way to them counts too. */
+    public boolean hasEndpointsOf(Session other) {
+        return etcd.endpoints().equals(other.etcd.endpoints()) && etcd.route().equals(other.etcd.route());
     }
 
     /** A warning to show with the session if it does not verify server certificates. */

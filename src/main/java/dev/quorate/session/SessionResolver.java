@@ -3,7 +3,6 @@ package dev.quorate.session;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EndpointList;
 import dev.quorate.base.concurrent.Lazy;
-import dev.quorate.kernel.command.BadValueException;
 import dev.quorate.kernel.command.ValueTypes;
 import dev.quorate.session.SettingLayers.Base;
 import dev.quorate.session.SettingName.Part;
@@ -30,7 +29,7 @@ public final class SessionResolver {
             SettingName.KEY,
             SettingName.INSECURE_SKIP_TLS_VERIFY);
 
-    private final Map<String, String> environment;
+    private final GivenSettings given;
     private final ContextStore contexts;
     private final Lazy<SettingValues> ofNode;
 
@@ -41,7 +40,7 @@ public final class SessionResolver {
     /** @param root of the file system in which kubeadm's files are looked for */
     public SessionResolver(Map<String, String> environment, ContextStore contexts, Path root) {
         this.ofNode = new Lazy<>(new KubeadmDefaults(root)::read);
-        this.environment = Map.copyOf(environment);
+        this.given = new GivenSettings(Map.copyOf(environment));
         this.contexts = contexts;
     }
 
@@ -53,7 +52,8 @@ public final class SessionResolver {
     /** The session that a console starts with, including the flags given at its start. */
     public Session forConsole(SettingValues flags) {
         flags.checked(name -> "--" + name.word());
-        SettingLayers start = SettingLayers.NONE.on(baseAtStart(true));
+        SettingLayers start =
+                SettingLayers.NONE.on(baseAtStart(true)).confining(name -> name.owner() == SettingName.Owner.ENDPOINTS);
         if (flags.has(SettingName.CONTEXT)) {
             start = start.on(named(flags));
         } else if (flags.has(SettingName.ENDPOINTS)) {
@@ -71,10 +71,9 @@ public final class SessionResolver {
         flags.checked(name -> "--" + name.word());
         SettingLayers layers = standing.layers();
         if (flags.has(SettingName.CONTEXT)) {
-            layers = layers.on(named(flags));
+            layers = switched(layers, layers.on(named(flags)));
         } else if (flags.has(SettingName.ENDPOINTS)) {
-            layers =
-                    new SettingLayers(layers.line(), layers.set(), layers.base().filter(Base::chosen));
+            layers = layers.withBase(layers.base().filter(Base::chosen));
         }
         return session(layers.withLine(flags.without(SettingName.CONTEXT)));
     }
@@ -89,7 +88,7 @@ public final class SessionResolver {
                 .filter(endpoint -> endpoint.fault().isEmpty())
                 .map(Endpoint::text)
                 .collect(Collectors.joining(","));
-        SettingLayers layers = standing.layers();
+        SettingLayers layers = standing.layers().confining(name -> given.isWithheld(name, standing.layers()));
         SettingValues line = ofNode(layers).overlaidBy(layers.line());
         if (!sound.isEmpty()) {
             line = line.with(SettingName.ENDPOINTS, sound);
@@ -104,29 +103,52 @@ public final class SessionResolver {
     public Session with(Session standing, SettingName name, String word) {
         SettingValues one = new SettingValues(Map.of(name, word)).checked(SettingName::word);
         SettingLayers layers = standing.layers();
-        return session(layers.withSet(layers.set().overlaidBy(one)));
+        return session(switched(layers, layers.withSet(layers.set().overlaidBy(one))));
     }
 
     /** {@code standing} without the value that {@code set} gave {@code name}. */
     public Session without(Session standing, SettingName name) {
         SettingLayers layers = standing.layers();
-        return session(layers.withSet(layers.set().without(name)));
+        return session(switched(layers, layers.withSet(layers.set().without(name))));
+    }
+
+    /** The session that a script starts with. What the console withholds stays withheld, and so does its {@code set yes}. */
+    public Session forScript(Session console) {
+        SettingLayers layers = console.layers();
+        return console.confining(
+                name -> name == SettingName.YES ? layers.confinesYes() : given.isWithheld(name, layers));
+    }
+
+    private SettingLayers switched(Session standing, Optional<Base> base) {
+        return switched(standing.layers(), standing.layers().on(base));
+    }
+
+    /** {@code next} without the confined values of {@code set}, unless it means the same cluster as {@code before}. */
+    private SettingLayers switched(SettingLayers before, SettingLayers next) {
+        boolean sameName = before.context().isEmpty() || before.context().equals(next.context());
+        return sameName && given.meet(before, next)
+                ? next
+                : next.withSet(next.set().without(next.confined()::contains));
     }
 
     /** {@code standing} switched to a saved context. */
     public Session using(Session standing, Context context) {
-        return session(standing.layers().on(Optional.of(Base.of(context, true))));
+        return session(switched(standing, Optional.of(Base.of(context, true))));
     }
 
     /** {@code session} with the user and password that {@code earlier} had, if both have the same endpoints. */
     public Session withLoginOf(Session earlier, Session session) {
-        return earlier.etcd().endpoints().equals(session.etcd().endpoints()) ? keepingLogin(earlier, session) : session;
+        return earlier.hasEndpointsOf(session) ? keepingLogin(earlier, session) : session;
+    }
+
+    /** Whether both sessions have an address in common, which shows that they mean the same cluster. */
+    public boolean shareAddress(Session one, Session other) {
+        return given.meet(one.layers(), other.layers());
     }
 
     /** {@code standing} after its context has changed. What flags and {@code set} gave still applies. */
     Session reloaded(Session standing, Context context) {
-        SettingLayers layers = standing.layers();
-        return session(new SettingLayers(layers.line(), layers.set(), Optional.of(Base.of(context, true))));
+        return session(standing.layers().withBase(Optional.of(Base.of(context, true))));
     }
 
     /** {@code session} with the login of {@code earlier}, which is known to be connected to the same cluster. */
@@ -134,10 +156,11 @@ public final class SessionResolver {
         SettingValues set = session.layers().set();
         for (SettingName name : List.of(
                 SettingName.USER, SettingName.PASSWORD, SettingName.PASSWORD_FILE, SettingName.AUTH_JWT_TOKEN)) {
-            Optional<String> word = given(name, earlier.layers())
+            Optional<String> word = given.find(name, earlier.layers())
                     .filter(value -> value.source().kind() != SettingSource.Kind.ENVIRONMENT)
                     .map(SettingValue::word);
-            if (word.isPresent() && !word.equals(given(name, session.layers()).map(SettingValue::word))) {
+            if (word.isPresent()
+                    && !word.equals(given.find(name, session.layers()).map(SettingValue::word))) {
                 set = set.with(name, word.get());
             }
         }
@@ -146,7 +169,7 @@ public final class SessionResolver {
 
     /** {@code standing} with the connection and the login of {@code earlier}. */
     public Session returnedTo(Session standing, Session earlier) {
-        SettingLayers layers = standing.layers().on(earlier.layers().base());
+        SettingLayers layers = switched(standing, earlier.layers().base());
         return session(
                 layers.withSet(layers.set().overlaidBy(earlier.layers().set().only(Part.CONNECTION))));
     }
@@ -157,12 +180,12 @@ public final class SessionResolver {
      */
     public Session connectedTo(Session standing, SettingValues connection) {
         connection.checked(name -> "--" + name.word());
-        return session(standing.layers().on(Optional.of(new Base("", connection, true))));
+        return session(switched(standing, Optional.of(new Base("", connection, true))));
     }
 
     /** {@code standing} without a context, connected as the environment and the defaults say. */
     public Session withoutContext(Session standing) {
-        return session(standing.layers().on(Optional.empty()));
+        return session(switched(standing, Optional.empty()));
     }
 
     /** Every setting that has a value, with its source, in the order of the names. */
@@ -178,7 +201,7 @@ public final class SessionResolver {
         for (SettingName name : SettingName.values()) {
             if (name.part() == Part.CONNECTION && session.layers().closedToEnvironment()) {
                 name.variable()
-                        .filter(variable -> !variable(variable).isEmpty())
+                        .filter(variable -> !given.variable(variable).isEmpty())
                         .ifPresent(ignored::add);
             }
         }
@@ -186,11 +209,11 @@ public final class SessionResolver {
     }
 
     private Optional<Base> baseAtStart(boolean console) {
-        String asked = variable("QUORATE_CLUSTER");
+        String asked = given.variable("QUORATE_CLUSTER");
         if (!asked.isEmpty()) {
             return Optional.of(Base.of(contexts.get(asked), true));
         }
-        if (!variable("ETCDCTL_ENDPOINTS").isEmpty()) {
+        if (!given.variable("ETCDCTL_ENDPOINTS").isEmpty()) {
             return Optional.empty();
         }
         return contexts.current().map(context -> Base.of(context, console));
@@ -207,7 +230,7 @@ public final class SessionResolver {
     }
 
     private Optional<SettingValue> find(SettingName name, SettingLayers layers) {
-        return given(name, layers)
+        return given.find(name, layers)
                 .or(() -> ofNode(layers).find(name).map(word -> new SettingValue(name, word, SettingSource.kubeadm())))
                 .or(() -> name.fallback().map(word -> new SettingValue(name, word, SettingSource.builtIn())));
     }
@@ -215,52 +238,13 @@ public final class SessionResolver {
     private SettingValues ofNode(SettingLayers layers) {
         SettingValues found = ofNode.get();
         boolean applies = !found.words().isEmpty()
-                && PLACES.stream().allMatch(name -> given(name, layers).isEmpty());
+                && PLACES.stream().allMatch(name -> given.find(name, layers).isEmpty());
         return applies ? found : SettingValues.NONE;
-    }
-
-    private Optional<SettingValue> given(SettingName name, SettingLayers layers) {
-        return layers.line()
-                .find(name)
-                .map(word -> new SettingValue(name, word, SettingSource.flag(name)))
-                .or(() -> layers.set().find(name).map(word -> new SettingValue(name, word, SettingSource.set(name))))
-                .or(() -> layers.base()
-                        .flatMap(base -> base.values()
-                                .find(name)
-                                .map(word -> new SettingValue(name, word, SettingSource.context(base.name())))))
-                .or(() -> fromEnvironment(name, layers));
-    }
-
-    private Optional<SettingValue> fromEnvironment(SettingName name, SettingLayers layers) {
-        if (name.part() == Part.CONNECTION && layers.closedToEnvironment()) {
-            return Optional.empty();
-        }
-        return name.variable()
-                .filter(variable -> !variable(variable).isEmpty())
-                .flatMap(variable -> valueOf(name, variable));
-    }
-
-    /** The value of a variable. An invalid one is not an error here: it was reported at the start. */
-    private Optional<SettingValue> valueOf(SettingName name, String variable) {
-        String word = variable(variable);
-        SettingSource source = SettingSource.environment(variable);
-        try {
-            name.type().parser().parse(word);
-            return Optional.of(new SettingValue(name, word, source));
-        } catch (BadValueException e) {
-            return name == SettingName.ENDPOINTS
-                    ? Optional.of(new SettingValue(name, word, source))
-                    : name.inPlaceOfUnreadable().map(safe -> new SettingValue(name, safe, source));
-        }
     }
 
     /** Warnings of variables that are set but ignored. */
     public List<String> environmentAdvice() {
-        return new EnvironmentAdvice(environment).sentences();
-    }
-
-    private String variable(String name) {
-        return environment.getOrDefault(name, "");
+        return new EnvironmentAdvice(given.environment()).sentences();
     }
 
     /** A context with the connection and the timeouts of {@code session}, without any password. */
@@ -270,15 +254,16 @@ public final class SessionResolver {
 
     /** {@code standing} switched to the context that {@code session} was saved as. A password is kept only in memory. */
     public Session savedAs(Session standing, Session session, Context context) {
-        return session(standing.layers().on(Optional.of(new Base(context.name(), worthKeeping(session), true))));
+        return session(switched(standing, Optional.of(new Base(context.name(), worthKeeping(session), true))));
     }
 
     private SettingValues worthKeeping(Session session) {
         SettingValues values = SettingValues.NONE;
         for (SettingValue value : explain(session)) {
-            boolean given =
+            boolean chosen =
                     value.source().kind() != SettingSource.Kind.DEFAULT || value.name() == SettingName.ENDPOINTS;
-            if (given && (value.name().part() == Part.CONNECTION || value.name().part() == Part.TIMING)) {
+            if (chosen
+                    && (value.name().part() == Part.CONNECTION || value.name().part() == Part.TIMING)) {
                 values = values.with(value.name(), lasting(value));
             }
         }

@@ -1,5 +1,7 @@
 package dev.quorate.session;
 
+import dev.quorate.base.failure.Hint;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.job.JobLocal;
 import java.util.HashMap;
 import java.util.Map;
@@ -52,6 +54,22 @@ public final class Sessions {
 
     public boolean inScript() {
         return SCRIPT.isBound();
+    }
+
+    /** Whether the command was typed at the prompt of a console, and is not part of a script or given by a shell. */
+    public boolean atPrompt() {
+        return !inScript() && !standing().layers().confined().isEmpty();
+    }
+
+    /** {@code failure} of a switch to another cluster, with a hint that begins by saying where commands go now. */
+    public OperatorException stayed(OperatorException failure) {
+        Session session = standing();
+        boolean chosen = session.layers().base().isPresent()
+                || !session.endpointList()
+                        .equals(SettingName.ENDPOINTS.fallback().orElseThrow());
+        Hint still = Hint.fix(chosen ? "you are still on " + session.shownName() : "");
+        return failure.describedAs(
+                failure.failure().withHint(still.plus("; ", failure.failure().next())));
     }
 
     /** Records that the standing session was not changed to {@code wanted}, because none of its endpoints answered. */

@@ -167,6 +167,19 @@ public enum SettingName {
         LINE
     }
 
+    /** What a setting belongs to, which decides whether it still applies when the console turns to another cluster. */
+    public enum Owner {
+        /** It applies to every cluster. */
+        CONSOLE,
+        /** It says how to reach one cluster. Other endpoints on a line keep it, because they may be other members. */
+        CLUSTER,
+        /**
+         * It would do harm on another cluster. A console applies it only to the endpoints for which it was given. A script names
+         * its clusters in advance, so its own values also apply to other endpoints, as in etcdctl.
+         */
+        ENDPOINTS
+    }
+
     private final String word;
     private final Part part;
     private final ValueType<?> type;
@@ -192,6 +205,17 @@ public enum SettingName {
 
     public Part part() {
         return part;
+    }
+
+    public Owner owner() {
+        return switch (this) {
+            case USER, PASSWORD, PASSWORD_FILE, AUTH_JWT_TOKEN, INSECURE_SKIP_TLS_VERIFY, YES -> Owner.ENDPOINTS;
+            case ENDPOINTS, CACERT, CERT, KEY, STATEFULSET, CONTEXT -> Owner.CLUSTER;
+            case DISCOVERY_SRV, DISCOVERY_SRV_NAME, INSECURE_DISCOVERY, INSECURE_TRANSPORT -> Owner.CLUSTER;
+            case DIAL_TIMEOUT, COMMAND_TIMEOUT, KEEPALIVE_TIME, KEEPALIVE_TIMEOUT -> Owner.CONSOLE;
+            case MAX_REQUEST_BYTES, MAX_RECV_BYTES, WRITE_OUT, COMPAT, HEX, EXPAND, DEBUG -> Owner.CONSOLE;
+            case HISTORY_VALUES, SECRET_WORDS, PAGER, DRY_RUN -> Owner.CONSOLE;
+        };
     }
 
     public ValueType<?> type() {

@@ -15,7 +15,6 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.kernel.command.BadValueException;
 import dev.quorate.kernel.output.Compat;
 import dev.quorate.kernel.output.OutputFormat;
-import dev.quorate.session.SettingLayers.Base;
 import dev.quorate.session.SettingSource.Kind;
 import dev.quorate.session.audit.SecretRule;
 import java.nio.file.Path;
@@ -28,8 +27,7 @@ import java.util.function.Function;
 record SettingsReader(Function<SettingName, Optional<SettingValue>> values) {
 
     Session session(SettingLayers layers) {
-        Optional<String> cluster = layers.base().filter(Base::saved).map(Base::name);
-        return new Session(cluster, etcd(), options(), login(), layers);
+        return new Session(layers.context(), etcd(), options(), login(), layers);
     }
 
     private EtcdSettings etcd() {

@@ -13,7 +13,10 @@
  * earlier {@code use} does not apply at all to a line from a shell whose endpoints come from a flag or from
  * {@code ETCDCTL_ENDPOINTS}, so that credentials of one cluster are never sent to another by accident. A context that was
  * asked for ({@code --context}, {@code QUORATE_CLUSTER}) or that the prompt shows stays in use when a line gives other
- * endpoints, because they are then other members of the same cluster.
+ * endpoints, because they may be other members of the same cluster.
+ *
+ * <p><b>Nothing crosses to another cluster.</b> {@link dev.quorate.session.SettingName#owner} says what each setting belongs to. A
+ * switch drops the connection. A console also keeps a login and {@code set yes} from all endpoints for which they were not given.
  *
  * <p><b>Context at start:</b> {@code --context NAME}, else {@code QUORATE_CLUSTER}, else none if endpoints are given, else the
  * one used last, else none. Without a context, lines go to 127.0.0.1:2379 as in etcdctl. {@code --context ''} means none.

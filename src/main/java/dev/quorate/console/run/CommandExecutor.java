@@ -105,6 +105,7 @@ public final class CommandExecutor {
     /** Like {@link #execute(SourceText, Streams)}, for a bound line. */
     public Outcome execute(ParsedCommand bound, Streams streams) {
         Session session = sessions.current();
+        Session before = sessions.sessions().standing();
         try {
             ParsedCommand parsed = secrets.resolved(bound);
             session = sessions.overlaid(parsed);
@@ -115,13 +116,14 @@ public final class CommandExecutor {
                 disruptions.incrementAndGet();
             }
             run(parsed, new ProtectionGuard(safeguards.protection(), session, false), streams);
+            sessions.questionsNote(before).ifPresent(streams.error()::line);
             return Outcome.DONE;
         } catch (LeaveException e) {
             return new Outcome(e.status(), true);
         } catch (BrokenPipeException e) {
             return new Outcome(BrokenPipeException.STATUS, true);
         } catch (Throwable thrown) {
-            return report(reporter.explain(thrown), streams, session);
+            return report(sessions.withSafeHint(reporter.explain(thrown), bound, session), streams, session);
         }
     }
 

@@ -8,6 +8,7 @@ import dev.quorate.console.run.CommandExecutor;
 import dev.quorate.console.run.LeaveException;
 import dev.quorate.console.run.Streams;
 import dev.quorate.kernel.command.Values;
+import dev.quorate.session.SessionResolver;
 import dev.quorate.session.Sessions;
 import java.util.Map;
 
@@ -18,7 +19,12 @@ import java.util.Map;
  * @param text writes lines without their secrets
  */
 public record ScriptRunner(
-        CommandExecutor executor, CommandChecker lines, Conditions conditions, Sessions sessions, SafeText text) {
+        CommandExecutor executor,
+        CommandChecker lines,
+        Conditions conditions,
+        Sessions sessions,
+        SessionResolver resolver,
+        SafeText text) {
 
     /**
      * @param keepGoing continues after a failed line; the script still fails at the end
@@ -45,6 +51,7 @@ public record ScriptRunner(
      */
     public int run(Script script, Options options, Streams streams) throws Exception {
         return sessions.script(() -> {
+            sessions.change(resolver.forScript(sessions.standing()));
             try {
                 new ScriptRun(this, options, streams).run(script);
                 return 0;

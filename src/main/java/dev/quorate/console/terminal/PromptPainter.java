@@ -47,6 +47,9 @@ record PromptPainter(TerminalStyle terminalStyle) {
         if (session.etcd().tls().skipVerify()) {
             styled(prompt, terminalStyle.in(Colour.RED), " UNVERIFIED");
         }
+        if (session.options().assumeYes()) {
+            styled(prompt, terminalStyle.in(Colour.RED), " NO-QUESTIONS");
+        }
         facts.certificateDays().ifPresent(days -> certificate(prompt, days));
         protection(prompt, facts.protection());
         jobs(prompt, facts.jobs());

@@ -71,7 +71,7 @@ public final class ShellFixture {
         CommandChecker lines =
                 new CommandChecker(binder, () -> sessions.current().options().assumeYes(), secrets);
         reader = new ScriptReader(lines);
-        runner = new ScriptRunner(executor, lines, conditions, sessions, text);
+        runner = new ScriptRunner(executor, lines, conditions, sessions, resolver, text);
     }
 
     private List<String> urls(List<String> names) {

@@ -182,7 +182,13 @@ final class FakeConsole {
         Conditions conditions = new Conditions(new FakeFacts(), Clock.systemUTC(), Sleeper.real());
         return new PromptStatements(
                 () -> new ScriptReader(lines),
-                () -> new ScriptRunner(executor, lines, conditions, sessions, text),
+                () -> new ScriptRunner(
+                        executor,
+                        lines,
+                        conditions,
+                        sessions,
+                        new SessionResolver(Map.of(), new ContextStore(StateDirectory.of(System.getenv()))),
+                        text),
                 Map.of());
     }
 

@@ -9,13 +9,21 @@ import dev.quorate.diagnosis.prompt.SeenHealth;
 import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.diagnosis.result.Diagnosis;
 import dev.quorate.kernel.output.Palette;
+import dev.quorate.session.ContextStore;
 import dev.quorate.session.Protection.State;
 import dev.quorate.session.Session;
+import dev.quorate.session.SessionResolver;
+import dev.quorate.session.SettingName;
+import dev.quorate.session.SettingValues;
+import dev.quorate.session.StateDirectory;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jline.utils.AttributedStyle;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -42,6 +50,15 @@ class PromptPainterTest {
                 session("prod"), Optional.empty(), OPEN, Optional.empty(), List.of(), true, Optional.empty());
 
         assertThat(painter.paint(facts, 100).toString()).isEqualTo("prod … RECORDING › ");
+    }
+
+    @Test
+    void showsThatQuestionsAreOff(@TempDir Path home) {
+        var resolver = new SessionResolver(Map.of(), new ContextStore(new StateDirectory(home)));
+        Session session = resolver.forConsole(SettingValues.NONE.with(SettingName.YES, "true"));
+
+        assertThat(painter.paint(facts(session, Optional.empty(), OPEN), 100).toString())
+                .isEqualTo("quorate NO-QUESTIONS › ");
     }
 
     @Test

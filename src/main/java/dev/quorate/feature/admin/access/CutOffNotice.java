@@ -30,8 +30,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Tells an operator at a terminal whom a change of logins will cut off. A script is neither told nor asked, and what cannot be read
- * never stops the command.
+ * Tells an operator at a terminal whom a change of logins will cut off. A script may be run from a terminal too, so only a
+ * command that is typed at the prompt adds a question, or logs in to hosts, which may ask. What cannot be read never stops the command.
  */
 record CutOffNotice(SharedServices shared) {
 
@@ -62,8 +62,12 @@ record CutOffNotice(SharedServices shared) {
                     return lines;
                 },
                 Optional.of(user));
-        new Confirmation(invocation)
-                .of(new Risk.Disruption("every client that logs in as %s will be refused".formatted(Quoting.of(user))));
+        String consequence = "every client that logs in as %s will be refused".formatted(Quoting.of(user));
+        if (shared.sessions().atPrompt()) {
+            new Confirmation(invocation).of(new Risk.Disruption(consequence));
+        } else {
+            invocation.note(consequence);
+        }
     }
 
     void beforeEnabling(Invocation invocation) throws InterruptedException {
@@ -109,7 +113,11 @@ record CutOffNotice(SharedServices shared) {
         if (cluster.isPresent()) {
             read("the record of backups", () -> backups(cluster.get(), user), gaps)
                     .ifPresent(lines::addAll);
-            addConnections(cluster.get(), lines, gaps);
+            if (shared.sessions().atPrompt() || user.isEmpty()) {
+                addConnections(cluster.get(), lines, gaps);
+            } else {
+                gaps.add("the present connections, which 'clients' lists");
+            }
         } else {
             gaps.add("connections and certificates are known only for a cluster that Quorate has built or adopted");
         }

@@ -26,7 +26,7 @@ record UserCommands(Connections connections, CutOffNotice notice, boolean asEtcd
               user add ann --no-password       # ann is the common name of a certificate
             """;
     private static final String DELETE_DETAILS =
-            "At a terminal, shows which clients may log in as the user, and asks you to confirm. Scripts are not asked.";
+            "At a terminal, shows which clients may log in as the user. At the prompt of the console, also asks you to confirm.";
     private static final String PASSWORD_DETAILS = """
             Asks for the password twice. With --interactive=false, the password is read from standard input.
             Clients that have the old password are refused at once. At a terminal, Quorate first shows which clients

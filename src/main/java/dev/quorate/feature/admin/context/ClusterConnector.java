@@ -4,6 +4,7 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Refusal;
 import dev.quorate.kernel.output.Quoting;
 import dev.quorate.model.spec.StatefulSetSpec;
 import dev.quorate.session.ConnectionFlags;
@@ -49,11 +50,22 @@ public record ClusterConnector(
         connections.forgetPassword(next);
         Session asking =
                 resolver.overlay(next, sessions.current().layers().line().only(Part.TIMING));
-        ClusterState state = sessions.under(asking, () -> answering(asking, next, endpoints));
+        ClusterState state;
+        try {
+            state = sessions.under(asking, () -> answering(asking, next, endpoints));
+        } catch (OperatorException e) {
+            throw sessions.stayed(e.failure().refusal().isAboutLogin() ? withLoginHint(e) : e);
+        }
         Optional<String> start = context.flatMap(contexts::saveForLater);
         sessions.change(
                 context.map(saved -> resolver.savedAs(next, next, saved)).orElse(next));
         return new Connected(state, save, start);
+    }
+
+    /** The usual hint is {@code set user}, which would send the password to the cluster that the session is still on. */
+    private static OperatorException withLoginHint(OperatorException refused) {
+        return refused.describedAs(refused.failure()
+                .withHint("to log in to the other cluster, run the same connect command with --user NAME"));
     }
 
     Optional<String> warning() {
@@ -107,6 +119,11 @@ public record ClusterConnector(
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElse("the session was not changed");
-        return OperatorException.of(ExitCode.BAD_CONNECTION, why + others, hint);
+        Refusal refusal = failures.stream()
+                .map(Failure::refusal)
+                .filter(Refusal::isAboutLogin)
+                .findFirst()
+                .orElse(Refusal.NONE);
+        return new OperatorException(new Failure(why + others, hint, ExitCode.BAD_CONNECTION, refusal));
     }
 }

@@ -3,6 +3,7 @@ package dev.quorate.feature.admin.context;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.kernel.command.Argument;
+import dev.quorate.kernel.command.ChangeTarget;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.CompletionKind;
@@ -46,7 +47,8 @@ public record ContextCommands(Sessions sessions, SessionResolver resolver, Conte
         return List.of(
                 declare("use", "Switches to a saved context and makes it the default for new consoles")
                         .example("use prod")
-                        .details("The console keeps your login to each cluster until it exits.")
+                        .details(
+                                "The console keeps your login to each cluster until it exits. It does not keep set yes.")
                         .alias("context use")
                         .arguments(TARGET)
                         .flags(NONE)
@@ -73,6 +75,7 @@ public record ContextCommands(Sessions sessions, SessionResolver resolver, Conte
                 declare("context delete", "Deletes a saved context; its history, PKI and cluster file are kept")
                         .example("context delete staging")
                         .arguments(NAME)
+                        .changes(values -> new ChangeTarget.Named(values.get(NAME)))
                         .runsUnlessDryRun(this::delete));
     }
 
@@ -119,8 +122,12 @@ public record ContextCommands(Sessions sessions, SessionResolver resolver, Conte
     }
 
     private Session using(String name, Optional<Session> earlier) {
-        Session next = resolver.using(sessions.standing(), contexts.get(name));
-        return earlier.map(session -> resolver.withLoginOf(session, next)).orElse(next);
+        try {
+            Session next = resolver.using(sessions.standing(), contexts.get(name));
+            return earlier.map(session -> resolver.withLoginOf(session, next)).orElse(next);
+        } catch (OperatorException e) {
+            throw sessions.stayed(e);
+        }
     }
 
     private static OperatorException noPrevious() {

@@ -5,6 +5,7 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.DurationText;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.BadValueException;
+import dev.quorate.kernel.command.ChangeTarget;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.CompletionKind;
@@ -54,6 +55,9 @@ public record ProtectionCommands(Sessions sessions, ContextStore contexts, Prote
                 declare("unprotect", "Removes the protection of a context")
                         .example("unprotect prod")
                         .arguments(WHICH)
+                        .changes(values -> values.get(WHICH)
+                                .<ChangeTarget>map(ChangeTarget.Named::new)
+                                .orElseGet(ChangeTarget.InUse::new))
                         .runsUnlessDryRun(this::unprotect),
                 declare("unlock", "Allows this console to change a protected context for a limited time")
                         .changesSession()

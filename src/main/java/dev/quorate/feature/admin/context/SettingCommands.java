@@ -49,7 +49,10 @@ public record SettingCommands(Sessions sessions, SessionResolver resolver, Conne
                         .example("set command-timeout 30s")
                         .group(GROUP)
                         .changesSession()
-                        .details("Use 'context explain' to show all settings and where each value comes from.")
+                        .details("""
+                            Use 'context explain' to show all settings and where each value comes from.
+
+                            Endpoints, TLS files, the login and yes belong to the current cluster, and do not follow you to another one. In a script, yes applies until the script ends.""")
                         .arguments(NAME, VALUE)
                         .inScripts(SettingCommands::checkValue)
                         .explainedBy(invocation -> resolver.differences(sessions.standing(), withValue(invocation))
@@ -75,12 +78,15 @@ public record SettingCommands(Sessions sessions, SessionResolver resolver, Conne
         Session next = withValue(invocation);
         forgetPassword(invocation.get(NAME), next);
         if (invocation.get(NAME) == SettingName.USER && !sessions.inScript()) {
+            if (sessions.atPrompt() && next.login().isPresent()) {
+                invocation.note("logging in to " + next.shownName());
+            }
             sessions.under(next, () -> {
                 connections.logIn();
                 return next;
             });
         }
-        sessions.change(next);
+        sessions.change(sessions.inScript() ? next.releasing(invocation.get(NAME)) : next);
     }
 
     private void unset(Invocation invocation) {

@@ -12,6 +12,7 @@ import dev.quorate.feature.SharedServices;
 import dev.quorate.kernel.command.EtcdctlMode;
 import dev.quorate.kernel.command.Values;
 import dev.quorate.kernel.output.OutputFormat;
+import dev.quorate.session.SettingValues;
 import dev.quorate.testing.FakeInvocation;
 import dev.quorate.testing.Lines;
 import dev.quorate.testing.SandboxTurn;
@@ -67,6 +68,8 @@ class CutOffNoticeIT {
         assertThat(declined(Map.of(EtcdctlMode.VARIABLE, "1"), "user passwd db"))
                 .as("as etcdctl")
                 .isEmpty();
+        assertThat(notes(Map.of(), "user delete idle", false))
+                .contains("every client that logs in as idle will be refused");
         assertThat(program().succeeds("user", "delete", "db").error())
                 .as("in a script")
                 .isEmpty();
@@ -74,6 +77,11 @@ class CutOffNoticeIT {
 
     /** The notes of {@code command} at a terminal, where the operator declines, or mistypes the password. */
     private String declined(Map<String, String> variables, String command) {
+        return notes(variables, command, true);
+    }
+
+    /** @param atPrompt if not, the command is run by a shell script, and must succeed without an answer */
+    private String notes(Map<String, String> variables, String command, boolean atPrompt) {
         Map<String, String> environment = new HashMap<>(variables);
         environment.put("QUORATE_HOME", home.toString());
         try (var shared = new SharedServices(
@@ -88,11 +96,14 @@ class CutOffNoticeIT {
                                     .flatMap(group -> group.commands().stream())
                                     .toList(),
                     List.of(command.split(" ")));
-            FakeInvocation invocation =
-                    new FakeInvocation(values, OutputFormat.SIMPLE).atTerminal().typing("no", "another password");
+            FakeInvocation invocation = new FakeInvocation(values, OutputFormat.SIMPLE).atTerminal();
+            if (atPrompt) {
+                shared.sessions().change(shared.resolver().forConsole(SettingValues.NONE));
+                invocation.typing("no", "another password");
+            }
 
             assertThat(catchThrowable(() -> values.command().handler().run(invocation)))
-                    .isInstanceOf(OperatorException.class);
+                    .matches(thrown -> atPrompt ? thrown instanceof OperatorException : thrown == null);
             return String.join("\n", invocation.notes());
         }
     }
