@@ -118,6 +118,16 @@ class ManualTest {
         }
     }
 
+    @Test
+    void listsExactlyTheEnvironmentVariablesThatAreUsed() throws IOException {
+        ManualPage page = ManualPage.of(Path.of("docs/reference/environment.md"));
+        Stream<String> firstCells = ManualPage.found("(?m)^\\| ([^|]+) \\|", page.text());
+
+        assertThat(firstCells.flatMap(cell -> ManualPage.found("`([^`]+)`", cell)))
+                .as("the variables in %s; a word that is no variable belongs in UsedVariables.OTHER_WORDS", page)
+                .containsExactlyInAnyOrderElementsOf(UsedVariables.all());
+    }
+
     private void requireValid(String example) {
         Lexed lexed = Lexer.lex(example + "\n");
         assertThat(lexed.faults()).isEmpty();
