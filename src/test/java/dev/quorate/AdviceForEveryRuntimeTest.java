@@ -77,15 +77,42 @@ class AdviceForEveryRuntimeTest {
             .map(ServiceLoader.Provider::get)
             .toList();
 
+    private static final List<String> RESTRICTED = Stream.of(OwnerTask.values())
+            .flatMap(task -> task.commands().stream())
+            .toList();
+
+    /** A command of one word is also an ordinary word. */
+    private static final List<Mention> MENTIONS = RESTRICTED.stream()
+            .filter(command -> command.contains(" "))
+            .map(Mention::of)
+            .toList();
+
+    /** @param words the command without its flag, which is much faster to search for than {@code pattern} */
+    private record Mention(String command, String words, Pattern pattern) {
+        static Mention of(String command) {
+            return new Mention(
+                    command,
+                    command.split(" --")[0],
+                    Pattern.compile("\\b" + command.replace(" --", "\\b[^;]*--") + "\\b"));
+        }
+
+        boolean isIn(String text) {
+            return text.contains(words) && pattern.matcher(text).find();
+        }
+    }
+
+    /** The texts that name a command that some runtime refuses. */
     private static List<SourceText> texts;
 
     @BeforeAll
     static void readSource() throws IOException {
         texts = SourceText.all().stream()
+                .filter(text -> MENTIONS.stream().anyMatch(mention -> mention.isIn(text.text())))
                 .filter(text -> !text.file().matches("console/help/.*|.*Help|.*/OwnerTask"))
                 .filter(text -> !DECLARATION.matcher(text.code()).find())
-                .filter(text -> restrictedCommands().noneMatch(text.text()::equals))
+                .filter(text -> !RESTRICTED.contains(text.text()))
                 .toList();
+        assertThat(texts).isNotEmpty();
     }
 
     @ParameterizedTest
@@ -243,18 +270,11 @@ class AdviceForEveryRuntimeTest {
 
     /** Searches for the names of the commands, and so does not depend on how {@link UsableHints} finds them. */
     private static List<String> refusedIn(String text, Manager manager) {
-        return restrictedCommands()
-                .filter(command -> command.contains(" "))
-                .filter(command -> text.contains(command.split(" --")[0]))
-                .filter(command -> Pattern.compile("\\b" + command.replace(" --", "\\b[^;]*--") + "\\b")
-                        .matcher(text)
-                        .find())
+        return MENTIONS.stream()
+                .filter(mention -> mention.isIn(text))
+                .map(Mention::command)
                 .filter(command -> runtime(manager).refusal(command).isPresent())
                 .toList();
-    }
-
-    private static Stream<String> restrictedCommands() {
-        return Stream.of(OwnerTask.values()).flatMap(task -> task.commands().stream());
     }
 
     private static UsableHints hints(Manager manager) {

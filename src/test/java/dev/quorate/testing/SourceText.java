@@ -26,6 +26,8 @@ public record SourceText(String file, int line, String text, String code) {
             Pattern.compile("//.*|(?s:/\\*.*?\\*/)|(?s:\"\"\".*?\"\"\")|'(?:\\\\.|[^'])'|(%1$s(?:%2$s(?:%1$s|%3$s))*+)"
                     .formatted(LITERAL, PLUS, VALUE));
     private static final Pattern PART = Pattern.compile(LITERAL + "|" + VALUE);
+    private static final Pattern PLACEHOLDER = Pattern.compile("%(\\d\\$)?[sdx]");
+    private static final Pattern SPACE = Pattern.compile("\\s+");
 
     /** Those of all files, except the rules and the actions of the diagnosis, whose advice has types of its own. */
     public static List<SourceText> all() throws IOException {
@@ -45,13 +47,17 @@ public record SourceText(String file, int line, String text, String code) {
         List<SourceText> texts = new ArrayList<>();
         String code = "";
         int position = 0;
+        int line = 1;
         for (MatchResult token : TOKEN.matcher(source).results().toList()) {
             code += source.substring(position, token.start());
-            code = code.substring(Math.max(code.lastIndexOf(';'), code.lastIndexOf('{')) + 1)
-                    .replaceAll("\\s", "");
+            code = SPACE.matcher(code.substring(Math.max(code.lastIndexOf(';'), code.lastIndexOf('{')) + 1))
+                    .replaceAll("");
+            line += (int) source.substring(position, token.end())
+                    .chars()
+                    .filter(each -> each == '\n')
+                    .count();
             position = token.end();
             if (token.group(1) != null) {
-                int line = (int) source.substring(0, token.end()).lines().count();
                 texts.add(new SourceText(file, line, joined(token.group(1)), code));
             }
         }
@@ -64,7 +70,7 @@ public record SourceText(String file, int line, String text, String code) {
                 .results()
                 .map(MatchResult::group)
                 .forEach(part -> text.append(part.startsWith("\"") ? part.substring(1, part.length() - 1) : "VALUE"));
-        return text.toString().replaceAll("%(\\d\\$)?[sdx]", "VALUE");
+        return PLACEHOLDER.matcher(text).replaceAll("VALUE");
     }
 
     public String className() {

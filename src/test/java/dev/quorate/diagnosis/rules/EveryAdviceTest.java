@@ -19,30 +19,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Assesses every combination of three members in their known conditions. */
 class EveryAdviceTest {
-
-    static final List<UnaryOperator<BrokenCluster>> MEMBERS = List.of(
-            BrokenCluster::serving,
-            cluster -> cluster.serving("memberID:1 alarm:NOSPACE "),
-            cluster -> cluster.serving("memberID:2 alarm:CORRUPT "),
-            cluster -> cluster.running("3.6.16"),
-            cluster -> cluster.leaderless(2, 10),
-            cluster -> cluster.stopped(2, 9),
-            cluster -> cluster.ended("", "the unit"),
-            BrokenCluster::servingOnFullDisk,
-            BrokenCluster::unanswering,
-            BrokenCluster::foreign,
-            BrokenCluster::withFullDisk,
-            BrokenCluster::withoutData,
-            BrokenCluster::damaged,
-            BrokenCluster::withoutLog,
-            BrokenCluster::off,
-            BrokenCluster::unreadable);
 
     private static final Set<Action> REPAIRS = Set.of(Action.REPLACE_MEMBER, Action.REBUILD_MEMBER);
 
@@ -50,9 +31,9 @@ class EveryAdviceTest {
 
     private static List<Assessment> assessAll() {
         List<Assessment> all = new ArrayList<>();
-        for (var first : MEMBERS) {
-            for (var second : MEMBERS) {
-                for (var third : MEMBERS) {
+        for (var first : KnownMembers.ALL) {
+            for (var second : KnownMembers.ALL) {
+                for (var third : KnownMembers.ALL) {
                     BrokenCluster cluster = third.apply(second.apply(first.apply(new BrokenCluster())));
                     all.add(cluster.assessment());
                     all.add(cluster.expired(new ExpiredCertificate("this machine", "ca.crt", Instant.EPOCH))

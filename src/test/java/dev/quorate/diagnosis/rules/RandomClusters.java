@@ -41,7 +41,7 @@ public final class RandomClusters {
             new ExternalManagement(Optional.empty(), false, Optional.empty(), true, Optional.empty());
 
     private static final List<UnaryOperator<BrokenCluster>> MEMBERS = Stream.concat(
-                    EveryAdviceTest.MEMBERS.stream(),
+                    KnownMembers.ALL.stream(),
                     Stream.<UnaryOperator<BrokenCluster>>of(
                             cluster -> cluster.servingAhead(Duration.ofHours(3)),
                             BrokenCluster::servingWithForceFlag,
