@@ -4,7 +4,7 @@
 
   <groupId>dev.quorate</groupId>
   <artifactId>quorate</artifactId>
-  <version>1.0.0</version>
+  <version>1.1.0</version>
   <name>Quorate</name>
   <description>The console an operator opens to build, run and rescue etcd clusters.</description>
 
@@ -534,6 +534,10 @@
               <transformers>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheLicenseResourceTransformer"/>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                  <resource>dev/quorate/base/environment/commit</resource>
+                  <file>${project.build.directory}/commit</file>
+                </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <mainClass>dev.quorate.QuorateApplication</mainClass>
                   <manifestEntries>
@@ -552,6 +556,17 @@
         <artifactId>exec-maven-plugin</artifactId>
         <version>3.6.4</version>
         <executions>
+          <execution>
+            <id>commit-of-the-sources</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${project.basedir}/scripts/lib/commit</executable>
+              <outputFile>${project.build.directory}/commit</outputFile>
+            </configuration>
+          </execution>
           <execution>
             <id>program-for-end-to-end-tests</id>
             <phase>pre-integration-test</phase>

@@ -1,12 +1,12 @@
 package dev.quorate;
 
 import dev.quorate.adapter.etcd.grpc.GrpcClients;
+import dev.quorate.base.environment.ProgramVersion;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.console.background.PersistTime;
 import dev.quorate.console.completion.script.CompletionCommands;
-import dev.quorate.console.help.VersionCommands;
 import dev.quorate.console.line.BindException;
 import dev.quorate.console.line.ParsedCommand;
 import dev.quorate.console.line.ScriptFlags;
@@ -201,7 +201,7 @@ public final class QuorateApplication {
                 .asking(console.questions())
                 .resolved(given);
         if (start.get(StartOptions.VERSION)) {
-            launch.streams().out().write(("quorate " + VersionCommands.own() + "\n").getBytes(StandardCharsets.UTF_8));
+            launch.streams().out().write((ProgramVersion.description() + "\n").getBytes(StandardCharsets.UTF_8));
             launch.streams().out().flush();
             return ExitCode.OK.status();
         }

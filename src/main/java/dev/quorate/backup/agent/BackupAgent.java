@@ -5,6 +5,7 @@ import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.backup.destination.BackupDestination;
 import dev.quorate.backup.destination.Series;
 import dev.quorate.backup.destination.SeriesEnd;
+import dev.quorate.base.environment.ProgramVersion;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.Sleeper;
 import dev.quorate.format.changes.ChangeHeader;
@@ -275,7 +276,11 @@ public final class BackupAgent {
         problem = "";
         snapshotPause = Duration.ZERO;
         tools.note()
-                .accept("saving the changes of %s after revision %d to %s"
-                        .formatted(tools.cluster(), from.position().revision(), target.destination()));
+                .accept("saving the changes of %s after revision %d to %s with %s"
+                        .formatted(
+                                tools.cluster(),
+                                from.position().revision(),
+                                target.destination(),
+                                ProgramVersion.description()));
     }
 }

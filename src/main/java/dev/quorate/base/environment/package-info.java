@@ -1,6 +1,6 @@
 /**
- * Access to the machine this process runs on, where several packages need it: the operator's home directory, and files that an
- * operator names.
+ * Access to the machine this process runs on, where several packages need it: the operator's home directory, files that an
+ * operator names, and the version of the program.
  */
 @NullMarked
 package dev.quorate.base.environment;

@@ -1,5 +1,6 @@
 package dev.quorate.console.help;
 
+import dev.quorate.base.environment.ProgramVersion;
 import dev.quorate.console.line.CommandCatalog;
 import dev.quorate.console.line.CommandNode;
 import dev.quorate.console.line.EverydayCommand;
@@ -79,7 +80,7 @@ final class HelpText {
 
     static List<String> overview(CommandCatalog catalog, int width) {
         HelpText help = new HelpText(width);
-        help.lines.add("quorate " + VersionCommands.own() + ", the console for etcd clusters");
+        help.lines.add("quorate " + ProgramVersion.number() + ", the console for etcd clusters");
         help.lines.add("");
         help.lines.addAll(USAGE);
         help.everyday(COLUMN);

@@ -1,5 +1,6 @@
 package dev.quorate.console.help;
 
+import dev.quorate.base.environment.ProgramVersion;
 import dev.quorate.console.line.CommandCatalog;
 import dev.quorate.console.line.GlobalOptions;
 import dev.quorate.console.line.Usage;
@@ -20,7 +21,7 @@ final class ManPage {
 
     static List<String> of(CommandCatalog catalog) {
         ManPage page = new ManPage();
-        page.lines.add(".TH QUORATE 1 \"\" \"quorate " + VersionCommands.own() + "\" \"User Commands\"");
+        page.lines.add(".TH QUORATE 1 \"\" \"" + ProgramVersion.description() + "\" \"User Commands\"");
         page.section("Name");
         page.lines.add("quorate \\- console to build, run and rescue etcd clusters");
         page.section("Synopsis");

@@ -1,5 +1,6 @@
 package dev.quorate.console.help;
 
+import dev.quorate.base.environment.ProgramVersion;
 import dev.quorate.console.line.CommandCatalog;
 import dev.quorate.console.line.GlobalOptions;
 import dev.quorate.console.line.Usage;
@@ -18,7 +19,7 @@ final class MarkdownReference {
 
     static List<String> of(CommandCatalog catalog) {
         MarkdownReference page = new MarkdownReference();
-        page.paragraph("# Quorate " + VersionCommands.own() + " reference");
+        page.paragraph("# Quorate " + ProgramVersion.number() + " reference");
         HelpText.USAGE.forEach(page::text);
         page.paragraph("## Tasks");
         Task.all().forEach(page::task);

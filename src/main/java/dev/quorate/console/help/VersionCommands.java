@@ -1,5 +1,6 @@
 package dev.quorate.console.help;
 
+import dev.quorate.base.environment.ProgramVersion;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.Flag;
@@ -42,12 +43,6 @@ public record VersionCommands(Callable<View> versionsOfCluster) implements Comma
         invocation.print(invocation.get(CLUSTER) ? versionsOfCluster.call() : new VersionView());
     }
 
-    /** The version of this program. */
-    public static String own() {
-        String version = VersionCommands.class.getPackage().getImplementationVersion();
-        return version == null ? "development" : version;
-    }
-
     /** The newest patch release of etcdctl whose output ours was compared with. */
     private static String etcdctl(Compat compat) {
         return switch (compat) {
@@ -67,13 +62,14 @@ public record VersionCommands(Callable<View> versionsOfCluster) implements Comma
             return Tree.fields()
                     .put("etcdctl version", ETCDCTL)
                     .put("API version", API)
-                    .put("quorate version", own())
+                    .put("quorate version", ProgramVersion.number())
                     .build();
         }
 
         @Override
         public Table table() {
-            return new Table(List.of("ETCDCTL", "API", "QUORATE"), List.of(List.of(ETCDCTL, API, own())));
+            return new Table(
+                    List.of("ETCDCTL", "API", "QUORATE"), List.of(List.of(ETCDCTL, API, ProgramVersion.number())));
         }
 
         @Override

@@ -1,5 +1,6 @@
 package dev.quorate.console.run;
 
+import dev.quorate.base.environment.ProgramVersion;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.FailureException;
@@ -37,7 +38,8 @@ public final class FailureReporter {
             return new Interruption(thrown);
         }
         Failure internal = Failure.of(ExitCode.ERROR, "internal error: " + oneLine(thrown))
-                .withHint("this is a bug in quorate; run the command again with --debug and report the output");
+                .withHint("this is a bug in %s; run the command again with --debug and report the output"
+                        .formatted(ProgramVersion.description()));
         return new OperatorException(internal, thrown);
     }
 

@@ -109,7 +109,7 @@ class CommandExecutorTest {
         assertThat(streams.error())
                 .containsExactly(
                         "Error: internal error: java.lang.IllegalStateException: boom",
-                        "Hint: this is a bug in quorate; run the command again with --debug and report the output");
+                        "Hint: this is a bug in quorate development (commit unknown); run the command again with --debug and report the output");
     }
 
     @Test

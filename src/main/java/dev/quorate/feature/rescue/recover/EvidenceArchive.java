@@ -4,6 +4,7 @@ import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.PresentFile;
 import dev.quorate.adapter.remote.ReadOnlyHost;
 import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.base.environment.ProgramVersion;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
@@ -90,6 +91,7 @@ record EvidenceArchive(ClusterHosts hosts, Clock clock, Clock working) {
             TarFile archive, Assessment assessment, Map<String, Answer<MemberDiagnostics>> diagnostics)
             throws IOException {
         View view = new AssessmentView(assessment);
+        archive.add("version.txt", MemberDiagnostics.text(ProgramVersion.description()));
         archive.add("assessment.txt", written(view, OutputFormat.TABLE));
         archive.add("assessment.json", written(view, OutputFormat.JSON));
         for (Map.Entry<String, Answer<MemberDiagnostics>> member : diagnostics.entrySet()) {

@@ -62,7 +62,9 @@ class StoredBackupIT {
             client.call(jetcd -> jetcd.getKVClient().delete(ByteSequence.from("/a", StandardCharsets.UTF_8)));
             try (RunningBackupAgent agent = agent(etcd, "--name=prod")) {
                 agent.awaitRevision(client.put("/d", "1").getRevision());
-                assertThat(agent.stop()).doesNotContain("warning");
+                assertThat(agent.stop())
+                        .contains("with quorate development (commit unknown)")
+                        .doesNotContain("warning");
             }
         }
 
