@@ -40,6 +40,9 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <!-- Leaves out the one jar and its cache of classes, which only end-to-end tests start. -->
     <skipProgram>false</skipProgram>
+    <skipTests>false</skipTests>
+    <!-- Unlike skipTests, this does not skip the *IT and *E2E classes. -->
+    <skipUnitTests>${skipTests}</skipUnitTests>
     <!-- Tests with these tags run only with the options of scripts/test for them. -->
     <excludedGroups>hosts,long</excludedGroups>
     <!-- Processes that run *IT and *E2E classes side by side. These tests wait more than they compute. -->
@@ -454,6 +457,7 @@
         <version>3.6.1</version>
         <configuration>
           <argLine>@src/test/jvm.options</argLine>
+          <skipTests>${skipUnitTests}</skipTests>
           <forkCount>2</forkCount>
           <includes>
             <include>**/*Test.java</include>

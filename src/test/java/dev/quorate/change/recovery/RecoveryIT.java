@@ -44,6 +44,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,6 +85,7 @@ class RecoveryIT {
         }
     }
 
+    @Tag("core")
     @Test
     void keepsEveryAcknowledgedWriteOfTheOnlySurvivorAlthoughConsolesAreKilled() throws Exception {
         try (LocalCluster cluster = LocalCluster.of(directory, 3)) {

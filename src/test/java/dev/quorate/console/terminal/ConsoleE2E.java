@@ -17,12 +17,14 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The built program on a terminal, on a real cluster over mutual TLS, as an operator meets it. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("core")
 class ConsoleE2E {
 
     @TempDir

@@ -23,9 +23,11 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What changes members and their databases. */
+@Tag("core")
 final class MaintenanceIT {
 
     private static EtcdCluster etcd;

@@ -29,6 +29,7 @@ class ReplaceWithoutHostsIT {
 
     private final List<String> notes = new CopyOnWriteArrayList<>();
 
+    @Tag("core")
     @Test
     void replacesAMemberThatLostItsDataAndContinuesAfterEachInterruption() throws Exception {
         try (EtcdCluster etcd = EtcdCluster.of(EtcdBinaries.V3_5).members(3).start()) {

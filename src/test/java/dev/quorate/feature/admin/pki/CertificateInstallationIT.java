@@ -51,6 +51,7 @@ class CertificateInstallationIT {
     @StartedCluster
     private static LocalCluster cluster;
 
+    @Tag("core")
     @Test
     void renewedCertificatesAreShownWithoutARestart() throws Exception {
         Map<String, Long> before = processes();

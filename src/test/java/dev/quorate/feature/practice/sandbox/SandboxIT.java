@@ -64,6 +64,7 @@ class SandboxIT {
         SandboxProcesses.endAllBelow(directory);
     }
 
+    @Tag("core")
     @Test
     void comesUpIsFoundAgainAndRepaired() throws Exception {
         console.run("sandbox", "up");

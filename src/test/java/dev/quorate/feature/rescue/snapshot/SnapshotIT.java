@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -89,6 +90,7 @@ class SnapshotIT {
                 .contains("a value");
     }
 
+    @Tag("core")
     @Test
     void restoresThreeMembersThatFormANewClusterWithRevisionsThatNeverGoBack() throws Exception {
         etcd = EtcdCluster.of(EtcdBinaries.V3_5).members(3).start();
