@@ -186,7 +186,7 @@ class QuorateApplicationTest {
     @Test
     void takesOperatorsForDataWhereTheShellPassedThem() {
         assertThat(quorate("help", ">")).isEqualTo(128);
-        assertThat(streams.error().getFirst()).isEqualTo("Error: unknown command \">\"");
+        assertThat(streams.error().getFirst()).isEqualTo("Error: no help was found for \">\"");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.quorate.console.help;
 
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.BundledFile;
 import dev.quorate.console.line.Binder;
@@ -132,16 +133,25 @@ public record HelpCommands(Supplier<Binder> binder) implements CommandGroup {
         String question = String.join(" ", topic);
         HelpSearch search = new HelpSearch(binder.get().catalog());
         List<HelpSearch.Page> found = search.find(question);
-        if (found.isEmpty() && topic.size() > 2 && !beginsCommand(topic.getFirst())) {
-            throw OperatorException.of(
-                    ExitCode.BAD_ARGUMENTS,
-                    "no help was found for \"" + question + "\"",
-                    "try other words, or run help tasks");
+        boolean command = beginsCommand(topic.getFirst());
+        if (!found.isEmpty() && !(command && topic.size() <= 2 && !search.knows(question))) {
+            return HelpText.results(found, width);
         }
-        boolean command = topic.size() <= 2 && beginsCommand(topic.getFirst()) && !search.knows(question);
-        return command || found.isEmpty()
-                ? HelpText.of(binder.get().place(topic), width)
-                : HelpText.results(found, width);
+        try {
+            return HelpText.of(binder.get().place(topic), width);
+        } catch (OperatorException e) {
+            throw command
+                    ? e
+                    : notFound(question, topic.size() == 1 ? e.failure().next() : Hint.NONE);
+        }
+    }
+
+    /** @param correction for a word that may be a mistyped command */
+    private static OperatorException notFound(String question, Hint correction) {
+        return OperatorException.of(
+                ExitCode.BAD_ARGUMENTS,
+                "no help was found for \"" + question + "\"",
+                Hint.fix("try other words, or run help tasks").plus("; ", correction));
     }
 
     private boolean beginsCommand(String word) {

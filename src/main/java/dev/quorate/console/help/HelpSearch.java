@@ -4,16 +4,19 @@ import dev.quorate.console.line.CommandCatalog;
 import dev.quorate.kernel.command.CommandSpec;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Finds the tasks and commands that match a question in ordinary words.
  *
- * <p>Not every word has to match. A word counts more if few pages have it, and more in a title than in the text.
+ * <p>Not every word has to match, but a page that shares only a stray word with the question is no answer. A word counts more if few pages have it, and more in a title than in the text.
  */
 final class HelpSearch {
 
@@ -27,6 +30,9 @@ final class HelpSearch {
     /** Results that score less than this share of the best one are not shown. */
     private static final double CUTOFF = 0.4;
 
+    /** How much more a topic about the program itself counts if the question names Quorate. */
+    private static final double NAMED = 3;
+
     private static final int MAX_RESULTS = 5;
 
     /** A task or a command. {@code help NAME} shows it. */
@@ -37,6 +43,7 @@ final class HelpSearch {
     private record Match(Page page, double score) {}
 
     private final SearchTerms terms = new SearchTerms();
+    private final List<Task> aboutQuorate = Task.aboutQuorate();
     private final List<Entry> entries = new ArrayList<>();
 
     HelpSearch(CommandCatalog catalog) {
@@ -51,17 +58,17 @@ final class HelpSearch {
         return SearchTerms.of(question).stream().allMatch(term -> pagesWith(term) > 0);
     }
 
-    /** The best matches first. Unknown words are ignored. */
+    /** The best matches first; empty if no page fits. */
     List<Page> find(String question) {
         Map<String, Double> rarity = new HashMap<>();
         SearchTerms.of(question).stream()
                 .filter(term -> pagesWith(term) > 0)
                 .forEach(term -> rarity.put(term, Math.log(1 + (double) entries.size() / pagesWith(term))));
-        if (rarity.isEmpty()) {
-            return List.of();
-        }
+        boolean named = question.toLowerCase(Locale.ROOT).contains("quorate");
         List<Match> ranked = entries.stream()
-                .map(entry -> new Match(entry.page, score(entry, rarity)))
+                .filter(entry -> fits(entry, SearchTerms.of(question), rarity.keySet()))
+                .map(entry ->
+                        new Match(entry.page, score(entry, rarity) * (named && isAboutQuorate(entry) ? NAMED : 1)))
                 .sorted(Comparator.comparing((Match match) -> match.page.name.equalsIgnoreCase(question))
                         .thenComparingDouble(Match::score)
                         .reversed())
@@ -71,6 +78,25 @@ final class HelpSearch {
                 .limit(MAX_RESULTS)
                 .map(Match::page)
                 .toList();
+    }
+
+    private boolean isAboutQuorate(Entry entry) {
+        return entry.page.task().filter(aboutQuorate::contains).isPresent();
+    }
+
+    /**
+     * A page fits if it has all words. If it has only some, one of them must be in its title or summary. A single word is not enough if
+     * the help does not know the others, which then probably say what the question is about.
+     */
+    private boolean fits(Entry entry, List<String> asked, Set<String> known) {
+        List<Double> found = known.stream()
+                .map(term -> weight(entry, term))
+                .filter(weight -> weight > 0)
+                .toList();
+        if (found.isEmpty() || found.size() == asked.size()) {
+            return !found.isEmpty();
+        }
+        return Collections.max(found) > TEXT && (found.size() > 1 || known.size() == asked.size());
     }
 
     /** A page gains by having more of the words, and by having few other words in its title. */

@@ -100,7 +100,9 @@ final class HelpText {
     static List<String> tasks(int width) {
         HelpText help = new HelpText(width);
         help.section("Tasks");
-        Task.all().forEach(task -> help.lines.add("  help " + task.name()));
+        Task.onClusters().forEach(task -> help.lines.add("  help " + task.name()));
+        help.section("About Quorate");
+        Task.aboutQuorate().forEach(task -> help.lines.add("  help " + task.name()));
         return help.lines;
     }
 
@@ -110,7 +112,10 @@ final class HelpText {
         Optional<Task> best = pages.getFirst().task();
         best.ifPresent(task -> {
             help.section(task.title());
-            task.text().forEach(help::paragraph);
+            for (String line : task.text()) {
+                Task.Item.of(line)
+                        .ifPresentOrElse(item -> help.row(item.term(), item.description()), () -> help.paragraph(line));
+            }
         });
         List<HelpSearch.Page> others = pages.subList(best.isPresent() ? 1 : 0, pages.size());
         if (!others.isEmpty()) {

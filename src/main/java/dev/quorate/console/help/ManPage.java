@@ -7,7 +7,6 @@ import dev.quorate.console.line.Usage;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.Flag;
-import dev.quorate.session.SettingName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -27,29 +26,28 @@ final class ManPage {
         page.section("Synopsis");
         HelpText.USAGE.stream().skip(1).forEach(page::text);
         page.section("Tasks");
-        Task.all().forEach(page::task);
+        Task.onClusters().forEach(page::task);
         page.section("Commands");
         catalog.listedByGroup().forEach(page::group);
         page.section("Options");
         page.lines.add("All commands accept these options, before or after the command name.");
         page.flags(GlobalOptions.ALL);
-        page.environment();
-        page.section("Files");
-        page.item("~/.quorate", "contexts, cluster files, certificates, snapshots, history and audit log");
-        return page.lines;
-    }
-
-    private void environment() {
-        section("Environment");
-        item("QUORATE_HOME", "directory to use instead of ~/.quorate");
-        for (SettingName setting : SettingName.values()) {
-            setting.variable().ifPresent(variable -> item(variable, setting.description()));
+        for (Task topic : Task.aboutQuorate()) {
+            page.section(topic.title());
+            page.body(topic);
         }
+        return page.lines;
     }
 
     private void task(Task task) {
         lines.add(".SS " + escaped(task.title()));
-        task.text().forEach(this::text);
+        body(task);
+    }
+
+    private void body(Task task) {
+        for (String line : task.text()) {
+            Task.Item.of(line).ifPresentOrElse(item -> item(item.term(), item.description()), () -> text(line));
+        }
     }
 
     private void group(String heading, List<CommandSpec> commands) {

@@ -31,7 +31,9 @@ final class MarkdownReference {
 
     private void task(Task task) {
         paragraph("### " + escaped(task.title()));
-        task.text().forEach(this::text);
+        for (String line : task.text()) {
+            Task.Item.of(line).ifPresentOrElse(item -> item(item.term(), item.description()), () -> text(line));
+        }
     }
 
     private void group(String heading, List<CommandSpec> commands) {

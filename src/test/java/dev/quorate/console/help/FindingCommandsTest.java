@@ -13,15 +13,23 @@ import dev.quorate.console.line.OtherWords;
 import dev.quorate.feature.rescue.recover.RecoverFeature;
 import dev.quorate.session.ContextStore;
 import dev.quorate.session.SessionResolver;
+import dev.quorate.session.SettingName;
 import dev.quorate.session.StateDirectory;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whatever word an operator tries, help, Tab or the error leads to a command. */
 class FindingCommandsTest {
@@ -74,6 +82,16 @@ class FindingCommandsTest {
                 "replay | record start",
                 "How do I generate certs? | pki init",
                 "I forgot the wretched root password | recover auth",
+                "uninstall | sudo apt remove quorate",
+                "how do I remove quorate | sudo apt remove quorate",
+                "upgrade quorate | quorate --version",
+                "upgrade | cluster upgrade",
+                "report a bug | Open an issue",
+                "security issue | private reports",
+                "environment variables | QUORATE_CACHE",
+                "QUORATE_ASCII | restricted to ASCII",
+                "where are my files stored | ~/.cache/quorate",
+                "remove a member with quorate | cluster shrink",
                 "memb li | Usage: member list",
                 "set | history-values"
             })
@@ -97,6 +115,33 @@ class FindingCommandsTest {
                 .contains("member list");
         assertThat(new Program(home).run("help", "bake", "a", "cake").error())
                 .startsWith("Error: no help was found for \"bake a cake\"");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"make coffee", "weather", "remove a stain", "show me a picture of a horse"})
+    void aStrayWordIsNoAnswer(String question) {
+        assertThat(new Program(home).runCommand("help " + question).errorText()).startsWith("Error: no help was found");
+    }
+
+    @Test
+    void theHelpAndTheManualPageListEveryVariableOfQuorate() throws IOException {
+        Set<String> internal =
+                Set.of("QUORATE_CLASSES", "QUORATE_MAIN", "QUORATE_ETCD_ARCHITECTURE", "QUORATE_ETCD_FROM");
+        Set<String> variables = new TreeSet<>();
+        try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
+            for (Path file : Stream.concat(files.filter(Files::isRegularFile), Stream.of(Path.of("scripts/quorate")))
+                    .toList()) {
+                Pattern.compile("QUORATE_[A-Z_]+")
+                        .matcher(Files.readString(file))
+                        .results()
+                        .forEach(found -> variables.add(found.group()));
+            }
+        }
+        variables.removeAll(internal);
+        Stream.of(SettingName.values()).forEach(name -> name.variable().ifPresent(variables::add));
+
+        assertThat(new Program(home).run("help", "variables").output()).contains(variables);
+        assertThat(new Program(home).run("help", "--man").output()).contains(variables);
     }
 
     @Test
