@@ -110,18 +110,18 @@ class ExplainIT {
                         .runScript("lease keep-alive 1f --once --dry-run")
                         .error()
                         .getFirst())
-                .contains("stopped before the first change: Lease.LeaseKeepAlive");
+                .contains("stopped before the first change, which is to renew the lease 1f");
     }
 
     @Test
-    void aDryRunShowsTheRequestOfEachLineAndSucceeds() {
+    void aDryRunDescribesTheChangeOfEachLineAndSucceeds() {
         Program.Result result =
                 program().runScript("set dry-run true; put /dry hunter2; user add dry:hunter2; get /dry; user list");
 
         assertThat(result.error())
                 .satisfiesExactly(
-                        put -> assertThat(put).endsWith("KV.Put key=/dry value=(7 bytes)"),
-                        user -> assertThat(user).contains("Auth.UserAdd name=dry password=***"));
+                        put -> assertThat(put).endsWith("write the key /dry (7 bytes)"),
+                        user -> assertThat(user).endsWith("add the user dry"));
         assertThat(result).returns("", Program.Result::output).returns(0, Program.Result::status);
     }
 

@@ -1,5 +1,6 @@
 package dev.quorate.adapter.etcd.grpc;
 
+import com.google.protobuf.MessageOrBuilder;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.base.failure.ExitCode;
@@ -69,8 +70,8 @@ record Calls(
     <Q> void refuseInDryRun(Rpc<Q, ?> rpc, Q request) {
         TracedRequests.withhold(rpc, request);
         if (settings.readOnly()) {
-            String what = "dry run: stopped before the first change: "
-                    + TracedRequests.described(rpc, request).text();
+            String what = "dry run: stopped before the first change, which is to "
+                    + new RequestDescription((MessageOrBuilder) request).of(rpc.name());
             throw new OperatorException(new Failure(what, Hint.NONE, ExitCode.INVALID_INPUT, Refusal.DRY_RUN));
         }
     }

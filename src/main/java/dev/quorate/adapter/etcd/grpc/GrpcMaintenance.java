@@ -51,6 +51,8 @@ record GrpcMaintenance(Calls calls) implements Maintenance {
             Rpc.write(io.etcd.jetcd.api.MaintenanceGrpc.getMoveLeaderMethod()).since("3.3", "move-leader");
     private static final Rpc<DowngradeRequest, DowngradeResponse> DOWNGRADE =
             Rpc.write(MaintenanceGrpc.getDowngradeMethod()).since("3.5", "downgrade");
+    private static final Rpc<DowngradeRequest, DowngradeResponse> VALIDATE_DOWNGRADE =
+            Rpc.read(MaintenanceGrpc.getDowngradeMethod()).since("3.5", "downgrade");
 
     @Override
     public EndpointStatus status(Endpoint endpoint) {
@@ -138,7 +140,8 @@ record GrpcMaintenance(Calls calls) implements Maintenance {
                 .setAction(DowngradeRequest.DowngradeAction.valueOf(action.name()))
                 .setVersion(version)
                 .build();
-        DowngradeResponse answer = calls.call(DOWNGRADE, request);
+        DowngradeResponse answer =
+                calls.call(action == DowngradeAction.VALIDATE ? VALIDATE_DOWNGRADE : DOWNGRADE, request);
         return new Downgraded(Responses.header(answer.getHeader()), answer.getVersion());
     }
 

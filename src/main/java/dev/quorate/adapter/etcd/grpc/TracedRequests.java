@@ -28,7 +28,7 @@ final class TracedRequests {
         }
     }
 
-    static CommandTrace.Request described(Rpc<?, ?> rpc, Object request) {
+    private static CommandTrace.Request described(Rpc<?, ?> rpc, Object request) {
         return new CommandTrace.Request(rpc.name(), fields((MessageOrBuilder) request));
     }
 
@@ -39,7 +39,7 @@ final class TracedRequests {
                 .collect(Collectors.joining(" "));
     }
 
-    private static String text(String field, Object value) {
+    static String text(String field, Object value) {
         if (field.toLowerCase(Locale.ROOT).contains("password")) {
             return "***";
         }
