@@ -604,7 +604,7 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--directory=directory')
         ;;
     'pki expiring')
-        flags=(--directory --within)
+        flags=(--directory --within --served)
         kinds=('--directory=directory' '--within=')
         ;;
     'pki show')
@@ -636,7 +636,7 @@ _quorate_at() { # what may stand at a place among the command words
         ;;
     'host logs')
         flags=(--unit --lines --since --follow --explain --sudo --sudo-password-file --sudo-password-env --hosts --file --ssh-user --identity --jump --known-hosts --accept-new --width)
-        kinds=('--unit=' '--lines=' '-n=' '--since=' '--sudo-password-file=file' '--sudo-password-env=' '--hosts=live' '--file=file' '--ssh-user=' '--identity=file' '--jump=' '--known-hosts=file' '--width=')
+        kinds=('--unit=' '--lines=' '-n=' '--since=' '--sudo-password-file=file' '--sudo-password-env=' '--hosts=live' '--file=file' '--ssh-user=' '--identity=file' '--jump=' '--known-hosts=file' '--width=' '*=live')
         ;;
     'host trust')
         flags=(--hosts --file --ssh-user --identity --jump --known-hosts --accept-new --width)

@@ -604,7 +604,7 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--directory=directory')
         ;;
     'pki expiring')
-        flags=('--directory:PKI directory (default: the PKI of the current cluster)' '--within:selects certificates that expire within this time')
+        flags=('--directory:PKI directory (default: the PKI of the current cluster)' '--within:selects certificates that expire within this time' '--served:connects to each member'\''s client and peer port and shows the certificate it serves')
         kinds=('--directory=directory' '--within=')
         ;;
     'pki show')
@@ -636,7 +636,7 @@ _quorate_at() { # what may stand at a place among the command words
         ;;
     'host logs')
         flags=('--unit:the systemd unit' '--lines:number of entries from each host' '--since:show entries since this time: 10m, 2h, today or "2026-01-31 14:00" (UTC)' '--follow:keep showing new entries until interrupted' '--explain:quote each error once, and explain known etcd log messages' '--sudo:runs as root, with sudo if needed' '--sudo-password-file:read the sudo password for the hosts from the first line of this file' '--sudo-password-env:read the sudo password for the hosts from this environment variable' '--hosts:members from the cluster file, user@host:port, or hosts from ~/.ssh/config (default: all members)' '--file:cluster file to use instead of the file of the current cluster' '--ssh-user:user to log in as' '--identity:a private key to log in with' '--jump:jump host to connect through' '--known-hosts:known hosts file to use instead of ~/.ssh/known_hosts' '--accept-new:accepts and saves unknown host keys; changed host keys are never accepted' '--width:number of hosts to work on at the same time')
-        kinds=('--unit=' '--lines=' '-n=' '--since=' '--sudo-password-file=file' '--sudo-password-env=' '--hosts=live' '--file=file' '--ssh-user=' '--identity=file' '--jump=' '--known-hosts=file' '--width=')
+        kinds=('--unit=' '--lines=' '-n=' '--since=' '--sudo-password-file=file' '--sudo-password-env=' '--hosts=live' '--file=file' '--ssh-user=' '--identity=file' '--jump=' '--known-hosts=file' '--width=' '*=live')
         ;;
     'host trust')
         flags=('--hosts:members from the cluster file, user@host:port, or hosts from ~/.ssh/config (default: all members)' '--file:cluster file to use instead of the file of the current cluster' '--ssh-user:user to log in as' '--identity:a private key to log in with' '--jump:jump host to connect through' '--known-hosts:known hosts file to use instead of ~/.ssh/known_hosts' '--accept-new:accepts and saves unknown host keys; changed host keys are never accepted' '--width:number of hosts to work on at the same time')

@@ -76,8 +76,8 @@ class AdvisedLinesTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "host logs § says why",
-                "its disk is full: run host logs cp2",
+                "host facts § says why",
+                "its disk is full: run host facts cp2",
                 "run 'cluster repair §' again",
                 "fix it, then cluster up --without §",
                 "snapshot list; member replace § --hots ADDRESS",

@@ -9,6 +9,7 @@ import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.plan.Plan;
 import dev.quorate.kernel.plan.PlanDetail;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
@@ -98,6 +99,11 @@ public interface ClusterOperation {
     default String wayBackForClients(KnownCluster cluster) {
         return "undo the change in %s, and run 'cluster up %s'"
                 .formatted(cluster.document().file(), cluster.name());
+    }
+
+    /** What the operator is told if there is nothing to do. An operation that does not apply to the cluster refuses instead. */
+    default String settled() {
+        return Plan.UP_TO_DATE;
     }
 
     /** How far it reaches into members. */

@@ -51,6 +51,11 @@ public record RecoverCertificates(
     }
 
     @Override
+    public String settled() {
+        return "no certificate needs a repair";
+    }
+
+    @Override
     public boolean succeedsWithout(NodeSpec member) {
         return added || without.contains(member.name());
     }

@@ -82,6 +82,6 @@ record OperationPreview(ClusterHosts hosts, OperationTools tools, SavedConnectio
         } catch (InterruptedException e) {
             throw new Interruption(e);
         }
-        return Plan.ofCommand(operation.name(), operation.plan(context));
+        return Plan.ofCommand(operation.name(), operation.plan(context)).settledAs(operation.settled());
     }
 }

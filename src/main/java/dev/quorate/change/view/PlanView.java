@@ -205,7 +205,7 @@ public record PlanView(
             return "The plan cannot run completely until the problems above are fixed.";
         }
         if (steps == 0) {
-            return warnings().isEmpty() ? "already up to date" : "nothing would be changed";
+            return warnings().isEmpty() ? report.plan().settled() : "nothing would be changed";
         }
         return steps == 1 ? "The plan has 1 step." : "The plan has %d steps.".formatted(steps);
     }

@@ -18,8 +18,6 @@ public enum OwnerTask {
     /** Turning TLS on for members whose other settings Quorate may change. */
     TURN_ON_TLS,
     FORCE_IN_PLACE("recover force-new-cluster --in-place"),
-    /** Reading the log of a member on its host, or from its runtime. */
-    READ_LOG("host logs"),
     /** Running any command on the host of a member. */
     LOG_IN("host facts", "host exec", "host trust", "host copy-key", "host logs --unit", "on"),
     /** Keeping snapshots on the host of a member. */

@@ -193,7 +193,8 @@ public final class Recording {
 
     /** Why {@code line} must not run again, if so. */
     private static Optional<String> leftOut(SourceText line, Outcome outcome, BooleanSupplier endedByOperator) {
-        if (!outcome.succeeded()) {
+        boolean stopped = outcome.status() == ExitCode.INTERRUPTED.status() && endedByOperator.getAsBoolean();
+        if (!outcome.succeeded() && !stopped) {
             return Optional.of("Failed with status " + outcome.status());
         }
         if (line.background()) {

@@ -9,11 +9,22 @@ import java.util.List;
  * @param name of the operation: {@code sandbox up}
  * @param goOn what the operator does to continue after a failure: {@code run "sandbox up" again}
  * @param stages in order; those without steps are left out
+ * @param settled what the operator is told if there is nothing to do
  */
-public record Plan(String name, String goOn, List<Stage> stages) {
+public record Plan(String name, String goOn, List<Stage> stages, String settled) {
+
+    public static final String UP_TO_DATE = "already up to date";
 
     public Plan {
         stages = stages.stream().filter(stage -> !stage.steps().isEmpty()).toList();
+    }
+
+    public Plan(String name, String goOn, List<Stage> stages) {
+        this(name, goOn, stages, UP_TO_DATE);
+    }
+
+    public Plan settledAs(String statement) {
+        return new Plan(name, goOn, stages, statement);
     }
 
     /** The hint after a failure or an interruption. */

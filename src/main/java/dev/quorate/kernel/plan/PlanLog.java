@@ -39,7 +39,7 @@ public record PlanLog(Consumer<String> lines, PlanDetail detail) implements Plan
         } else if (report.differs()) {
             lines.accept(name + ": nothing was changed, but check the warnings above");
         } else {
-            lines.accept(name + ": already up to date");
+            lines.accept(name + ": " + report.plan().settled());
         }
     }
 }

@@ -18,7 +18,7 @@ class MemberOwnerTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             host facts --context prod                   | PROCESS STATEFULSET
-            host logs --explain                         | PROCESS
+            host logs --explain                         | ''
             recover auth prod                           | CONTAINER STATEFULSET
             recover force-new-cluster --from a          | ''
             recover force-new-cluster prod --in-place   | PROCESS CONTAINER STATEFULSET

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.quorate.Catalogs;
 import dev.quorate.Program;
 import dev.quorate.adapter.etcd.Member;
+import dev.quorate.base.failure.ExitCode;
 import dev.quorate.console.line.Binder;
 import dev.quorate.console.line.Lexer;
 import dev.quorate.console.line.ScriptVariables;
@@ -87,6 +88,16 @@ class RecordingTest {
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                 .isEqualTo("rw-------");
         assertThat(notes).isEmpty();
+    }
+
+    @Test
+    void aWatchThatWasStoppedWithCtrlCHasNotFailed() throws IOException {
+        recording.start(file);
+        var watch = new Recording.Typed(Lexer.lex("watch k").lines().getFirst(), false);
+
+        recording.of(watch, notes::add, () -> new Outcome(ExitCode.INTERRUPTED.status(), false), () -> true);
+
+        assertThat(Files.readString(file)).endsWith("# Ran until it was stopped from the keyboard:\n#   watch k\n");
     }
 
     @Test

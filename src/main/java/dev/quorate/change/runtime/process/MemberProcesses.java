@@ -20,11 +20,15 @@ import java.util.Map;
  */
 public record MemberProcesses(Path directory, Sleeper pause) {
 
+    static Path log(Path root) {
+        return root.resolve("log");
+    }
+
     public Host of(ClusterSpec spec, NodeSpec member) {
         Path root = directory.resolve(member.name());
         ServiceSpec service = spec.below(root).service();
-        LocalService process = new LocalService(
-                List.of("sh", service.file().toString()), root.resolve("log"), root.resolve("process"));
+        LocalService process =
+                new LocalService(List.of("sh", service.file().toString()), log(root), root.resolve("process"));
         return new LocalHost(member.name(), root, new Supervisor(Map.of(service.unit(), process), pause));
     }
 }

@@ -1,5 +1,7 @@
 package dev.quorate.change.runtime.process;
 
+import dev.quorate.adapter.remote.PodLogLine;
+import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.change.runtime.ForceFlag;
 import dev.quorate.change.runtime.InstalledRuntime;
 import dev.quorate.change.step.host.ContentComparison;
@@ -9,6 +11,7 @@ import dev.quorate.change.step.member.StopMember;
 import dev.quorate.cluster.advice.AdviceTarget;
 import dev.quorate.cluster.node.EditScope;
 import dev.quorate.cluster.node.HostInstallation;
+import dev.quorate.cluster.node.LogLine;
 import dev.quorate.cluster.node.MachineAdvice;
 import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.node.MemberOwner.Reservation;
@@ -23,8 +26,11 @@ import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.RenderedFile;
 import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.ServiceSpec;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,8 +46,6 @@ public final class ProcessRuntime extends InstalledRuntime implements HostInstal
     private static final MemberOwner OWNER = MemberOwner.none(
             "local process",
             Map.of(
-                    OwnerTask.READ_LOG,
-                    NO_HOST,
                     OwnerTask.LOG_IN,
                     NO_HOST,
                     OwnerTask.FORCE_IN_PLACE,
@@ -71,6 +75,28 @@ public final class ProcessRuntime extends InstalledRuntime implements HostInstal
     @Override
     public MemberSite site() {
         return new LocalSite();
+    }
+
+    @Override
+    public Optional<String> caption(ClusterSpec cluster) {
+        return Optional.of(("%s: etcd %s as processes on this machine; the program, data and log of each member are in"
+                        + " clusters/%1$s/members in Quorate's state directory")
+                .formatted(cluster.name(), cluster.etcd().version()));
+    }
+
+    /** A line without a time, such as one of a stack trace, gets that of the line before it. */
+    @Override
+    public Optional<ServiceLog> log(ClusterSpec cluster, NodeSpec member) {
+        return Optional.of((host, count) -> {
+            List<PodLogLine> lines = new ArrayList<>();
+            Instant time = Instant.EPOCH;
+            ShellCommand tail = ShellCommand.reads("tail", "-n", count, MemberProcesses.log(host.root()));
+            for (String line : host.run(tail).orThrow().lines()) {
+                time = LogLine.of(line).time().orElse(time);
+                lines.add(new PodLogLine(time, line));
+            }
+            return lines;
+        });
     }
 
     @Override

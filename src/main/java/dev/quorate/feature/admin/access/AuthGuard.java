@@ -1,5 +1,6 @@
 package dev.quorate.feature.admin.access;
 
+import dev.quorate.adapter.etcd.Access;
 import dev.quorate.adapter.etcd.EtcdClientFactory;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.etcd.EtcdSettings.Credentials;
@@ -93,7 +94,21 @@ record AuthGuard(Sessions sessions, Connections connections, EtcdClientFactory c
     }
 
     void beforeDisabling(Invocation invocation) {
+        if (invocation.interactive() && isDisabled()) {
+            invocation.note("authentication is already disabled");
+            return;
+        }
         ask(invocation, "every client that can reach the cluster will be able to read and change everything");
+    }
+
+    /** False if that is not known: etcd 3.4 has no such call, and later versions answer only root. */
+    private boolean isDisabled() {
+        Access access = connections.client().access();
+        try {
+            return !access.status().enabled();
+        } catch (OperatorException _) {
+            return false;
+        }
     }
 
     private static void ask(Invocation invocation, String consequence) {

@@ -29,6 +29,9 @@ final class ClusterOverview {
     }
 
     private static String way(ClusterSpec spec, NodeSpec member) {
+        if (!MemberRuntime.of(spec).site().hasSshHosts()) {
+            return "-";
+        }
         SshSpec ssh = spec.sshTo(member);
         String user = ssh.user().map(name -> name + "@").orElse("");
         String port = ssh.port().isPresent() ? ":" + ssh.port().getAsInt() : "";

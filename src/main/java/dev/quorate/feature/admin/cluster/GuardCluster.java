@@ -47,6 +47,11 @@ record GuardCluster(RestartRules rules) implements ClusterOperation {
     }
 
     @Override
+    public String settled() {
+        return "the members already refuse to start without their data";
+    }
+
+    @Override
     public boolean needs(NodeSpec member, KnownCluster cluster) {
         return false;
     }

@@ -119,11 +119,11 @@ record RollingCommands(
 
     private static ChangeRecord open(ChangeRecords records, KnownCluster cluster) throws InterruptedException {
         return records.open()
-                .orElseThrow(
-                        () -> OperatorException.of(
-                                ExitCode.ERROR,
-                                "no rolling change of " + cluster.spec().name() + " is in progress",
-                                Hint.repeat(
-                                        "to stop any other command, press Ctrl-C; to continue it, run the same command again")));
+                .orElseThrow(() -> OperatorException.of(
+                        ExitCode.ERROR,
+                        "no rolling change of " + cluster.spec().name() + " is in progress",
+                        Hint.repeat(
+                                "only a rolling restart, change of settings, upgrade, downgrade or CA rotation can be paused, resumed or aborted;"
+                                        + " to continue another command that was interrupted, run it again")));
     }
 }

@@ -14,6 +14,7 @@ import dev.quorate.cluster.node.HostSettings;
 import dev.quorate.cluster.node.LifeCycle;
 import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.node.MemberRuntime;
+import dev.quorate.cluster.node.MemberSite;
 import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.kernel.command.ChangeTarget;
 import dev.quorate.kernel.command.Values;
@@ -26,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Finds the hosts of a command line: those it names, which are members of the cluster file or other hosts, or else all
@@ -99,8 +101,15 @@ record HostChoice(StateDirectory stateDirectory, ClusterChoice clusters) {
         return (named.isEmpty() ? members : named)
                 .stream()
                         .distinct()
-                        .<Host>map(name -> new LocalHost(name, new Supervisor(Map.of(), Sleeper.real())))
+                        .<Host>map(name -> here(cluster, cluster.member(name).orElseThrow()))
                         .toList();
+    }
+
+    private Host here(ClusterSpec cluster, NodeSpec member) {
+        Supplier<Host> machine = () -> new LocalHost(member.name(), new Supervisor(Map.of(), Sleeper.real()));
+        MemberSite site = MemberRuntime.of(cluster).site();
+        Path members = new ClusterDirectory(stateDirectory.cluster(cluster.name())).members();
+        return site.isLocal() ? site.host(cluster, member, members, Sleeper.real(), machine) : machine.get();
     }
 
     private Optional<Path> clusterFile(Values values) {
@@ -122,7 +131,6 @@ record HostChoice(StateDirectory stateDirectory, ClusterChoice clusters) {
                 .members()
                 .resolve(member.name());
         Map<String, String> values = Map.of("member", member.name(), "directory", directory.toString());
-        MemberOwner.require(OwnerTask.READ_LOG, spec, values);
         MemberOwner.require(OwnerTask.LOG_IN, spec, values);
         return HostSettings.of(spec, member);
     }

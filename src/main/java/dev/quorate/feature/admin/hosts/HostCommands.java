@@ -93,6 +93,7 @@ record HostCommands(HostChoice choice, Supplier<SshHosts> connections, Auditor a
 
     private CommandSpec logsCommand() {
         return declare("logs", "Shows the journals of several hosts, merged by time", Effect.READS, HostHelp.LOGS)
+                .arguments(HostFlags.NAMES)
                 .flags(HostFlags.with(
                         UNIT, LINES, SINCE, FOLLOW, EXPLAIN, HostFlags.SUDO, SudoFlags.FILE, SudoFlags.ENVIRONMENT))
                 .explainedBy(invocation -> describe(invocation, "read the journal of " + invocation.get(UNIT)))

@@ -10,6 +10,7 @@ import dev.quorate.kernel.command.Values;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The flags that select hosts and say how to reach them. */
 final class HostFlags {
@@ -21,6 +22,10 @@ final class HostFlags {
             "hosts",
             ValueType.of("hosts", HostFlags::targets).completing(CompletionKind.HOST),
             "all, or a comma-separated list of members and hosts");
+
+    /** Adds to {@link #HOSTS} in {@code host logs}. */
+    static final Argument<List<String>> NAMES = Argument.rest(
+            "hosts", ValueTypes.TEXT.named("host").completing(CompletionKind.HOST), "members or hosts, as in --hosts");
 
     static final Flag<List<String>> HOSTS = Flag.list(
             "hosts",
@@ -59,7 +64,13 @@ final class HostFlags {
 
     /** The hosts that {@code values} names; none for all members. */
     static List<String> named(Values values) {
-        return values.command().arguments().contains(TARGETS) ? values.get(TARGETS) : values.get(HOSTS);
+        List<Argument<?>> arguments = values.command().arguments();
+        if (arguments.contains(TARGETS)) {
+            return values.get(TARGETS);
+        }
+        Stream<String> words = arguments.contains(NAMES) ? values.get(NAMES).stream() : Stream.empty();
+        return Stream.concat(words.flatMap(word -> Stream.of(word.split(",", -1))), values.get(HOSTS).stream())
+                .toList();
     }
 
     private static List<String> targets(String word) throws BadValueException {

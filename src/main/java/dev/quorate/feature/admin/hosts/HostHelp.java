@@ -32,7 +32,7 @@ final class HostHelp {
 
         Examples:
           host logs --since 10m
-          host logs -f --hosts etcd1,etcd3
+          host logs -f etcd1 etcd3
           host logs --explain --since 2h
           host logs --unit ssh -n 20 -w json""";
 

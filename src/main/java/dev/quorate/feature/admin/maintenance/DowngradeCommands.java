@@ -1,6 +1,9 @@
 package dev.quorate.feature.admin.maintenance;
 
+import dev.quorate.adapter.etcd.EndpointStatus;
+import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.Maintenance.DowngradeAction;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
@@ -50,7 +53,27 @@ public record DowngradeCommands(Connections connections) implements CommandGroup
                         .group(GROUP)
                         .answeredByMembers()
                         .effect(Effect.WRITES)
-                        .runs(invocation -> print(invocation, DowngradeAction.CANCEL, "")));
+                        .runs(this::cancel));
+    }
+
+    /** Since 3.6, etcd reports success even if there is nothing to cancel, and etcdctl's output has to be kept. */
+    private void cancel(Invocation invocation) {
+        boolean none = invocation.interactive() && hasNoDowngrade();
+        print(invocation, DowngradeAction.CANCEL, "");
+        if (none) {
+            invocation.note("no downgrade was in progress, so nothing was changed");
+        }
+    }
+
+    private boolean hasNoDowngrade() {
+        EtcdClient client = connections.client();
+        try {
+            EndpointStatus.Storage storage =
+                    client.maintenance().status(client.endpoints().getFirst()).storage();
+            return storage.downgrade().filter(downgrade -> !downgrade.enabled()).isPresent();
+        } catch (OperatorException _) {
+            return false;
+        }
     }
 
     private void print(Invocation invocation, DowngradeAction action, String version) {

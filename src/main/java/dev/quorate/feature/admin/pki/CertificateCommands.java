@@ -91,15 +91,19 @@ record CertificateCommands(
 
     private void list(Invocation invocation) throws InterruptedException {
         if (invocation.get(SERVED)) {
-            ServedCertificates.Result result =
-                    new ServedCertificates(members, stores.clock()).probe(stores.authorities(invocation));
-            result.remarks().forEach(invocation::note);
-            invocation.print(result.view());
+            invocation.print(served(invocation));
         } else if (isOfOwner(invocation)) {
             printOfOwner(invocation, _ -> true);
         } else {
             invocation.print(stored(invocation).all());
         }
+    }
+
+    private CertificateListView served(Invocation invocation) throws InterruptedException {
+        ServedCertificates.Result result =
+                new ServedCertificates(members, stores.clock()).probe(stores.authorities(invocation));
+        result.remarks().forEach(invocation::note);
+        return result.view();
     }
 
     private boolean isOfOwner(Values values) {
@@ -116,15 +120,19 @@ record CertificateCommands(
         return CommandSpec.named("pki expiring", "Lists certificates that expire soon, including the CA certificate")
                 .example("pki expiring --within 30d")
                 .group(GROUP)
-                .flags(PkiFlags.DIRECTORY, PkiFlags.WITHIN)
+                .flags(PkiFlags.DIRECTORY, PkiFlags.WITHIN, SERVED)
                 .runs(this::expiring);
     }
 
     private void expiring(Invocation invocation) throws InterruptedException {
         Duration time = invocation.get(PkiFlags.WITHIN);
         Instant limit = stores.clock().instant().plus(time);
-        if (!isOfOwner(invocation)) {
-            expiringInStore(invocation, time);
+        if (invocation.get(SERVED)) {
+            printEnding(invocation, served(invocation), time);
+        } else if (!isOfOwner(invocation)) {
+            StoredCertificates stored = stored(invocation);
+            stored.remark().ifPresent(invocation::note);
+            printEnding(invocation, stored.all(), time);
         } else if (!printOfOwner(invocation, each -> !each.validity().notAfter().isAfter(limit))) {
             noteNone(invocation, time);
         }
@@ -134,11 +142,11 @@ record CertificateCommands(
         invocation.note("no certificate expires within " + DurationText.text(time));
     }
 
-    private void expiringInStore(Invocation invocation, Duration time) {
-        StoredCertificates stored = stored(invocation);
-        stored.remark().ifPresent(invocation::note);
-        CertificateListView ending = stored.endingWithin(time);
-        if (ending.rows().isEmpty()) {
+    private static void printEnding(Invocation invocation, CertificateListView all, Duration time) {
+        CertificateListView ending = all.endingWithin(time);
+        if (all.rows().isEmpty()) {
+            invocation.note("no certificate was found, so none was checked");
+        } else if (ending.rows().isEmpty()) {
             noteNone(invocation, time);
         }
         invocation.print(ending);

@@ -7,6 +7,7 @@ import dev.quorate.kernel.output.RowLayout;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.TableView;
 import dev.quorate.kernel.output.Tree;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
@@ -40,6 +41,15 @@ record CertificateListView(List<Row> rows, Instant now) implements TableView {
 
     CertificateListView {
         rows = List.copyOf(rows);
+    }
+
+    CertificateListView endingWithin(Duration time) {
+        Instant limit = now.plus(time);
+        return new CertificateListView(
+                rows.stream()
+                        .filter(row -> !row.certificate().validity().notAfter().isAfter(limit))
+                        .toList(),
+                now);
     }
 
     private RowLayout<Row> columns() {

@@ -6,7 +6,6 @@ import dev.quorate.model.pki.FormerAuthorities;
 import dev.quorate.model.pki.IndexEntry;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.pki.StoreRevocations;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,14 +18,6 @@ record StoredCertificates(PkiStore store, Instant now) {
 
     CertificateListView all() {
         return new CertificateListView(rows(), now);
-    }
-
-    CertificateListView endingWithin(Duration time) {
-        Instant limit = now.plus(time);
-        List<CertificateListView.Row> ending = rows().stream()
-                .filter(row -> !row.certificate().validity().notAfter().isAfter(limit))
-                .toList();
-        return new CertificateListView(ending, now);
     }
 
     private List<CertificateListView.Row> rows() {

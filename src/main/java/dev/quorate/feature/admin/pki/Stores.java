@@ -114,8 +114,8 @@ record Stores(Sessions sessions, StateDirectory stateDirectory, Clock clock) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
                     "there is no PKI in " + store.directory(),
-                    "specify your PKI with --directory, create a PKI with 'pki init', or show the certificates"
-                            + " that the members serve with 'pki list --served'");
+                    "to see the certificates that the members serve, run 'pki list --served' or 'pki expiring --served';"
+                            + " or specify your PKI with --directory, or create one with 'pki init'");
         }
         return store;
     }
@@ -135,11 +135,12 @@ record Stores(Sessions sessions, StateDirectory stateDirectory, Clock clock) {
         return sessions.current()
                 .cluster()
                 .map(cluster -> stateDirectory.cluster(cluster).resolve("pki"))
-                .orElseThrow(() -> OperatorException.of(
-                        ExitCode.BAD_ARGUMENTS,
-                        "no cluster is selected, so there is no PKI to use",
-                        "select a cluster with 'use NAME' or --cluster NAME, or specify the PKI directory with"
-                                + " --directory"));
+                .orElseThrow(
+                        () -> OperatorException.of(
+                                ExitCode.BAD_ARGUMENTS,
+                                "no cluster is selected, so there is no PKI to use",
+                                "select a cluster with 'use NAME' or --cluster NAME, or specify the PKI directory with"
+                                        + " --directory; to see the certificates that the members serve, run 'pki list --served'"));
     }
 
     /** The cluster file in {@code --file}, else that of the current cluster, if there is one. */

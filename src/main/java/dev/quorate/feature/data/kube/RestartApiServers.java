@@ -35,6 +35,9 @@ record RestartApiServers(ApiServers apiServers) implements ClusterOperation {
     @Override
     public void survey(OperationContext cluster) throws InterruptedException {
         apiServers.survey(cluster);
+        if (cluster.reached().size() == cluster.all().size()) {
+            requireAny(cluster.spec().name());
+        }
     }
 
     @Override
@@ -52,11 +55,14 @@ record RestartApiServers(ApiServers apiServers) implements ClusterOperation {
     @Override
     public void done(Invocation invocation, KnownCluster cluster, PlanReport report) {
         report.requireClear();
+        requireAny(cluster.spec().name());
+    }
+
+    private void requireAny(String cluster) {
         if (apiServers.names().isEmpty()) {
             throw OperatorException.of(
                     ExitCode.MISSING,
-                    "no host of %s has an API server static pod that uses this cluster"
-                            .formatted(cluster.spec().name()),
+                    "no host of %s has an API server static pod that uses this cluster".formatted(cluster),
                     "restart the API servers on their own hosts; to list their addresses, run kube masterleases");
         }
     }

@@ -15,6 +15,7 @@ import dev.quorate.testing.Auditors;
 import dev.quorate.testing.FakeHost;
 import dev.quorate.testing.FakeInvocation;
 import dev.quorate.testing.Lines;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,24 +23,42 @@ import java.util.Map;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class HostCommandsTest {
 
     @TempDir
     private Path directory;
 
-    @ParameterizedTest
-    @ValueSource(strings = {"facts", "logs"})
-    void logsInNowhereForMembersThatAreProcessesOfThisMachine(String word) throws Exception {
+    private Path processes() throws IOException {
         Path cluster = Files.createDirectories(directory.resolve("clusters/lab"));
         Files.writeString(cluster.resolve("cluster.yaml"), """
             name: lab
             members: [{name: one, address: 127.0.0.1}]
             service: {manager: process}
             """);
-        FakeInvocation invocation = new FakeInvocation(Lines.bind(commands(), "host", word), OutputFormat.SIMPLE);
+        return cluster;
+    }
+
+    @Test
+    void showsTheLogOfAMemberThatIsAProcessOfThisMachine() throws Exception {
+        Files.writeString(
+                Files.createDirectories(processes().resolve("members/one")).resolve("log"),
+                "{\"level\":\"info\",\"ts\":\"2026-01-02T03:04:05.000Z\",\"msg\":\"ready\"}\npanic: boom\n");
+        FakeInvocation invocation =
+                new FakeInvocation(Lines.bind(commands(), "host", "logs", "one"), OutputFormat.SIMPLE);
+
+        invocation.command().handler().run(invocation);
+
+        assertThat(invocation.written().lines())
+                .satisfiesExactly(
+                        first -> assertThat(first).contains("03:04:05", "one", "ready"),
+                        second -> assertThat(second).contains("03:04:05", "panic: boom"));
+    }
+
+    @Test
+    void logsInNowhereForMembersThatAreProcessesOfThisMachine() throws Exception {
+        Path cluster = processes();
+        FakeInvocation invocation = new FakeInvocation(Lines.bind(commands(), "host", "facts"), OutputFormat.SIMPLE);
 
         assertThatThrownBy(() -> invocation.command().handler().run(invocation))
                 .hasMessage("one of lab is a process on this machine, not a host")
