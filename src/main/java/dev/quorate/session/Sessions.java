@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 
 /** Holds the standing session, which lines start with. A line may have its own session, which ends with the line. */
 public final class Sessions {
@@ -59,6 +60,15 @@ public final class Sessions {
     /** Whether the command was typed at the prompt of a console, and is not part of a script or given by a shell. */
     public boolean atPrompt() {
         return !inScript() && !standing().layers().confined().isEmpty();
+    }
+
+    /** The session that {@code next} creates for a switch. Its failure says where commands go now. */
+    public Session orStay(Supplier<Session> next) {
+        try {
+            return next.get();
+        } catch (OperatorException e) {
+            throw stayed(e);
+        }
     }
 
     /** {@code failure} of a switch to another cluster, with a hint that begins by saying where commands go now. */

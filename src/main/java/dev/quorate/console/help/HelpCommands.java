@@ -1,8 +1,5 @@
 package dev.quorate.console.help;
 
-import dev.quorate.base.failure.ExitCode;
-import dev.quorate.base.failure.Hint;
-import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.BundledFile;
 import dev.quorate.console.line.Binder;
 import dev.quorate.console.line.OtherWords;
@@ -137,21 +134,7 @@ public record HelpCommands(Supplier<Binder> binder) implements CommandGroup {
         if (!found.isEmpty() && !(command && topic.size() <= 2 && !search.knows(question))) {
             return HelpText.results(found, width);
         }
-        try {
-            return HelpText.of(binder.get().place(topic), width);
-        } catch (OperatorException e) {
-            throw command
-                    ? e
-                    : notFound(question, topic.size() == 1 ? e.failure().next() : Hint.NONE);
-        }
-    }
-
-    /** @param correction for a word that may be a mistyped command */
-    private static OperatorException notFound(String question, Hint correction) {
-        return OperatorException.of(
-                ExitCode.BAD_ARGUMENTS,
-                "no help was found for \"" + question + "\"",
-                Hint.fix("try other words, or run help tasks").plus("; ", correction));
+        return HelpText.of(command ? binder.get().place(topic) : HelpSearch.abbreviated(binder.get(), topic), width);
     }
 
     private boolean beginsCommand(String word) {

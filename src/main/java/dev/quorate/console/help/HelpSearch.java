@@ -1,6 +1,11 @@
 package dev.quorate.console.help;
 
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Hint;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.console.line.Binder;
 import dev.quorate.console.line.CommandCatalog;
+import dev.quorate.console.line.CommandNode;
 import dev.quorate.kernel.command.CommandSpec;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -51,6 +56,19 @@ final class HelpSearch {
             add(new Page(task.name(), "", Optional.of(task)), task.keywords(), String.join(" ", task.text()));
         }
         catalog.listedByGroup().values().forEach(group -> group.forEach(this::add));
+    }
+
+    /** The command that {@code words} abbreviate, for a question that no page fits. A single word may be a mistyped command. */
+    static CommandNode abbreviated(Binder binder, List<String> words) {
+        try {
+            return binder.place(words);
+        } catch (OperatorException e) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS,
+                    "no help was found for \"" + String.join(" ", words) + "\"",
+                    Hint.fix("try other words, or run help tasks")
+                            .plus("; ", words.size() == 1 ? e.failure().next() : Hint.NONE));
+        }
     }
 
     /** Whether every word of {@code question} occurs in the help. */

@@ -122,12 +122,8 @@ public record ContextCommands(Sessions sessions, SessionResolver resolver, Conte
     }
 
     private Session using(String name, Optional<Session> earlier) {
-        try {
-            Session next = resolver.using(sessions.standing(), contexts.get(name));
-            return earlier.map(session -> resolver.withLoginOf(session, next)).orElse(next);
-        } catch (OperatorException e) {
-            throw sessions.stayed(e);
-        }
+        Session next = sessions.orStay(() -> resolver.using(sessions.standing(), contexts.get(name)));
+        return earlier.map(session -> resolver.withLoginOf(session, next)).orElse(next);
     }
 
     private static OperatorException noPrevious() {

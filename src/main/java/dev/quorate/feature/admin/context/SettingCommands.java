@@ -52,7 +52,7 @@ public record SettingCommands(Sessions sessions, SessionResolver resolver, Conne
                         .details("""
                             Use 'context explain' to show all settings and where each value comes from.
 
-                            Endpoints, TLS files, the login and yes belong to the current cluster, and do not follow you to another one. In a script, yes applies until the script ends.""")
+                            Endpoints, TLS files, the login and yes belong to the current cluster, and do not follow you to another one. In a script, yes applies to all later commands.""")
                         .arguments(NAME, VALUE)
                         .inScripts(SettingCommands::checkValue)
                         .explainedBy(invocation -> resolver.differences(sessions.standing(), withValue(invocation))

@@ -1,9 +1,7 @@
 package dev.quorate.feature.admin.maintenance;
 
-import dev.quorate.adapter.etcd.EndpointStatus;
-import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.etcd.Maintenance.DowngradeAction;
-import dev.quorate.base.failure.OperatorException;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
@@ -57,7 +55,7 @@ public record DowngradeCommands(Connections connections) implements CommandGroup
     }
 
     /** Since 3.6, etcd reports success even if there is nothing to cancel, and etcdctl's output has to be kept. */
-    private void cancel(Invocation invocation) {
+    private void cancel(Invocation invocation) throws InterruptedException {
         boolean none = invocation.interactive() && hasNoDowngrade();
         print(invocation, DowngradeAction.CANCEL, "");
         if (none) {
@@ -65,15 +63,18 @@ public record DowngradeCommands(Connections connections) implements CommandGroup
         }
     }
 
-    private boolean hasNoDowngrade() {
-        EtcdClient client = connections.client();
-        try {
-            EndpointStatus.Storage storage =
-                    client.maintenance().status(client.endpoints().getFirst()).storage();
-            return storage.downgrade().filter(downgrade -> !downgrade.enabled()).isPresent();
-        } catch (OperatorException _) {
-            return false;
-        }
+    private boolean hasNoDowngrade() throws InterruptedException {
+        EtcdSettings settings = connections.settings();
+        return connections
+                .onEach(
+                        settings.endpoints(),
+                        settings.timeouts().dial(),
+                        (client, at) -> client.maintenance().status(at))
+                .stream()
+                .allMatch(reply -> reply.value()
+                        .flatMap(status -> status.storage().downgrade())
+                        .filter(downgrade -> !downgrade.enabled())
+                        .isPresent());
     }
 
     private void print(Invocation invocation, DowngradeAction action, String version) {
