@@ -296,7 +296,7 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
         ;;
     'cluster up')
-        flags=(--file --sudo-password-file --sudo-password-env --park --allow-outage --passphrase-file --passphrase-env --approve)
+        flags=(--file --sudo-password-file --sudo-password-env --park --allow-outage --passphrase-file --passphrase-env --update-file --approve)
         kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--passphrase-file=file' '--passphrase-env=' '--approve=' '1=live')
         ;;
     'cluster drift')

@@ -41,6 +41,7 @@ public final class FakeHost implements Host {
     private final String name;
     private final Map<String, CommandResult> answers = new HashMap<>();
     private final Map<String, String> beginnings = new HashMap<>();
+    private final List<String> failing = new ArrayList<>();
     private final Map<Path, Entry> entries = new TreeMap<>();
     private final Map<String, ServiceStatus> statuses = new HashMap<>();
     private final List<String> logTail = new ArrayList<>();
@@ -72,6 +73,12 @@ public final class FakeHost implements Host {
     public FakeHost answeringBeginning(String line, String output) {
         beginnings.put(line, output);
         return this;
+    }
+
+    /** Like {@link #answeringBeginning}, with the exit status 1. */
+    public FakeHost failingBeginning(String line) {
+        failing.add(line);
+        return answeringBeginning(line, "");
     }
 
     /** What the script {@code open-files} reports. */
@@ -132,7 +139,7 @@ public final class FakeHost implements Host {
     public CommandResult run(ShellCommand command) {
         beginnings.forEach((beginning, output) -> {
             if (command.line().startsWith(beginning) && !answers.containsKey(command.line())) {
-                answering(command.line(), output);
+                answering(command.line(), failing.contains(beginning) ? 1 : 0, output, "");
             }
         });
         CommandResult answer = answers.get(command.line());

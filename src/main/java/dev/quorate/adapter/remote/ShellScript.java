@@ -31,6 +31,11 @@ public record ShellScript(String purpose, String text) {
         return new ShellScript(purpose, file("sockets", purpose).text + text).withProcessFunctions();
     }
 
+    /** This script, with the function of {@code scripts/reload-units.sh} defined before it. */
+    public ShellScript withReloadFunction() {
+        return new ShellScript(purpose, file("reload-units", purpose).text + text);
+    }
+
     /** The command for a script that only reads. */
     public ShellCommand reads(Object... arguments) {
         return ShellCommand.reads("sh", words(arguments)).called(purpose);

@@ -83,9 +83,7 @@ public record AddAuthority(String name) implements ClusterOperation {
                 authorities.stream()
                         .map(authority -> Stage.of(new CreateAuthority(cluster, authority, known(cluster, authority))))
                         .toList(),
-                List.of(
-                        installation.distribute(),
-                        installation.restartAfter(new WorkingCertificates(cluster), RestartRules.allowing(true))));
+                installation.installIf(new WorkingCertificates(cluster), RestartRules.allowing(true)));
     }
 
     private static List<Certificate> known(OperationContext cluster, ClusterAuthority authority) {

@@ -1,6 +1,8 @@
 package dev.quorate.change.certificate;
 
+import dev.quorate.base.time.Polling;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.stages.CertificateTurns;
 import dev.quorate.change.stages.PostponedFiles;
 import dev.quorate.change.step.certificate.DistributeCertificates;
 import dev.quorate.change.step.certificate.HostCertificates;
@@ -21,6 +23,7 @@ import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.cluster.node.RestartCause;
 import dev.quorate.kernel.plan.CheckStep;
 import dev.quorate.kernel.plan.Deferred;
+import dev.quorate.kernel.plan.Postponed;
 import dev.quorate.kernel.plan.RememberingStep;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
@@ -91,6 +94,7 @@ public final class CertificateInstallation {
                 awaited);
     }
 
+    /** Writes to all members at once. A cluster that works with its present certificates needs {@link CertificateTurns} for that. */
     public Stage distribute() {
         return Stage.parallel(distributions.values(), step -> step);
     }
@@ -99,6 +103,28 @@ public final class CertificateInstallation {
     public Stage distributeWithRestarts() {
         return Stage.parallel(
                 distributions.entrySet(), each -> postponed(each.getKey()).add(each.getValue()));
+    }
+
+    /** Like {@link #distributeWithRestarts}, and a running member that needs no restart gets its files in its turn. */
+    public List<Stage> distributeInTurn() {
+        return CertificateTurns.of(cluster, distributeWithRestarts());
+    }
+
+    /** {@link #distributeWithRestarts} and {@link #restart(RestartRules)} if {@code precondition} finds nothing wrong, else only {@link #distribute}. */
+    public List<Stage> installIf(CheckStep precondition, RestartRules rules) {
+        Polling.Condition holds = () -> precondition.inspect() instanceof StepState.Done;
+        Stage distribution = Stage.parallel(distributions.entrySet(), each -> {
+            Postponed step = postponed(each.getKey()).add(each.getValue());
+            return new Postponed(
+                    step.wrapped(), () -> holds.holds() && step.condition().holds());
+        });
+        return List.of(
+                distribution,
+                restart(
+                        rules,
+                        layout -> List.of(() -> holds.holds()
+                                ? RestartCause.first(causes(layout)).inspect()
+                                : StepState.done())));
     }
 
     private PostponedFiles postponed(NodeLayout layout) {
@@ -124,19 +150,14 @@ public final class CertificateInstallation {
     }
 
     public Stage restart(RestartRules rules) {
-        return Stage.oneByOne(
-                distributions.keySet(),
-                layout -> postponed(layout).restart(restart(layout, causes(layout), rules), () -> targets(layout)));
+        return restart(rules, this::causes);
     }
 
-    /** Like {@link #restart(RestartRules)}, but only if {@code precondition} finds nothing wrong. */
-    public Stage restartAfter(CheckStep precondition, RestartRules rules) {
-        return Stage.oneByOne(distributions.keySet(), layout -> {
-            RestartCause cause = () -> precondition.inspect() instanceof StepState.Done
-                    ? RestartCause.first(causes(layout)).inspect()
-                    : StepState.done();
-            return restart(layout, List.of(cause), rules);
-        });
+    private Stage restart(RestartRules rules, Function<NodeLayout, List<RestartCause>> causes) {
+        return Stage.oneByOne(
+                distributions.keySet(),
+                layout ->
+                        postponed(layout).restart(restart(layout, causes.apply(layout), rules), () -> targets(layout)));
     }
 
     /** Like {@link #restart(RestartRules)}, but a dry run counts no votes: it would wait for each member that is still broken. */

@@ -1,20 +1,16 @@
 package dev.quorate.change.certificate;
 
-import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.x509.Certificate;
 import dev.quorate.adapter.x509.PemFiles;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.Polling;
 import dev.quorate.change.step.certificate.HostCertificates;
-import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.change.step.certificate.TlsPort;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
-import dev.quorate.model.spec.ClusterCertificates;
 import dev.quorate.model.spec.ClusterCertificates.Pair;
-import dev.quorate.model.spec.ConfigurationSpec.Ports;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -27,11 +23,6 @@ import java.util.Set;
  * that this machine cannot reach, for example behind a firewall, is only reported.
  */
 record CheckServed(HostCertificates files, Polling polling) implements Step {
-
-    private static final Duration TIMEOUT = Duration.ofSeconds(3);
-
-    /** A port and the certificate that it should serve. */
-    private record Port(String name, Endpoint endpoint, Certificate expected) {}
 
     @Override
     public StepLabel label() {
@@ -49,9 +40,9 @@ record CheckServed(HostCertificates files, Polling polling) implements Step {
         Map<Pair, Certificate> staying = new HashMap<>(files.renewedElsewhere(Set.of()));
         staying.putAll(kept);
         List<String> silent = new ArrayList<>();
-        for (Port port : ports(staying)) {
+        for (TlsPort port : TlsPort.of(files.layout())) {
             try {
-                if (!Handshake.chain(port.endpoint(), TIMEOUT).leaf().equals(port.expected())) {
+                if (!port.presented().equals(expected(staying, port.files()))) {
                     return StepState.needed(port.endpoint().authority() + " presents a different certificate");
                 }
             } catch (OperatorException e) {
@@ -80,26 +71,6 @@ record CheckServed(HostCertificates files, Polling polling) implements Step {
                     "check which files its cert-file and peer-cert-file options point to, and run 'pki list"
                             + " --served' to see the certificates it presents");
         }
-    }
-
-    private List<Port> ports(Map<Pair, Certificate> kept) {
-        NodeLayout layout = files.layout();
-        ClusterCertificates certificates = new ClusterCertificates(layout.spec());
-        Ports ports = layout.spec().configuration().ports();
-        List<Port> secured = new ArrayList<>();
-        if (layout.spec().tls().clients().needsCertificate()) {
-            secured.add(
-                    new Port("client", endpoint(ports.client()), expected(kept, certificates.server(layout.member()))));
-        }
-        if (layout.spec().tls().peers().needsCertificate()) {
-            secured.add(new Port("peer", endpoint(ports.peer()), expected(kept, certificates.peer(layout.member()))));
-        }
-        return secured;
-    }
-
-    private Endpoint endpoint(int port) {
-        String address = files.layout().member().address();
-        return new Endpoint("https://%s:%d".formatted(address.contains(":") ? "[" + address + "]" : address, port));
     }
 
     /** The certificate that the host keeps at the path of {@code shown}, or else the one of this machine that is installed there. */

@@ -34,6 +34,8 @@ import java.util.stream.Stream;
  *
  * <p>A client that was already being refused for the same reason does not halt it. Its address may be shared with one that works, and
  * this also lets an operator continue by repeating the command.
+ *
+ * <p>If connections or a log cannot be read, the change continues with a warning.
  */
 public final class RefusalGate implements StepGate {
 
@@ -44,12 +46,14 @@ public final class RefusalGate implements StepGate {
     private final Polling toReconnect;
     private final Hint wayBack;
     private final Clock clock;
+    private final PlanListener listener;
+    private final Set<String> warnings = new HashSet<>();
     private final Map<Node, Set<String>> earlierLines = new LinkedHashMap<>();
     private final Set<List<Object>> earlierRefusals = new HashSet<>();
     private Optional<List<ClientConnection>> served = Optional.empty();
 
     /** The gate of {@code operation}. Only a change that may lock clients out waits for them to try a restarted member again. */
-    public static RefusalGate of(ClusterOperation operation, OperationContext cluster) {
+    public static RefusalGate of(ClusterOperation operation, OperationContext cluster, PlanListener listener) {
         boolean watched = !operation.isRecovery() && !cluster.cluster().isNew();
         boolean risky = watched
                 && operation
@@ -61,15 +65,17 @@ public final class RefusalGate implements StepGate {
                 new Polling(cluster.tools().pause(), risky ? TO_RECONNECT : Duration.ZERO, Duration.ofSeconds(1)),
                 Hint.fix("to go back, " + operation.wayBackForClients(cluster.cluster()))
                         .plus("; ", Hint.repeat("to continue, update the client and run the command again")),
-                cluster.tools().clock());
+                cluster.tools().clock(),
+                listener);
     }
 
     /** @param toReconnect how long to wait for the clients of a restarted member to try it again */
-    RefusalGate(List<Node> members, Polling toReconnect, Hint wayBack, Clock clock) {
+    RefusalGate(List<Node> members, Polling toReconnect, Hint wayBack, Clock clock, PlanListener listener) {
         this.members = List.copyOf(members);
         this.toReconnect = toReconnect;
         this.wayBack = wayBack;
         this.clock = clock;
+        this.listener = listener;
     }
 
     @Override
@@ -98,7 +104,14 @@ public final class RefusalGate implements StepGate {
     }
 
     private void begin() throws InterruptedException {
-        ClientSurvey survey = new ClientSurvey(ClientSurvey.connectionsOf(members), List.of());
+        List<HostReply<List<ClientConnection>>> replies = new ArrayList<>(ClientSurvey.connectionsOf(members));
+        for (Node node : members) {
+            if (replies.stream().anyMatch(reply -> isGapOf(reply, node)) && isDown(node)) {
+                replies.removeIf(reply -> isGapOf(reply, node));
+            }
+        }
+        ClientSurvey survey = new ClientSurvey(replies, List.of());
+        survey.gaps().forEach(this::warn);
         served = Optional.of(survey.connected());
         if (!survey.connected().isEmpty()) {
             for (Node node : members) {
@@ -110,10 +123,27 @@ public final class RefusalGate implements StepGate {
         }
     }
 
+    private static boolean isGapOf(HostReply<?> reply, Node node) {
+        return reply.member().equals(node.name()) && reply.failure().isPresent();
+    }
+
+    /** A member that is known to be down has no clients. */
+    private static boolean isDown(Node node) throws InterruptedException {
+        return !HostReply.of(node.name(), node, each -> each.status().alive())
+                .value()
+                .orElse(true);
+    }
+
+    private void warn(String gap) {
+        if (warnings.add(gap)) {
+            listener.warned("warning: Quorate could not check whether this change locks clients out, because " + gap);
+        }
+    }
+
     /** After the last member, it is too late for anything but a warning. */
-    public synchronized void finish(PlanListener listener) {
+    public synchronized void finish() {
         try {
-            newRefusals().ifPresent(listener::warned);
+            newRefusals().map("warning: "::concat).ifPresent(listener::warned);
         } catch (InterruptedException e) {
             throw new Interruption(e);
         }
@@ -162,7 +192,12 @@ public final class RefusalGate implements StepGate {
         return connections.map(ClientConnection::address).collect(Collectors.toSet());
     }
 
-    private static List<String> log(Node node) throws InterruptedException {
-        return HostReply.of(node.name(), node, ClientSurvey::log).value().orElse(List.of());
+    private List<String> log(Node node) throws InterruptedException {
+        List<String> lines =
+                HostReply.of(node.name(), node, ClientSurvey::log).value().orElse(List.of());
+        if (lines.isEmpty()) {
+            warn("the log of %s is empty or cannot be read".formatted(node.name()));
+        }
+        return lines;
     }
 }

@@ -4,10 +4,12 @@ import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.base.concurrent.Daemons;
 import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.Hint;
+import dev.quorate.change.journal.StepJournal;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.kernel.plan.Plan;
 import dev.quorate.kernel.plan.PlanListener;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepOutcome;
@@ -42,7 +44,13 @@ final class DownMembers implements PlanListener {
         this.operation = operation;
         this.kind = kind;
         this.others = new ChangedMembers(
-                cluster.spec().members().stream().map(NodeSpec::name).toList());
+                cluster.spec().members().stream().map(NodeSpec::name).toList(),
+                new StepJournal(cluster.clusterDirectory(), operation.name()));
+    }
+
+    @Override
+    public void planStarted(Plan plan) {
+        others.planStarted(plan);
     }
 
     @Override

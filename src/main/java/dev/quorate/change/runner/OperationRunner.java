@@ -10,6 +10,7 @@ import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.clients.RefusalGate;
 import dev.quorate.change.journal.ChangeRecords;
+import dev.quorate.change.journal.StepJournal;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.operation.OperationContext;
@@ -167,6 +168,9 @@ public final class OperationRunner {
                 operation.name(),
                 tools.clock(),
                 () -> runAlone(invocation, cluster, operation, timestamp, control));
+        if (report.obstacles().none()) {
+            new StepJournal(cluster.clusterDirectory(), operation.name()).clear();
+        }
         ReturnedData returned = ReturnedData.after(report, cluster.clusterDirectory(), corruption, tools.clock());
         operation.done(invocation, cluster, report);
         recordRevision(cluster);
@@ -313,7 +317,7 @@ public final class OperationRunner {
             PlanListener listener,
             PlanQuestions questions,
             Control control) {
-        RefusalGate clients = RefusalGate.of(operation, context);
+        RefusalGate clients = RefusalGate.of(operation, context, listener);
         operation.clientChange(context).ifPresent(change -> change.begin(context.clusterDirectory()));
         try {
             PlanReport report = new PlanRunner(tools.clock(), ParallelWork.HOSTS)
@@ -322,7 +326,7 @@ public final class OperationRunner {
                             control.down().map(listener::and).orElse(listener),
                             questions,
                             control.gate().apply(context).then(clients));
-            clients.finish(listener);
+            clients.finish();
             return report;
         } catch (FailureException e) {
             control.down().ifPresent(down -> down.inspect(context.reached()));

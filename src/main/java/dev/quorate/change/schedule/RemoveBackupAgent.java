@@ -2,6 +2,7 @@ package dev.quorate.change.schedule;
 
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.cluster.node.SystemdReload;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
@@ -28,13 +29,13 @@ public record RemoveBackupAgent(BackupAgentLayout layout) implements Step {
         Host host = layout.host();
         Set<Path> present = present();
         if (present.contains(layout.serviceFile())) {
-            host.run(ShellCommand.changes("systemctl", "disable", "--now", layout.service()))
+            host.run(ShellCommand.changes("systemctl", "disable", "--no-reload", "--now", layout.service()))
                     .orThrow();
         }
         for (Path path : present) {
             host.files().delete(path);
         }
-        host.run(ShellCommand.changes("systemctl", "daemon-reload")).orThrow();
+        SystemdReload.on(layout.member().node());
     }
 
     Set<Path> present() throws InterruptedException {

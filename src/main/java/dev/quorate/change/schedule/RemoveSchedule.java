@@ -3,6 +3,7 @@ package dev.quorate.change.schedule;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.backup.schedule.ScheduleLayout;
+import dev.quorate.cluster.node.SystemdReload;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
@@ -34,7 +35,7 @@ public record RemoveSchedule(ScheduleLayout layout) implements Step {
             agent().apply();
         }
         if (present().contains(layout.timerFile())) {
-            host.run(ShellCommand.changes("systemctl", "disable", "--now", layout.timer()))
+            host.run(ShellCommand.changes("systemctl", "disable", "--no-reload", "--now", layout.timer()))
                     .orThrow();
         }
         // Both fail if the service is not loaded.
@@ -43,7 +44,7 @@ public record RemoveSchedule(ScheduleLayout layout) implements Step {
         for (Path path : present()) {
             host.files().delete(path);
         }
-        host.run(ShellCommand.changes("systemctl", "daemon-reload")).orThrow();
+        SystemdReload.on(layout.member().node());
     }
 
     private RemoveBackupAgent agent() {

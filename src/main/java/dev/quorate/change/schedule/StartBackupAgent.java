@@ -6,6 +6,7 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.Polling;
 import dev.quorate.base.time.Sleeper;
+import dev.quorate.cluster.node.SystemdReload;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
@@ -41,7 +42,7 @@ public record StartBackupAgent(WriteBackupAgent files, InstallBackupAgent progra
     @Override
     public void apply() throws InterruptedException {
         Host host = files.layout().host();
-        host.run(ShellCommand.changes("systemctl", "daemon-reload")).orThrow();
+        SystemdReload.on(files.layout().member().node());
         host.run(systemctl("stop")).orThrow();
         host.files().delete(files.layout().started());
         host.run(systemctl("enable")).orThrow();

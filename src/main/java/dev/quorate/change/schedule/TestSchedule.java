@@ -6,6 +6,7 @@ import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.backup.schedule.ScheduleStatus;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.cluster.node.SystemdReload;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
@@ -35,7 +36,7 @@ public record TestSchedule(WriteSchedule files) implements Step {
     @Override
     public void apply() throws InterruptedException {
         Host host = files.layout().host();
-        host.run(ShellCommand.changes("systemctl", "daemon-reload")).orThrow();
+        SystemdReload.on(files.layout().member().node());
         CommandResult run = host.run(start());
         if (!run.succeeded()) {
             String reason = status().filter(status -> !status.succeeded())

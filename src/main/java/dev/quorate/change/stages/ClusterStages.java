@@ -78,7 +78,7 @@ public final class ClusterStages {
 
         return MemberSteps.of(
                 layout,
-                source.stepFor(layout),
+                source.stepAfterUpload(layout),
                 certificates.install(layout),
                 cluster.timestamp(),
                 EditScope.EVERYTHING);

@@ -23,6 +23,7 @@ import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.model.spec.NodeSpec;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -59,10 +60,17 @@ public record ClusterUp(String name, PlanOptions options, Ending ending) impleme
     @Override
     public List<Stage> plan(OperationContext cluster) {
         cluster.cluster().requireKnownTls();
-        ClusterStages stages = new ClusterStages(cluster, options);
-        if (!MemberOwner.of(cluster.spec()).allows(OwnerTask.CONFIGURE)) {
-            return startAsDefined(cluster, stages);
+        UnfinishedOperations unfinished = new UnfinishedOperations(cluster);
+        if (!options.recovering() && unfinished.holdBack()) {
+            return unfinished.insteadOfUp(options);
         }
+        ClusterStages stages = new ClusterStages(cluster, options);
+        return MemberOwner.of(cluster.spec()).allows(OwnerTask.CONFIGURE)
+                ? applyFile(cluster, stages)
+                : startAsDefined(cluster, stages);
+    }
+
+    private List<Stage> applyFile(OperationContext cluster, ClusterStages stages) {
         HostPreparation preparation = new HostPreparation(cluster, stages);
         return Stage.sequence(
                 cluster.inspectedTogether(List.of(
@@ -86,9 +94,7 @@ public record ClusterUp(String name, PlanOptions options, Ending ending) impleme
                 cluster.inspectedTogether(List.of(
                         stages.awaitHealthy(),
                         stages.rememberMembers(),
-                        // It reloads systemd, after which a postponed unit would no longer be found outdated.
-                        stages.rolling()
-                                .postponing(stages.preventEmptyStart())
+                        stages.preventEmptyStart()
                                 .onlyIf(!cluster.clusterDirectory().isAdopted()),
                         stages.recordCluster()
                                 .onlyIf(!cluster.clusterDirectory().isAdopted()),
@@ -140,11 +146,10 @@ public record ClusterUp(String name, PlanOptions options, Ending ending) impleme
             return List.of();
         }
         ClusterStages stages = new ClusterStages(cluster.moved(), options);
-        return List.of(
-                Stage.of(recordApplied(cluster)),
-                stages.issueCertificates(),
-                stages.distributeCertificates(),
-                stages.recordInstallations());
+        return Stage.sequence(
+                List.of(Stage.of(recordApplied(cluster)), stages.issueCertificates()),
+                CertificateTurns.of(cluster.moved(), stages.distributeCertificates()),
+                List.of(stages.recordInstallations()));
     }
 
     @Override
@@ -190,6 +195,8 @@ public record ClusterUp(String name, PlanOptions options, Ending ending) impleme
         if (report.obstacles().none()) {
             cluster.recordApplied();
             cluster.clusterDirectory().recordAdoptionVerified();
+            // What is still on record concerns members that were taken out of the file by hand.
+            Files.deleteIfExists(cluster.clusterDirectory().unfinished());
         }
         if (RevisionRecord.of(cluster.clusterDirectory()).isEmpty()) {
             RevisionRecord.write(cluster.clusterDirectory(), 0);

@@ -46,6 +46,7 @@ final class EtcdSource {
     private final Host here;
     private final Map<String, ProgramChoice> packed = new LinkedHashMap<>();
     private final Map<String, CheckPackage> packageChecks = new HashMap<>();
+    private final Map<String, Step> uploads = new HashMap<>();
 
     EtcdSource(EtcdSpec spec, OperationTools tools) {
         this.spec = spec;
@@ -134,6 +135,24 @@ final class EtcdSource {
         NodeProgram program =
                 new NodeProgram(Objects.requireNonNull(packed.get(MEMBER), MEMBER), place, layout.programAccess());
         return InstallBinaries.of(node, List.of(program));
+    }
+
+    /** Like {@link #stepFor(NodeLayout)}, but uses what {@link #upload} has put on the host. */
+    Step stepAfterUpload(NodeLayout layout) {
+        return areOurs() && layout.joined()
+                ? new ReplaceProgram(layout.node(), uploaded(layout), upload(layout), stepFor(layout))
+                : stepFor(layout);
+    }
+
+    /** Puts the member's etcd at {@link #uploaded}. The step is shared, because it recognizes its own copy without a checksum. */
+    Step upload(NodeLayout layout) {
+        return uploads.computeIfAbsent(layout.name(), _ -> stepFor(layout, uploaded(layout)));
+    }
+
+    /** Where a new etcd waits for the restart of its member. */
+    static Path uploaded(NodeLayout layout) {
+        Path program = layout.node().program().etcd();
+        return program.resolveSibling(program.getFileName() + ".quorate-next");
     }
 
     /** Installs the programs that members do not need to run; empty if there are none. */

@@ -36,19 +36,33 @@ public record HostPreparation(OperationContext cluster, ClusterStages stages) {
      * {@link ClusterStages#restartOutdated} or {@link ClusterStages#moveMembers}, which must follow.
      */
     public List<Stage> onHosts() {
-        return onHosts(
+        CertificateTurns turns = new CertificateTurns(cluster);
+        List<Stage> usual = onHosts(
                 stages.distributeCertificates(),
                 List.of(stages.writeConfigurations(), stages.writeUnits()),
-                stages.rolling()::postponing);
+                stages.rolling()::postponing,
+                turns::postponing);
+        return Stage.sequence(usual, List.of(stages.rolling().uploadPrograms(), turns.replace()));
     }
 
     /** Like {@link #onHosts()}, but all files are written at once, and certificates that hosts keep need only work. */
     public List<Stage> onHostsForRepair() {
-        return onHosts(stages.provideCertificates(), stages.writeEssentials(), UnaryOperator.identity());
+        return onHosts(
+                stages.provideCertificates(),
+                stages.writeEssentials(),
+                UnaryOperator.identity(),
+                UnaryOperator.identity());
     }
 
-    /** @param ofMember is applied to the stages that write what a member is started with */
-    private List<Stage> onHosts(Stage certificates, List<Stage> configuration, UnaryOperator<Stage> ofMember) {
+    /**
+     * @param ofMember is applied to the stages that write what a member is started with
+     * @param ofCertificates is then applied to {@code certificates}
+     */
+    private List<Stage> onHosts(
+            Stage certificates,
+            List<Stage> configuration,
+            UnaryOperator<Stage> ofMember,
+            UnaryOperator<Stage> ofCertificates) {
         if (!MemberOwner.of(cluster.spec()).allows(OwnerTask.CONFIGURE)) {
             return List.of(stages.installEtcd(), stages.provideCertificates());
         }
@@ -60,7 +74,7 @@ public record HostPreparation(OperationContext cluster, ClusterStages stages) {
                         stages.admitUsers(),
                         ofUser.apply(stages.prepareDirectories()),
                         ofUser.apply(prepareLogs()),
-                        ofMember.apply(certificates),
+                        ofCertificates.apply(ofMember.apply(certificates)),
                         stages.recordInstallations(),
                         CheckPeerTrust.of(cluster)),
                 configuration.stream().map(ofMember).toList(),

@@ -52,11 +52,17 @@ public record LeaveStages(
         return Stage.sequence(leave(reach), ifReachable(reach, onHost), List.of(remember()));
     }
 
-    /** Moves the member's data aside and removes everything else that was installed on the host, if the host answers. */
-    public List<Stage> leavingTheHost() {
+    /**
+     * Moves the member's data aside and removes everything else that was installed on the host, if the host answers. When the cluster
+     * file no longer has the member on that host, {@link UnfinishedOperations#end} must follow.
+     *
+     * @param command continues the operation if it is interrupted
+     */
+    public List<Stage> leavingTheHost(String command) {
         Reach reach = new Reach(leaving.host());
         return Stage.sequence(
                 leave(reach),
+                List.of(new UnfinishedOperations(cluster).begin(leaving.name(), command)),
                 ifReachable(reach, removal(false).stages(this::stop, step -> new IfDataCanMove(leaving.node(), step))),
                 List.of(remember()));
     }

@@ -104,9 +104,7 @@ public record MemberSteps(
             files.add(layout.node().program().etcd());
         }
         if (certificates.last() instanceof StepState.Needed) {
-            var places = new ClusterCertificates(layout.spec());
-            files.addAll(places.targets(layout.member()));
-            places.authorityCopy(layout.member()).ifPresent(files::add);
+            files.addAll(certificateFiles(layout));
         }
         if (Stream.concat(configuration.stream(), unit.stream())
                 .anyMatch(step -> step.last() instanceof StepState.Needed)) {
@@ -115,6 +113,12 @@ public record MemberSteps(
             files.addAll(layout.node().stateDirectories());
         }
         return files;
+    }
+
+    static List<Path> certificateFiles(NodeLayout layout) {
+        var places = new ClusterCertificates(layout.spec());
+        return Stream.concat(places.targets(layout.member()).stream(), places.authorityCopy(layout.member()).stream())
+                .toList();
     }
 
     /** Whether its binary will be replaced, or must be fetched before that can be known. */

@@ -5,6 +5,7 @@ import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.change.step.member.RestartMember;
 import dev.quorate.cluster.node.AwaitedChanges.Awaited;
 import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.RestartCause;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.ForwardingStep;
@@ -34,6 +35,7 @@ public final class PostponedFiles {
     private final List<Awaited> changes;
     private final List<Step> steps = new ArrayList<>();
     private Optional<Boolean> postponed = Optional.empty();
+    private volatile Optional<Long> outdatedProcess = Optional.empty();
 
     /**
      * @param members all members that the plan works on
@@ -47,7 +49,7 @@ public final class PostponedFiles {
     }
 
     /** {@code step} for its usual place in the plan. Postponed steps run in the order in which they were added. */
-    public Step add(Step step) {
+    public Postponed add(Step step) {
         steps.add(step);
         return new Postponed(step, this::arePostponed);
     }
@@ -57,9 +59,24 @@ public final class PostponedFiles {
         return new Restart(restart, files);
     }
 
+    /** Remembers that the member needs a restart. The reason may no longer be visible by then, as after a reload of systemd by anybody. */
+    RestartCause asFound() {
+        return () -> outdatedProcess.isPresent()
+                        && changes.stream().noneMatch(Awaited::isOpen)
+                        && outdatedProcess.equals(process(node.status()))
+                ? StepState.needed("its process was found to be outdated earlier in this run")
+                : StepState.done();
+    }
+
+    private static Optional<Long> process(ServiceStatus status) {
+        return status.process().map(ServiceStatus.Running::pid);
+    }
+
     private synchronized boolean arePostponed() throws InterruptedException {
         if (postponed.isEmpty()) {
-            postponed = Optional.of(node.status().alive() && needRestart() && isServing());
+            ServiceStatus status = node.status();
+            postponed = Optional.of(status.alive() && needRestart() && isServing());
+            outdatedProcess = postponed.get() ? process(status) : Optional.empty();
         }
         return postponed.get();
     }

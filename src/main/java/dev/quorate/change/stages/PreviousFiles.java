@@ -1,6 +1,7 @@
 package dev.quorate.change.stages;
 
 import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.journal.ChangeRecords;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.kernel.plan.StepDescription;
@@ -35,12 +36,29 @@ record PreviousFiles(Node node) {
         if (lines.isEmpty()) {
             return Optional.empty();
         }
-        node.runtime().installation().reload(node.host());
+        node.runtime().installation().reload(node);
         return Optional.of(Stream.of(
                         paths(lines, "restored ").map("put back the previous "::concat),
                         paths(lines, "removed ").map("removed the new "::concat))
                 .flatMap(Optional::stream)
                 .collect(Collectors.joining(", and ")));
+    }
+
+    /** Like {@link #putBack}, for a member that has kept running. The result consists of sentences, and also reports a failure. */
+    Optional<String> putBackWithoutRestart() throws InterruptedException {
+        try {
+            return putBack().map(this::withoutRestart);
+        } catch (OperatorException e) {
+            return Optional.of(notPutBack(e));
+        }
+    }
+
+    String withoutRestart(String done) {
+        return "Quorate %s. %s was not restarted.".formatted(done, node.name());
+    }
+
+    static String notPutBack(OperatorException reason) {
+        return "The previous files could not be put back: " + reason.failure().what();
     }
 
     private static Optional<String> paths(List<String> lines, String prefix) {

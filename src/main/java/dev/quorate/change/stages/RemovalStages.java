@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The stages that remove members from their hosts, so that the hosts can be provisioned again. They do not change the
@@ -74,7 +75,7 @@ public record RemovalStages(OperationContext cluster, List<NodeLayout> leaving, 
                         Stage.parallel(
                                         leaving,
                                         layout -> new RemoveMemberFiles(
-                                                layout.node(), "binaries", layout.programs(), List.of()))
+                                                layout.node(), "binaries", programs(layout), List.of()))
                                 .onlyIf(!isAdopted() && new EtcdSource(spec.etcd(), cluster.tools()).areOurs()),
                         Stage.whereAny(leaving, installation::removeAccount)
                                 .map(onData)
@@ -88,6 +89,11 @@ public record RemovalStages(OperationContext cluster, List<NodeLayout> leaving, 
     /** Refuses before any member is stopped if its data cannot be moved or deleted. */
     public Stage checkData() {
         return CheckPreconditions.of(cluster.name(), List.of(Stage.parallel(leaving, this::removeData)));
+    }
+
+    private static List<Path> programs(NodeLayout layout) {
+        return Stream.concat(layout.programs().stream(), Stream.of(EtcdSource.uploaded(layout)))
+                .toList();
     }
 
     private Step removeData(NodeLayout layout) {

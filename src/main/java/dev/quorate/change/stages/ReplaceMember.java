@@ -166,10 +166,17 @@ public record ReplaceMember(
                 List.of(
                         ObsoleteRules.afterLeaving(old, staying),
                         cluster.updateFile(),
+                        endRecord(cluster),
                         stages.parkLeftovers().onlyIf(!old.equals(member)),
                         stages.parkFormerData()),
                 install,
                 afterLeaving(cluster, stages.joinMembers()));
+    }
+
+    /** From here on, the cluster file has the member where it is to be, so {@code cluster up} can complete the replacement. */
+    private Stage endRecord(OperationContext cluster) {
+        UnfinishedOperations unfinished = new UnfinishedOperations(cluster);
+        return old.equals(member) ? unfinished.endIfBegun(member.name()) : unfinished.end(member.name());
     }
 
     private Stage checkJoin(OperationContext cluster) {
@@ -181,11 +188,9 @@ public record ReplaceMember(
     /** Gives the member's address to the hosts of the others. */
     private List<Stage> update(OperationContext staying) {
         ClusterStages others = new ClusterStages(staying, options);
-        return List.of(
-                others.distributeCertificates().onlyIf(!staying.keepsCertificates()),
-                others.recordInstallations(),
-                others.configureFirewalls(),
-                others.writeProfiles());
+        return Stage.sequence(
+                CertificateTurns.of(staying, others.distributeCertificates().onlyIf(!staying.keepsCertificates())),
+                List.of(others.recordInstallations(), others.configureFirewalls(), others.writeProfiles()));
     }
 
     /** Finds what would keep the member from leaving or from joining again, while it still has its vote. */
@@ -210,12 +215,16 @@ public record ReplaceMember(
         if (!name.equals("member replace")) {
             return Optional.of("run the same command again");
         }
-        return Optional.of("run 'member replace %s %s%s%s'"
+        return Optional.of("run '%s'".formatted(command(cluster.name())));
+    }
+
+    private String command(String cluster) {
+        return "member replace %s %s%s%s"
                 .formatted(
                         member.name(),
-                        cluster.name(),
+                        cluster,
                         old.address().equals(member.address()) ? "" : " --host " + member.address(),
-                        options.park() ? " --park" : ""));
+                        options.park() ? " --park" : "");
     }
 
     @Override
@@ -245,7 +254,7 @@ public record ReplaceMember(
     private List<Stage> leave(OperationContext cluster) {
         return old.equals(member)
                 ? leaving(cluster).keepingTheHost()
-                : leaving(cluster).leavingTheHost();
+                : leaving(cluster).leavingTheHost(command(cluster.name()));
     }
 
     /** While the member is still in the cluster with its old data, a dry run cannot determine how it will join. */

@@ -10,12 +10,16 @@ import dev.quorate.cluster.home.ClientSettings;
 import dev.quorate.cluster.node.JoiningMember;
 import dev.quorate.cluster.node.NodeFile;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.node.RestartCause;
 import dev.quorate.cluster.node.TrialProgram;
+import dev.quorate.kernel.plan.ForwardingStep;
 import dev.quorate.kernel.plan.Postponed;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -79,9 +83,8 @@ final class RollingStages {
         if (member.program().last() instanceof StepState.Done) {
             return new TrialProgram.OnHost(installed);
         }
-        Path copy = installed.resolveSibling(installed.getFileName() + ".trial");
         return source.areOurs()
-                ? new TrialProgram.Copied(copy, source.stepFor(layout, copy))
+                ? new TrialProgram.Copied(EtcdSource.uploaded(layout), source.upload(layout))
                 : new TrialProgram.Unavailable("etcd is not installed on %s yet".formatted(layout.name()));
     }
 
@@ -91,6 +94,34 @@ final class RollingStages {
         }
         return member.layout()
                 .certificates(cluster.pki().directory(), ClientSettings.authority(cluster.spec(), cluster.pki()));
+    }
+
+    /** Copies postponed binaries to all hosts at the same time, so that each restart only has to rename one. */
+    Stage uploadPrograms() {
+        List<MemberSteps> joined =
+                members.stream().filter(member -> member.layout().joined()).toList();
+        return Stage.parallel(
+                source.areOurs() ? joined : List.of(),
+                member -> new UploadProgram(member, source.upload(member.layout())));
+    }
+
+    /** Leaves the member as it is. */
+    private record UploadProgram(MemberSteps member, Step wrapped) implements ForwardingStep {
+
+        @Override
+        public StepLabel label() {
+            return new StepLabel("upload binaries", wrapped.target());
+        }
+
+        @Override
+        public boolean changes() {
+            return false;
+        }
+
+        @Override
+        public StepState inspect() throws InterruptedException {
+            return member.program().last() instanceof StepState.Needed ? wrapped.inspect() : StepState.done();
+        }
     }
 
     /** {@code stage}, whose steps wait for the restart of their member if it needs one. */
@@ -119,8 +150,9 @@ final class RollingStages {
                 .toList();
         ExpectedVotes expected = new ExpectedVotes(OperationContext.nodes(cluster.current()), joining);
         return Stage.oneByOne(staying, member -> {
-            var restart =
-                    new RestartMember(member.layout().node(), member.restartCauses(), cluster.etcd(), expected, rules);
+            List<RestartCause> causes = new ArrayList<>(member.restartCauses());
+            causes.add(filesOf(member).asFound());
+            var restart = new RestartMember(member.layout().node(), causes, cluster.etcd(), expected, rules);
             return cluster.cluster().isNew() ? restart : filesOf(member).restart(restart, member::changedFiles);
         });
     }

@@ -70,6 +70,9 @@ public record SwitchMember(
         }
         StepState state = restart.inspect();
         if (state instanceof StepState.Needed(String why, List<Change> more)) {
+            if (wayBack.isEmpty() && !changes.isEmpty()) {
+                changes.add(Change.of("Quorate cannot undo this if the member does not start"));
+            }
             changes.addAll(more);
             return StepState.needed(why, changes);
         }

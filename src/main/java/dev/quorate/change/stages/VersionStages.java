@@ -110,7 +110,8 @@ public final class VersionStages {
     private Step replaceProgram(NodeLayout layout) {
         return packages(layout)
                 .<Step>map(ChangePackage::new)
-                .orElseGet(() -> new ReplaceProgram(layout.node(), aside(layout), source.stepFor(layout)));
+                .orElseGet(() -> new ReplaceProgram(
+                        layout.node(), aside(layout), source.stepFor(layout, aside(layout)), source.stepFor(layout)));
     }
 
     private static Optional<DownloadPackage> packages(NodeLayout layout) {

@@ -2,6 +2,7 @@ package dev.quorate.change.stages;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.remote.ServiceStatus;
+import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.step.member.RestartMember;
 import dev.quorate.cluster.node.Node;
@@ -52,19 +53,23 @@ public record WayBack(RestartMember restart, ChangedFiles files, List<Step> undo
         try {
             change.make();
         } catch (OperatorException e) {
-            Optional<String> result = goBack(process);
-            throw result.map(text ->
-                            e.describedAs(e.failure().withWhat(e.failure().what() + "\n" + text)))
-                    .orElse(e);
+            throw adding(e, goBack(process));
         }
         previous().discard();
+    }
+
+    /** {@code failure}, with a line that says what was done about it. */
+    static FailureException adding(OperatorException failure, Optional<String> result) {
+        return result.<FailureException>map(text -> failure.describedAs(
+                        failure.failure().withWhat(failure.failure().what() + "\n" + text)))
+                .orElse(failure);
     }
 
     /** Says what was done; empty if there was nothing to put back. */
     private Optional<String> goBack(Optional<Long> formerProcess) throws InterruptedException {
         try {
             if (process().equals(formerProcess)) {
-                return putBack().map(done -> "Quorate %s. %s was not restarted.".formatted(done, name()));
+                return putBack().map(previous()::withoutRestart);
             }
             if (restart.isServing()) {
                 previous().discard();
@@ -78,8 +83,7 @@ public record WayBack(RestartMember restart, ChangedFiles files, List<Step> undo
             Optional<String> done = putBack();
             return done.isPresent() ? Optional.of(startAgain(done.get())) : done;
         } catch (OperatorException e) {
-            return Optional.of(
-                    "The previous files could not be put back: " + e.failure().what());
+            return Optional.of(PreviousFiles.notPutBack(e));
         }
     }
 

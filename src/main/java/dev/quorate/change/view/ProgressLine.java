@@ -132,6 +132,11 @@ public final class ProgressLine implements PlanListener, AutoCloseable {
         lines.planFinished(report, took);
     }
 
+    @Override
+    public void warned(String warning) {
+        lines.warned(warning);
+    }
+
     /** Reports a dry run that found nothing to do, as if the plan had been run. */
     public void nothingToDo(PlanReport report) {
         lines.nothingToDo(report);

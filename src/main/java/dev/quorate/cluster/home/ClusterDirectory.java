@@ -97,6 +97,16 @@ public record ClusterDirectory(Path directory) {
         return directory.resolve("journal").resolve("applied.yaml");
     }
 
+    /** See {@code UnfinishedOperations}. */
+    public Path unfinished() {
+        return directory.resolve("journal").resolve("unfinished");
+    }
+
+    /** See {@code StepJournal}. */
+    public Path steps() {
+        return directory.resolve("journal").resolve("steps");
+    }
+
     /** See {@link TlsSwitchRecord}. */
     public Path tlsSwitch() {
         return directory.resolve("journal").resolve("tls-switch");

@@ -33,7 +33,7 @@ public interface HostInstallation {
     }
 
     /** Makes a change of the service file take effect at the next start. */
-    default void reload(Host host) throws InterruptedException {}
+    default void reload(Node node) throws InterruptedException {}
 
     /** The edits for {@link SettingsEdits#join} that can fail, unlike writing a whole file, and are inspected in advance. */
     default List<Step> riskyEdits(NodeLayout layout, String mark) {

@@ -56,6 +56,11 @@ public interface MemberSite {
         return edit;
     }
 
+    /** What to do about a member that was renamed by hand; {@code edit} if the cluster file can follow. */
+    default String toKeepName(String edit) {
+        return edit;
+    }
+
     /** How long it may take until the host of a member runs its first command. */
     default Duration connectTimeout() {
         return MemberRuntime.SSH_TIMEOUT;

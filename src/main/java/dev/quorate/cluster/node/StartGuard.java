@@ -15,7 +15,8 @@ import java.util.stream.Stream;
  */
 public record StartGuard(Node node) {
     private static final ShellScript SHOW = ShellScript.file("show-start-guard", "check how the member starts");
-    private static final ShellScript SET = ShellScript.file("set-start-guard", "change how the member starts");
+    private static final ShellScript SET =
+            ShellScript.file("set-start-guard", "change how the member starts").withReloadFunction();
     private static final String DROP_IN = "quorate-data.conf";
 
     /** An extended regular expression for the state {@code new}, in every form of configuration. */

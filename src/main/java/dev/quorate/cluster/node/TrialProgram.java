@@ -8,7 +8,7 @@ public sealed interface TrialProgram {
 
     record OnHost(Path path) implements TrialProgram {}
 
-    /** It is put at {@code path} for the trial, and deleted afterwards. */
+    /** It is put at {@code path} for the trial. It is deleted if the trial fails, and otherwise stays there for the member. */
     record Copied(Path path, Step installation) implements TrialProgram {}
 
     record Unavailable(String reason) implements TrialProgram {}

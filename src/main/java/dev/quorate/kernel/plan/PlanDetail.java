@@ -41,10 +41,17 @@ public enum PlanDetail {
 
     /** Describes those {@code steps} that are shown. The result is empty if all of them are hidden. */
     public String describe(Collection<? extends Step> steps) {
+        return describeLabels(steps.stream().map(Step::label).toList());
+    }
+
+    /** Like {@link #describe(Collection)}. */
+    public String describeLabels(Collection<StepLabel> steps) {
         Map<String, List<String>> targets = steps.stream()
                 .filter(step -> shows(step.title()))
                 .collect(Collectors.groupingBy(
-                        Step::title, LinkedHashMap::new, Collectors.mapping(Step::target, Collectors.toList())));
+                        StepLabel::title,
+                        LinkedHashMap::new,
+                        Collectors.mapping(StepLabel::target, Collectors.toList())));
         return targets.entrySet().stream()
                 .map(step -> describe(step.getKey(), step.getValue()))
                 .collect(Collectors.joining("; "));

@@ -37,6 +37,6 @@ public interface PlanListener {
     /** The plan is complete. Not called for a plan that fails or is interrupted. */
     default void planFinished(PlanReport report, Duration took) {}
 
-    /** A check that follows the complete plan has a warning for the operator. */
+    /** A check that is not a step of the plan has a warning for the operator. */
     default void warned(String warning) {}
 }

@@ -142,6 +142,11 @@ public final class PlanProgress implements PlanListener, AutoCloseable {
         }
     }
 
+    @Override
+    public void warned(String warning) {
+        summary.warned(warning);
+    }
+
     /** Reports a dry run that found nothing to do, as if the plan had been run. */
     public void nothingToDo(PlanReport report) {
         report.outcomes().forEach(this::stepFinished);

@@ -13,8 +13,10 @@ import dev.quorate.change.step.member.RestartMember;
 import dev.quorate.change.step.member.RestartRules;
 import dev.quorate.change.step.member.TrialStart;
 import dev.quorate.cluster.node.Node;
+import dev.quorate.kernel.plan.CheckStep;
 import dev.quorate.kernel.plan.PlanListener;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.spec.ClusterSpec;
@@ -80,6 +82,69 @@ class RollingFilesIT {
         assertThat(configurations()).allMatch(text -> text.contains("12345"));
         assertThat(cluster.up().changes()).isZero();
         remember();
+    }
+
+    @Test
+    void aNewBinaryIsOnAllHostsBeforeTheFirstRestartAndInUseOnNone() {
+        List<Path> programs = MEMBERS.stream()
+                .map(member -> cluster.layout(member).node().program().etcd())
+                .toList();
+        List<Path> uploads = MEMBERS.stream()
+                .map(member -> EtcdSource.uploaded(cluster.layout(member)))
+                .toList();
+        List<Long> waiting = new ArrayList<>();
+        cluster.running(EtcdBinaries.V3_5_OLD);
+
+        cluster.operations().change(cluster.known(), new ClusterUp(PlanOptions.NONE), new PlanListener() {
+            @Override
+            public void stepApplying(Step step) {
+                if (step.isPausePoint() && waiting.isEmpty()) {
+                    assertThat(programs)
+                            .allSatisfy(program ->
+                                    assertThat(program).hasSameBinaryContentAs(EtcdBinaries.etcd(EtcdBinaries.V3_5)));
+                }
+                if (step.isPausePoint()) {
+                    waiting.add(uploads.stream().filter(Files::exists).count());
+                }
+            }
+        });
+
+        assertThat(waiting).containsExactly(3L, 2L, 1L);
+        assertThat(uploads).noneMatch(Files::exists);
+        assertThat(cluster.up().changes()).isZero();
+        remember();
+    }
+
+    @Test
+    void aPlanSaysIfThereIsNoWayBack() throws Exception {
+        Node node = cluster.layout("etcd1").node();
+        Step listed = new CheckStep() {
+            @Override
+            public StepLabel label() {
+                return new StepLabel("install package", "etcd1");
+            }
+
+            @Override
+            public StepState inspect() {
+                return StepState.needed("another version", List.of("install it"));
+            }
+        };
+        var restart = new RestartMember(
+                node,
+                List.of(() -> StepState.needed("outdated")),
+                cluster.etcd(),
+                ExpectedVotes.NONE,
+                RestartRules.DEFAULT);
+
+        assertThat(new SwitchMember("switch", "etcd1", List.of(listed), restart)
+                        .inspect()
+                        .toString())
+                .contains("cannot undo");
+        assertThat(new SwitchMember("switch", "etcd1", List.of(listed), new WayBack(restart, List::of))
+                        .inspect()
+                        .toString())
+                .contains("install it")
+                .doesNotContain("cannot undo");
     }
 
     @Test

@@ -76,6 +76,15 @@ class ProgressLineTest {
     }
 
     @Test
+    void aWarningThatNoStepGivesIsShown() {
+        try (ProgressLine progress = new ProgressLine(notes::add, Optional.of(rows::add), PlanDetail.NORMAL, clock)) {
+            progress.warned("warning: a client is refused");
+        }
+
+        assertThat(notes).containsExactly("warning: a client is refused");
+    }
+
+    @Test
     void anythingElseGetsEveryLine() {
         List<String> standard = new ArrayList<>();
         try (PlanProgress before = new PlanProgress(standard::add, PlanDetail.NORMAL, clock);

@@ -28,6 +28,11 @@ record LocalSite() implements MemberSite {
     }
 
     @Override
+    public String toKeepName(String edit) {
+        return "a member that is a local process cannot be renamed, so give it its previous name in its configuration, and restart it";
+    }
+
+    @Override
     public boolean isLocal() {
         return true;
     }

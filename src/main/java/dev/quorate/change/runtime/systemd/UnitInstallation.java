@@ -1,7 +1,6 @@
 package dev.quorate.change.runtime.systemd;
 
 import dev.quorate.adapter.remote.Host;
-import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.backup.schedule.ScheduleLayout;
 import dev.quorate.base.failure.Hint;
@@ -15,6 +14,7 @@ import dev.quorate.cluster.node.MemberStorage;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.OtherUsers;
+import dev.quorate.cluster.node.SystemdReload;
 import dev.quorate.cluster.node.UnitHook;
 import dev.quorate.cluster.node.WorkingDirectory;
 import dev.quorate.kernel.plan.Step;
@@ -67,8 +67,8 @@ record UnitInstallation() implements HostInstallation {
     }
 
     @Override
-    public void reload(Host host) throws InterruptedException {
-        host.run(ShellCommand.changes("systemctl", "daemon-reload")).orThrow();
+    public void reload(Node node) throws InterruptedException {
+        SystemdReload.on(node);
     }
 
     @Override

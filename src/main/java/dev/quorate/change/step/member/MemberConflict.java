@@ -27,6 +27,9 @@ record MemberConflict(String what, String remedy) {
     /** The first version whose clusters can be downgraded to the previous minor version. */
     private static final EtcdVersion FIRST_TO_GO_BACK = new EtcdVersion(3, 6, 0);
 
+    private static final String TO_KEEP =
+            ". To keep a peer URL that was changed on the member's host, run 'cluster up --update-file' instead";
+
     static List<MemberConflict> between(Collection<JoiningMember> expected, ClusterState state, Set<String> moving) {
         List<Member> members = state.listed();
         Optional<EtcdVersion> oldest = oldest(state);
@@ -90,13 +93,16 @@ record MemberConflict(String what, String remedy) {
                 .formatted(member.name(), String.join(",", known.peerUrls()), wanted);
         if (placed && sameHosts(known.peerUrls(), member.peerUrls())) {
             return Optional.of(new MemberConflict(
-                    what, "run 'member update %s --peer-urls=%s', then 'cluster up'".formatted(member.name(), wanted)));
+                    what,
+                    "run 'member update %s --peer-urls=%s', then 'cluster up'".formatted(member.name(), wanted)
+                            + TO_KEEP));
         }
         return Optional.of(new MemberConflict(
                 what,
                 ("undo the change in the cluster file; to move the member to another host, run 'cluster"
-                                + " migrate %s=ADDRESS'")
-                        .formatted(member.name())));
+                                        + " migrate %s=ADDRESS'")
+                                .formatted(member.name())
+                        + TO_KEEP));
     }
 
     private static boolean sameHosts(List<String> urls, List<String> others) {

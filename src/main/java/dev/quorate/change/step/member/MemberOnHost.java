@@ -16,10 +16,12 @@ import dev.quorate.model.nodeconfig.ConfigurationReader;
 import dev.quorate.model.nodeconfig.MemberTexts;
 import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.nodeconfig.Setting;
+import dev.quorate.model.spec.file.ClusterText;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,15 +32,27 @@ import java.util.stream.Stream;
  */
 public record MemberOnHost(NodeLayout layout) {
 
+    /** @param edit makes the cluster file agree with the host */
+    private record Difference(StepState.Blocked refusal, UnaryOperator<ClusterText> edit) {}
+
     /** Empty if the member's files may be written. */
     public Optional<StepState.Blocked> refusal() throws InterruptedException {
+        return difference().map(Difference::refusal);
+    }
+
+    /** The change to the cluster file that removes the reason of the {@link #refusal}. Another reason may show afterwards. */
+    public Optional<UnaryOperator<ClusterText>> edit() throws InterruptedException {
+        return difference().map(Difference::edit);
+    }
+
+    private Optional<Difference> difference() throws InterruptedException {
         if (!layout.joined()) {
             return Optional.empty();
         }
         Node node = layout.node();
         if (node.status().alive()) {
-            Optional<StepState.Blocked> refusal = refusalOfRestart();
-            return refusal.isPresent() ? refusal : otherIdentity();
+            Optional<Difference> directory = directoryInUse();
+            return directory.isPresent() ? directory : otherIdentity();
         }
         // A start with a mistyped directory leaves data there too, but without writes.
         Optional<Path> configured = configured()
@@ -54,6 +68,10 @@ public record MemberOnHost(NodeLayout layout) {
 
     /** Empty unless its process has the database of another directory open, whatever its files say. */
     public Optional<StepState.Blocked> refusalOfRestart() throws InterruptedException {
+        return directoryInUse().map(Difference::refusal);
+    }
+
+    private Optional<Difference> directoryInUse() throws InterruptedException {
         Optional<Path> used = otherDirectory(layout.node().status());
         return used.isPresent() ? Optional.of(directories("runs with", used.get())) : Optional.empty();
     }
@@ -77,25 +95,20 @@ public record MemberOnHost(NodeLayout layout) {
                 : other;
     }
 
-    private StepState.Blocked directories(String how, Path used) throws InterruptedException {
+    private Difference directories(String how, Path used) throws InterruptedException {
         Path wanted = layout.node().dataDirectory();
-        return new StepState.Blocked(
+        var refusal = new StepState.Blocked(
                 "%s %s the data directory %s (%s), but the cluster file has %s (%s); applying the file would switch it to that data"
                         .formatted(layout.name(), how, used, content(used), wanted, content(wanted)),
                 "to keep %1$s, %2$s. To go back to %3$s instead, stop etcd on that host and rename %1$s first"
-                        .formatted(used, keeping(used), wanted));
+                        .formatted(used, layout.runtime().site().toKeepDataDirectory(update()), wanted));
+        return new Difference(
+                refusal, text -> text.withOption(layout.name(), Setting.DATA_DIR.flag(), used.toString()));
     }
 
-    private String keeping(Path used) {
-        String edit = update("add 'options: {data-dir: %s}' to the member %s".formatted(used, layout.name()));
-        return layout.runtime().site().toKeepDataDirectory("update the cluster file: " + edit);
-    }
-
-    private String update(String edit) {
-        return layout.adopted()
-                ? "run 'cluster adopt %s --hosts %s --force'"
-                        .formatted(layout.spec().name(), layout.member().sshHost())
-                : edit;
+    private String update() {
+        return "update the cluster file with 'cluster up %s --update-file'"
+                .formatted(layout.spec().name());
     }
 
     private String content(Path directory) throws InterruptedException {
@@ -112,7 +125,7 @@ public record MemberOnHost(NodeLayout layout) {
     }
 
     /** A name or a URL in its settings is in effect only if its own member list agrees. Otherwise it is a mistake that may be corrected. */
-    private Optional<StepState.Blocked> otherIdentity() throws InterruptedException {
+    private Optional<Difference> otherIdentity() throws InterruptedException {
         NodeSettings settings = configured().orElse(NodeSettings.NONE);
         Optional<String> name =
                 settings.get(Setting.NAME).filter(found -> known().noneMatch(each -> each.isCalled(found)));
@@ -127,12 +140,30 @@ public record MemberOnHost(NodeLayout layout) {
         }
         long revision = data.orElseThrow().revision();
         if (name.equals(Optional.of(own.get().name()))) {
-            return Optional.of(identity("name", name.get(), layout.name(), revision));
+            String remedy = layout.runtime().site().toKeepName("to keep that name, " + update());
+            return Optional.of(new Difference(
+                    new StepState.Blocked(identity("name", name.get(), layout.name(), revision), remedy),
+                    text -> text.withName(layout.name(), name.get())));
         }
         String wanted = String.join(",", new JoiningMember(layout.node()).peerUrls());
-        return moved && places(own.get().peerUrls()).equals(peers)
-                ? Optional.of(identity("peer URL", String.join(",", own.get().peerUrls()), wanted, revision))
-                : Optional.empty();
+        if (!moved || !places(own.get().peerUrls()).equals(peers)) {
+            return Optional.empty();
+        }
+        String reason = identity("peer URL", String.join(",", own.get().peerUrls()), wanted, revision);
+        return Optional.of(new Difference(
+                new StepState.Blocked(reason, "to keep that peer URL, " + update()),
+                text -> withPeerUrls(text, settings)));
+    }
+
+    /** The member must go on listening where it is advertised. */
+    private ClusterText withPeerUrls(ClusterText text, NodeSettings settings) {
+        ClusterText edited = text;
+        for (Setting urls : List.of(Setting.LISTEN_PEER_URLS, Setting.INITIAL_ADVERTISE_PEER_URLS)) {
+            if (!settings.list(urls).isEmpty()) {
+                edited = edited.withOption(layout.name(), urls.flag(), String.join(",", settings.list(urls)));
+            }
+        }
+        return edited;
     }
 
     private static Optional<Member> ownEntry(DataDirectory data) {
@@ -147,12 +178,9 @@ public record MemberOnHost(NodeLayout layout) {
         return urls.stream().map(url -> url.replaceFirst("^\\w+://", "")).collect(Collectors.toSet());
     }
 
-    private StepState.Blocked identity(String what, String used, String wanted, long revision) {
-        return new StepState.Blocked(
-                "the member on %s runs with the %s %s (revision %d), but the cluster file has %s"
-                        .formatted(layout.host().name(), what, used, revision, wanted),
-                "to keep that %s, update the cluster file: %s"
-                        .formatted(what, update("give the member the %s %s".formatted(what, used))));
+    private String identity(String what, String used, String wanted, long revision) {
+        return "the member on %s runs with the %s %s (revision %d), but the cluster file has %s"
+                .formatted(layout.host().name(), what, used, revision, wanted);
     }
 
     /** Empty if its files cannot be understood. New files are the repair for that. */

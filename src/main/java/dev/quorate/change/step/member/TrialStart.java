@@ -93,6 +93,7 @@ public final class TrialStart extends InformedStep<Optional<TrialStart.Candidate
     }
 
     private static StepState startCopy(Candidate candidate, TrialProgram.Copied copy) throws InterruptedException {
+        boolean passed = false;
         try {
             if (copy.installation().inspect() instanceof StepState.Needed) {
                 copy.installation().apply();
@@ -104,9 +105,13 @@ public final class TrialStart extends InformedStep<Optional<TrialStart.Candidate
                                 .formatted(candidate.layout().host().name(), blocked.reason()),
                         blocked.hint());
             }
-            return start(candidate, copy.path());
+            StepState state = start(candidate, copy.path());
+            passed = true;
+            return state;
         } finally {
-            candidate.layout().host().files().delete(copy.path());
+            if (!passed) {
+                candidate.layout().host().files().delete(copy.path());
+            }
         }
     }
 

@@ -49,6 +49,9 @@ public record ClusterCommands(MemberChanges changes, CommandSpec.Handler status)
             "member",
             ValueTypes.TEXT.named("name").completing(CompletionKind.HOST),
             "removes only this member; the other members keep running");
+    private static final Flag<Boolean> UPDATE_FILE = Flag.bool(
+            "update-file",
+            "only updates the cluster file with the data directories, names and peer URLs that were changed on the hosts");
     private static final Flag<Boolean> LAST = Flag.bool("last", "allows removing the last member");
 
     @Override
@@ -71,7 +74,7 @@ public record ClusterCommands(MemberChanges changes, CommandSpec.Handler status)
                                 RollingFlags.OUTAGE,
                                 PassphraseFlags.FILE,
                                 PassphraseFlags.ENVIRONMENT)
-                        .flags(PlanHash.APPROVE)
+                        .flags(UPDATE_FILE, PlanHash.APPROVE)
                         .details(ClusterHelp.UP)
                         .runs(this::up),
                 command(changes.choice(), "drift", "Shows where the hosts differ from the cluster file", Effect.READS)
@@ -177,7 +180,11 @@ public record ClusterCommands(MemberChanges changes, CommandSpec.Handler status)
     private void up(Invocation invocation) throws Exception {
         KnownCluster cluster = changes.choice().cluster(invocation);
         cluster.remarks().forEach(invocation::note);
-        apply(invocation, cluster, orderOf(cluster));
+        if (invocation.get(UPDATE_FILE)) {
+            changes.operations().get().run(invocation, cluster, new UpdateFromHosts());
+        } else {
+            apply(invocation, cluster, orderOf(cluster));
+        }
     }
 
     private static ChangeOrder orderOf(KnownCluster cluster) {

@@ -79,6 +79,8 @@ record ClusterDown(
                         cluster.clusterDirectory().schedule(),
                         cluster.clusterDirectory().backupServices(),
                         cluster.clusterDirectory().recovery(),
+                        cluster.clusterDirectory().unfinished(),
+                        cluster.clusterDirectory().steps(),
                         cluster.clusterDirectory().identity())
                 .filter(Files::exists)
                 .toList();

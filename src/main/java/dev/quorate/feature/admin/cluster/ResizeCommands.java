@@ -4,6 +4,7 @@ import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.runner.MemberChanges;
 import dev.quorate.change.runner.RollingChange;
 import dev.quorate.change.stages.ClusterUp;
+import dev.quorate.change.stages.UnfinishedOperations;
 import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.MemberOwner;
@@ -58,6 +59,7 @@ record ResizeCommands(MemberChanges changes) implements CommandGroup {
                 ? cluster
                 : cluster.with(text -> text.withMember(member));
         RollingChange.requireNone(changes.operations().get(), cluster);
+        new UnfinishedOperations(changes.operations().get().offline(cluster)).requireNone();
         var growth = new ClusterUp("cluster grow", changes.options(invocation), (_, _) -> {});
         changes.operations().get().run(invocation, larger, growth);
         changes.updateConnection(invocation, larger);

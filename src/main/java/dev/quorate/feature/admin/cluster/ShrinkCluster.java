@@ -4,9 +4,11 @@ import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.operation.SnapshotTaker;
+import dev.quorate.change.stages.CertificateTurns;
 import dev.quorate.change.stages.ClusterStages;
 import dev.quorate.change.stages.LeaveStages;
 import dev.quorate.change.stages.ObsoleteRules;
+import dev.quorate.change.stages.UnfinishedOperations;
 import dev.quorate.cluster.clients.AddressChange;
 import dev.quorate.cluster.clients.ClientChange;
 import dev.quorate.cluster.home.KnownCluster;
@@ -73,17 +75,18 @@ record ShrinkCluster(NodeSpec member, PlanOptions options, SnapshotTaker snapsho
                 && cluster.pki().signsHere();
         return Stage.sequence(
                 List.of(staying.checkAuthority().onlyIf(reissues)),
-                leaving.leavingTheHost(),
+                leaving.leavingTheHost("cluster shrink %s %s".formatted(member.name(), cluster.name())),
                 reissues
-                        ? List.of(
-                                stages.issueCertificates(),
-                                stages.distributeCertificates(),
-                                stages.recordInstallations())
+                        ? Stage.sequence(
+                                List.of(stages.issueCertificates()),
+                                CertificateTurns.of(staying, stages.distributeCertificates()),
+                                List.of(stages.recordInstallations()))
                         : List.of(),
                 List.of(
                         ObsoleteRules.afterLeaving(member, staying),
                         stages.writeProfiles(),
-                        cluster.updateFile(without)));
+                        cluster.updateFile(without),
+                        new UnfinishedOperations(cluster).end(member.name())));
     }
 
     @Override

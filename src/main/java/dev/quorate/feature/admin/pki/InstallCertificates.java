@@ -24,17 +24,20 @@ record InstallCertificates(RestartRules rules, Optional<PendingRenewal> renewal)
     @Override
     public List<Stage> plan(OperationContext cluster) {
         CertificateInstallation installation = CertificateInstallation.ofRenewed(cluster, this::awaited);
-        return List.of(
-                Stage.of(renewal.map(pending -> pending.step(cluster.spec().name())))
-                        .onlyIf(!awaited().isEmpty()),
-                cluster.checkAuthority(),
-                installation.distribute(),
-                installation.record(),
-                installation.start(),
-                installation.check(),
-                installation.restart(rules),
-                Stage.of(cluster.awaitHealthy()),
-                UpdateBundle.all(cluster.pki(), () -> !awaited().isEmpty()));
+        return Stage.sequence(
+                List.of(
+                        Stage.of(renewal.map(
+                                        pending -> pending.step(cluster.spec().name())))
+                                .onlyIf(!awaited().isEmpty()),
+                        cluster.checkAuthority()),
+                installation.distributeInTurn(),
+                List.of(
+                        installation.start(),
+                        installation.restart(rules),
+                        installation.record(),
+                        installation.check(),
+                        Stage.of(cluster.awaitHealthy()),
+                        UpdateBundle.all(cluster.pki(), () -> !awaited().isEmpty())));
     }
 
     @Override

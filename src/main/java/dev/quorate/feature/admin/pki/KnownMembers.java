@@ -7,7 +7,7 @@ import dev.quorate.adapter.x509.Certificate;
 import dev.quorate.adapter.x509.CertificateChain;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.change.certificate.Handshake;
+import dev.quorate.change.step.certificate.Handshake;
 import dev.quorate.session.Connections;
 import dev.quorate.session.Sessions;
 import java.time.Duration;

@@ -6,6 +6,8 @@ import dev.quorate.change.certificate.CertificateInstallation;
 import dev.quorate.change.certificate.StoreStep;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.stages.CertificateTurns;
+import dev.quorate.change.stages.UnfinishedOperations;
 import dev.quorate.change.step.member.RestartRules;
 import dev.quorate.cluster.clients.ClientChange;
 import dev.quorate.cluster.clients.TrustChange;
@@ -112,14 +114,13 @@ record RotateAuthority(Phase phase, RestartRules rules, PassphraseSource passphr
                 "reissue all certificates, signed by the new CA",
                 () -> rotation.isAdopted() && rotation.unsigned().isEmpty(),
                 () -> rotation.adopt(passphrases));
-        return List.of(
-                cluster.checkAuthority(),
-                Stage.of(issue),
-                UpdateBundle.all(cluster.pki(), () -> !rotation.isAdopted()),
-                installation.distribute(),
-                installation.record(),
-                installation.check(),
-                Stage.of(cluster.awaitHealthy()));
+        return Stage.sequence(
+                List.of(
+                        cluster.checkAuthority(),
+                        Stage.of(issue),
+                        UpdateBundle.all(cluster.pki(), () -> !rotation.isAdopted())),
+                CertificateTurns.of(cluster, installation.distribute()),
+                List.of(installation.record(), installation.check(), Stage.of(cluster.awaitHealthy())));
     }
 
     private static Set<Path> unsigned(AuthorityRotation rotation) {
@@ -141,6 +142,7 @@ record RotateAuthority(Phase phase, RestartRules rules, PassphraseSource passphr
                 () -> !rotation.trustsFormer(),
                 rotation::dropFormer);
         return List.of(
+                new UnfinishedOperations(cluster).endIfBegun(UnfinishedOperations.WHOLE_CLUSTER),
                 Stage.of(drop),
                 UpdateBundle.all(store, rotation::trustsFormer),
                 installation.distributeWithRestarts(),

@@ -4,6 +4,7 @@ import dev.quorate.change.certificate.CertificateInstallation;
 import dev.quorate.change.certificate.StoreStep;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.stages.UnfinishedOperations;
 import dev.quorate.change.step.member.RestartRules;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
@@ -36,11 +37,16 @@ record TrustOldAuthority(RestartRules rules) implements ClusterOperation {
                 rotation::trustsFormer,
                 rotation::trustFormerAgain);
         // The store is last, so that an interrupted run is found to be incomplete.
+        UnfinishedOperations unfinished = new UnfinishedOperations(cluster);
         return List.of(
+                unfinished.begin(
+                        UnfinishedOperations.WHOLE_CLUSTER,
+                        "pki rotate-ca %s --until-step 2".formatted(cluster.name())),
                 installation.distributeWithRestarts(),
                 installation.restart(rules),
                 Stage.of(cluster.awaitHealthy()),
                 Stage.of(trust),
+                unfinished.end(UnfinishedOperations.WHOLE_CLUSTER),
                 UpdateBundle.all(store, () -> !rotation.trustsFormer()));
     }
 

@@ -113,7 +113,7 @@ record ReplacedFile(NodeLayout member, Path path) {
 
     private void reload() throws InterruptedException {
         if (path.equals(member.spec().service().file())) {
-            member.runtime().installation().reload(member.host());
+            member.runtime().installation().reload(member.node());
         }
     }
 

@@ -5,6 +5,7 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.model.spec.NodeSpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.yaml.snakeyaml.DumperOptions.FlowStyle;
 import org.yaml.snakeyaml.error.Mark;
@@ -129,17 +130,40 @@ public record ClusterText(String text) {
         if (block.isEmpty() || !(block.get() instanceof MappingNode mapping)) {
             return withSection(section, key, value);
         }
-        Optional<Node> old = value(block.get(), key);
-        if (old.isPresent() && old.get() instanceof ScalarNode scalar) {
-            return replaced(scalar, YamlWriter.of(value));
+        return with(mapping, key, YamlWriter.of(value), mapping.getStartMark().getLine());
+    }
+
+    /** This text with another name for the member called {@code name}. */
+    public ClusterText withName(String name, String newName) {
+        return with((MappingNode) member(name), "name", YamlWriter.of(newName), 0);
+    }
+
+    /** This text with {@code value} for one of the own options of the member called {@code name}. */
+    public ClusterText withOption(String name, String option, String value) {
+        MappingNode member = (MappingNode) member(name);
+        return value(member, "options").orElse(null) instanceof MappingNode options
+                ? with(
+                        options,
+                        option,
+                        YamlWriter.of(value),
+                        options.getStartMark().getLine())
+                : with(member, "options", YamlWriter.of(Map.of(option, YamlWriter.of(value))), lastLine(member) + 1);
+    }
+
+    /** @param line where a new key is inserted, unless {@code mapping} is in braces */
+    private ClusterText with(MappingNode mapping, String key, String yaml, int line) {
+        Optional<Node> old = value(mapping, key);
+        if (old.isPresent()) {
+            Node last = old.get() instanceof SequenceNode list && list.getFlowStyle() != FlowStyle.FLOW
+                    ? list.getValue().getLast()
+                    : old.get();
+            return replaced(old.get().getStartMark(), last.getEndMark(), yaml);
         }
         if (mapping.getFlowStyle() == FlowStyle.FLOW) {
-            return withFirst(mapping, key + ": " + YamlWriter.of(value));
+            return withFirst(mapping, key + ": " + yaml);
         }
-        int line = block.get().getStartMark().getLine();
-        String indent = " ".repeat(block.get().getStartMark().getColumn());
         List<String> lines = lines();
-        lines.add(line, indent + key + ": " + YamlWriter.of(value));
+        lines.add(line, " ".repeat(mapping.getStartMark().getColumn()) + key + ": " + yaml);
         return joined(lines);
     }
 

@@ -10,6 +10,7 @@ start=$(date -d "$since" +%s) || exit
 now=$(date +%s)
 # shellcheck disable=SC3013 # dash, bash and busybox know -ef
 if readlink "/proc/$pid/exe" >/dev/null && ! [ "/proc/$pid/exe" -ef "$2" ]; then echo "$2"; fi
+sed -n "s/^$pid //p" "/run/quorate-$1/removed-drop-ins" 2>/dev/null
 additions=$(value DropInPaths | tr ' ' '\n' | grep -F -e "/$1.d/" -e "$(readlink -m -- "/etc/systemd/system/$1.d")/")
 shift 2
 for file in "$@" $additions; do

@@ -30,4 +30,4 @@ elif [ -e "$dropin" ]; then
     touch -d "@$changed" -- "$directory"
     rmdir --ignore-fail-on-non-empty -- "$directory"
 fi
-systemctl daemon-reload
+reload_units "$unit"

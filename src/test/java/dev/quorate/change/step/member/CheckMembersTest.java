@@ -67,11 +67,13 @@ class CheckMembersTest {
                                 LivingMembers.living(elsewhere),
                                 Set.of())
                         .inspect())
-                .isEqualTo(StepState.blocked(
-                        "the cluster has etcd1 registered at https://10.0.0.9:2380, but the cluster file specifies"
-                                + " http://peer1:2380",
-                        "undo the change in the cluster file; to move the member to another host, run 'cluster"
-                                + " migrate etcd1=ADDRESS'"));
+                .isEqualTo(
+                        StepState.blocked(
+                                "the cluster has etcd1 registered at https://10.0.0.9:2380, but the cluster file specifies"
+                                        + " http://peer1:2380",
+                                "undo the change in the cluster file; to move the member to another host, run 'cluster"
+                                        + " migrate etcd1=ADDRESS'"
+                                        + ". To keep a peer URL that was changed on the member's host, run 'cluster up --update-file' instead"));
     }
 
     /** etcd makes its membership of {@code initial-cluster}, whatever a member advertises. */
@@ -177,10 +179,12 @@ class CheckMembersTest {
                                 LivingMembers.living(edited),
                                 Set.of())
                         .inspect())
-                .isEqualTo(StepState.blocked(
-                        "the cluster has etcd1 registered at http://peer1:22380, but the cluster file specifies"
-                                + " http://peer1:2380",
-                        "run 'member update etcd1 --peer-urls=http://peer1:2380', then 'cluster up'"));
+                .isEqualTo(
+                        StepState.blocked(
+                                "the cluster has etcd1 registered at http://peer1:22380, but the cluster file specifies"
+                                        + " http://peer1:2380",
+                                "run 'member update etcd1 --peer-urls=http://peer1:2380', then 'cluster up'"
+                                        + ". To keep a peer URL that was changed on the member's host, run 'cluster up --update-file' instead"));
     }
 
     @Test

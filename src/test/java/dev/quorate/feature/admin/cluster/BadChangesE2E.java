@@ -15,13 +15,17 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Five kinds of bad change. Each fails, and leaves a cluster whose members all serve and survive a reboot. */
 @Tag("hosts")
 @Tag("long")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class BadChangesE2E {
 
     private static final String ETCD = HostedCluster.etcd(EtcdBinaries.V3_5);
@@ -114,6 +118,33 @@ class BadChangesE2E {
                 .contains("does not run", "This run did not change etcd1, etcd2 and etcd3.");
     }
 
+    /** Not a bad change, but one that {@code cluster up} must not undo. It renames a member, so it is the last. */
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void theClusterFileFollowsADataDirectoryANameAndAPeerUrlThatWereChangedByHand() throws Exception {
+        String peer = "https://%s:2480".formatted(cluster.address(2));
+        cluster.run("member update etcd2 --peer-urls " + peer);
+        hosts.run("etcd2", "sh", "-ec", """
+                systemctl stop etcd
+                cp -a /var/lib/etcd /var/lib/restored
+                sed -i -E 's|^name:.*|name: second|; s|^data-dir:.*|data-dir: /var/lib/restored|; /^(listen|initial-advertise)-peer-urls/s/2380/2480/' /etc/etcd/etcd.conf.yml
+                systemctl start etcd
+                """);
+        Waits.await("the new name")
+                .until(() -> cluster.run("member list").output().contains("second"));
+
+        assertThat(cluster.refused("cluster up prod --yes")).contains("--update-file");
+        System.out.println(
+                cluster.run("cluster up prod --update-file --dry-run").text());
+        cluster.run("cluster up prod --update-file --yes");
+        System.out.println(cluster.run("cluster up prod --yes").text());
+
+        assertThat(hosts.run("etcd2", "cat", "/etc/etcd/etcd.conf.yml"))
+                .contains("name: second", "/var/lib/restored", peer);
+        assertAllServe();
+        cluster.assertNoDrift();
+    }
+
     private static String options(String more) {
         return OPTIONS.replace("}}", ", " + more + "}}");
     }
@@ -156,7 +187,7 @@ class BadChangesE2E {
 
     private static String leftovers() {
         String find =
-                "find /etc /usr/local/bin /var/tmp -name '*quorate-previous' -o -name '*.trial' -o -name 'quorate-trial*'";
+                "find /etc /usr/local/bin /var/tmp -name '*quorate-previous' -o -name '*.quorate-next' -o -name 'quorate-trial*'";
         return cluster.hostNames().stream()
                 .map(host -> hosts.run(host, "sh", "-c", find))
                 .collect(Collectors.joining());

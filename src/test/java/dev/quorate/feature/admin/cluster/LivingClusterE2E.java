@@ -12,8 +12,10 @@ import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.runner.OperationRunner;
 import dev.quorate.change.stages.ClusterUp;
 import dev.quorate.change.step.member.RestartRules;
+import dev.quorate.cluster.node.SystemdReload;
 import dev.quorate.kernel.plan.PlanListener;
 import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepOutcome;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.pki.IssueMode;
@@ -24,6 +26,7 @@ import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.testing.LocalCluster;
+import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.hosts.TestHosts;
 import java.nio.file.Path;
@@ -72,7 +75,7 @@ class LivingClusterE2E {
         String leader = leader(newer);
         assertThat(restarted(inspect(newer))).hasSize(3).last().isEqualTo(leader);
 
-        Recorded run = up(newer);
+        RecordedSteps run = up(newer);
 
         assertThat(run.changed(RESTART)).as("%s", run).hasSize(3).last().isEqualTo(leader);
         assertThat(state(newer).members())
@@ -93,7 +96,7 @@ class LivingClusterE2E {
                 "sleep 1; mkdir -p /etc/systemd/system/etcd.service.d;"
                         + " printf '[Service]\\nLimitNOFILE=4000\\n' >/etc/systemd/system/etcd.service.d/limit.conf");
 
-        Recorded run = up(spec);
+        RecordedSteps run = up(spec);
 
         assertThat(run.changed(RESTART)).as("%s", run).containsExactly("etcd2");
         assertThat(hosts.run("etcd2", "sh", "-c", "grep 'Max open files' /proc/$(pgrep -x etcd)/limits"))
@@ -116,11 +119,46 @@ class LivingClusterE2E {
         ClusterSpec spec = spec(FIRST_THREE, EtcdBinaries.V3_5);
         hosts.run("etcd2", "sh", "-c", "sleep 1; rm -r /etc/systemd/system/etcd.service.d");
 
-        Recorded run = up(spec);
+        RecordedSteps run = up(spec);
 
         assertThat(run.changed(RESTART)).as("%s", run).containsExactly("etcd2");
         assertThat(hosts.run("etcd2", "sh", "-c", "grep 'Max open files' /proc/$(pgrep -x etcd)/limits"))
                 .doesNotContain("4000");
+        assertThat(up(spec).changes()).isZero();
+    }
+
+    /** On etcd1, another command reloads systemd before the run. On etcd3, somebody else does so during the run. */
+    @Test
+    @Order(4)
+    void aReloadOfSystemdDoesNotHideARemovedDropIn() throws Exception {
+        ClusterSpec spec = spec(FIRST_THREE, EtcdBinaries.V3_5);
+        String dropIn = "/etc/systemd/system/etcd.service.d/limit.conf";
+        for (String host : List.of("etcd1", "etcd3")) {
+            hosts.run(
+                    host,
+                    "sh",
+                    "-ec",
+                    "printf '[Service]\\nLimitNOFILE=4000\\n' >$0; systemctl daemon-reload; systemctl restart etcd; rm $0",
+                    dropIn);
+        }
+        build().withRecords(TestClusters.known(home, spec), records -> {
+            SystemdReload.on(records.members().getFirst());
+            return records;
+        });
+        RecordedSteps run = new RecordedSteps();
+        PlanListener reloading = new PlanListener() {
+            @Override
+            public void stepFinished(StepOutcome outcome) {
+                if (outcome.step().label().equals(new StepLabel("write unit", "etcd3"))) {
+                    hosts.run("etcd3", "systemctl", "daemon-reload");
+                }
+            }
+        };
+        Waits.await("all members").until(() -> state(spec).votes().healthy() == 3);
+
+        build().change(TestClusters.known(home, spec), new ClusterUp(PlanOptions.NONE), run.and(reloading));
+
+        assertThat(run.changed(RESTART)).as("%s", run).containsExactlyInAnyOrder("etcd1", "etcd3");
         assertThat(up(spec).changes()).isZero();
     }
 
@@ -149,7 +187,7 @@ class LivingClusterE2E {
         hosts.run("etcd2", "sh", "-c", "sleep 1; touch /etc/etcd/etcd.conf.yml");
         Map<String, String> before = processes();
 
-        Recorded run = up(spec);
+        RecordedSteps run = up(spec);
 
         assertThat(run.changed(RESTART)).as("%s", run).containsExactly("etcd2");
         assertThat(processes())
@@ -217,7 +255,7 @@ class LivingClusterE2E {
                         new ClusterDown(spec, Optional.of(leaving), false, LocalCluster::save, _ -> {}),
                         PlanListener.NONE);
         assertThat(state(spec).votes().voters()).isEqualTo(3);
-        Recorded run = up(spec);
+        RecordedSteps run = up(spec);
 
         assertThat(run.changed("promote member")).containsExactly("etcd2");
         assertThat(run.changed(RESTART)).as("%s", run).isEmpty();
@@ -226,35 +264,6 @@ class LivingClusterE2E {
         assertThat(hosts.run("etcd2", "sh", "-c", "ls -d /var/lib/etcd.parked-*/member"))
                 .contains("/member");
         assertThat(up(spec).changes()).isZero();
-    }
-
-    /** Hears what was changed where, in order. */
-    private static final class Recorded implements PlanListener {
-
-        private final Map<String, List<String>> changed = new LinkedHashMap<>();
-        private final List<String> reasons = new ArrayList<>();
-
-        List<String> changed(String step) {
-            return changed.getOrDefault(step, List.of());
-        }
-
-        int changes() {
-            return changed.values().stream().mapToInt(List::size).sum();
-        }
-
-        @Override
-        public void stepFinished(StepOutcome outcome) {
-            if (outcome.changed()) {
-                reasons.add(outcome.step().target() + ", " + outcome.step().title() + ": " + outcome.before());
-                changed.computeIfAbsent(outcome.step().title(), _ -> new ArrayList<>())
-                        .add(outcome.step().target());
-            }
-        }
-
-        @Override
-        public String toString() {
-            return String.join("\n", reasons);
-        }
     }
 
     /** Ends the run as soon as a step has changed something; whether one has. */
@@ -323,14 +332,14 @@ class LivingClusterE2E {
                 .toList();
     }
 
-    private static Recorded up(ClusterSpec spec) {
-        Recorded recorded = new Recorded();
+    private static RecordedSteps up(ClusterSpec spec) {
+        RecordedSteps recorded = new RecordedSteps();
         build().change(TestClusters.known(home, spec), new ClusterUp(PlanOptions.NONE), recorded);
         return recorded;
     }
 
-    private static Recorded restart(ClusterSpec spec, String... members) {
-        Recorded recorded = new Recorded();
+    private static RecordedSteps restart(ClusterSpec spec, String... members) {
+        RecordedSteps recorded = new RecordedSteps();
         build().change(
                         TestClusters.known(home, spec),
                         new RestartMembers(Set.of(members), RestartRules.DEFAULT),

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.quorate.adapter.x509.Certificate;
 import dev.quorate.adapter.x509.FileNames;
 import dev.quorate.adapter.x509.PemFiles;
+import dev.quorate.change.certificate.AddAuthority;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.stages.ClusterUp;
@@ -20,12 +21,14 @@ import dev.quorate.model.pki.ClientBundle;
 import dev.quorate.model.pki.Exports;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.pki.StoreRenewals;
+import dev.quorate.model.spec.CertificateFile;
 import dev.quorate.model.spec.ClusterCertificates;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.testing.LocalCluster;
 import dev.quorate.testing.StartedCluster;
 import dev.quorate.testing.TimeBounds;
 import dev.quorate.testing.etcd.SteadyWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -34,13 +37,19 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Renewed certificates and new authorities on a real cluster of three, while a client writes. */
 @Timeout(180)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class CertificateInstallationIT {
 
     private static final Clock CLOCK = Clock.systemUTC();
@@ -65,6 +74,60 @@ class CertificateInstallationIT {
     }
 
     @Test
+    void aMemberThatCannotUseItsNewKeyGetsItsFilesBackAndTheNextIsLeftAlone() throws Exception {
+        PkiStore store = store();
+        List<String> before = installed();
+        new StoreRenewals(store).renew(store.authority(PkiStore.NO_PASSPHRASE), store.certificates(), false);
+        Path key = store.directory()
+                .resolve(new ClusterCertificates(cluster.known().spec())
+                        .filesFor(cluster.known().member("etcd2")).stream()
+                                .filter(CertificateFile::secret)
+                                .findFirst()
+                                .orElseThrow()
+                                .stored());
+        byte[] right = Files.readAllBytes(key);
+        Files.write(key, Files.readAllBytes(store.authorityKeyFile()));
+        ClusterOperation install = new InstallCertificates(RestartRules.DEFAULT, Optional.empty());
+
+        try {
+            for (ClusterOperation operation : List.of(install, new ClusterUp(PlanOptions.NONE))) {
+                assertThatThrownBy(() -> run(operation))
+                        .hasMessageContainingAll(
+                                "the new certificates do not work", "put back the previous", "etcd2 was not restarted");
+                assertThat(installed().getFirst()).isNotEqualTo(before.getFirst());
+                assertThat(installed().subList(1, 3)).isEqualTo(before.subList(1, 3));
+            }
+        } finally {
+            Files.write(key, right);
+            run(install);
+        }
+
+        assertThat(installed()).doesNotContainAnyElementsOf(before);
+        assertThat(cluster.up().changes()).isZero();
+    }
+
+    /** It leaves the cluster with two CAs. */
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void aSecondAuthorityReachesEachMemberRightBeforeItsRestart() throws Exception {
+        Files.delete(store().authorityKeyFile());
+
+        assertThat(trustingBothBeforeEachRestart(new AddAuthority("recover certificates")))
+                .containsExactly(0L, 1L, 2L);
+    }
+
+    /** The certificates and keys of each member. */
+    private static List<String> installed() {
+        return cluster.known().spec().members().stream()
+                .map(member -> new ClusterCertificates(
+                                cluster.layout(member.name()).spec())
+                        .targets(member).stream()
+                                .map(file -> Assertions.contentOf(file.toFile()))
+                                .collect(Collectors.joining()))
+                .toList();
+    }
+
+    @Test
     void aNewAuthorityRefusesNobodyAndLosesNoAcknowledgedWrite() throws Exception {
         Certificate old = store().authorityCertificate();
         Path bundle = directory.resolve("kubeadm");
@@ -72,7 +135,7 @@ class CertificateInstallationIT {
         new ClientBundle(ClientBundle.Format.KUBEADM, "client", bundle).recordIn(store());
 
         try (SteadyWriter writer = writer("both-")) {
-            assertThat(trustingBothBeforeEachRestart(Phase.TRUST_BOTH)).containsExactly(0L, 1L, 2L);
+            assertThat(trustingBothBeforeEachRestart(rotate(Phase.TRUST_BOTH))).containsExactly(0L, 1L, 2L);
             assertThat(PemFiles.certificates(bundle.resolve("etcd/ca.crt")))
                     .hasSize(2)
                     .contains(old);
@@ -83,7 +146,7 @@ class CertificateInstallationIT {
             TimeBounds.measure("longest pause of writes during a new CA", writer.longestGap(), Duration.ofSeconds(8));
         }
         try (SteadyWriter writer = writer("new-")) {
-            assertThat(trustingBothBeforeEachRestart(Phase.DROP_OLD)).containsExactly(3L, 2L, 1L);
+            assertThat(trustingBothBeforeEachRestart(rotate(Phase.DROP_OLD))).containsExactly(3L, 2L, 1L);
             assertThat(cluster.missing(writer.end())).isNotNull().isEmpty();
         }
 
@@ -152,8 +215,8 @@ class CertificateInstallationIT {
         cluster.operations().change(known, operation, PlanListener.NONE).requireClear();
     }
 
-    /** Runs {@code phase}, and returns how many members had two CAs on their disks when each restart began. */
-    private static List<Long> trustingBothBeforeEachRestart(Phase phase) {
+    /** Runs {@code operation}, and returns how many members had two CAs on their disks when each restart began. */
+    private static List<Long> trustingBothBeforeEachRestart(ClusterOperation operation) {
         KnownCluster known = cluster.known();
         List<Path> files = known.spec().members().stream()
                 .map(member ->
@@ -170,7 +233,7 @@ class CertificateInstallationIT {
                 }
             }
         };
-        cluster.operations().change(known, rotate(phase), counting).requireClear();
+        cluster.operations().change(known, operation, counting).requireClear();
         return counts;
     }
 

@@ -81,7 +81,8 @@ class InterruptedChangesE2E {
         assertThat(finish(REPLACE, attempt)).contains("save snapshot", "add member", "promote member");
         assertThat(finish(UPGRADE, attempt)).contains("prepare binaries", "restart with other version");
         for (int step = 1; step <= 3; step++) {
-            assertThat(finish(ROTATE + " --until-step " + step, attempt)).contains("distribute certificates");
+            assertThat(finish(ROTATE + " --until-step " + step, attempt))
+                    .contains(step == 2 ? "replace certificates" : "restart member");
         }
 
         assertThat(cluster.run("endpoint status --cluster").output().lines())

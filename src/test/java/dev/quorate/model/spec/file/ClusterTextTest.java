@@ -45,6 +45,35 @@ class ClusterTextTest {
     }
 
     @Test
+    void aMemberGetsANameAndOptionsOfItsOwn() {
+        String changed = new ClusterText(TEXT)
+                .withOption("etcd1", "data-dir", "/old")
+                .withOption("etcd1", "data-dir", "/new")
+                .withName("etcd1", "first")
+                .text();
+
+        assertThat(changed)
+                .isEqualTo(TEXT.replace("name: etcd1", "name: first")
+                        .replace("# rack 1\n", "# rack 1\n    options: {data-dir: /new}\n"));
+    }
+
+    @Test
+    void anOptionIsAddedOrReplacedInTheStyleOfTheFile() {
+        String block = "members:\n  - name: a\n    options:\n      urls:\n        - x\n        - y\n    zone: z\n";
+
+        assertThat(new ClusterText(block)
+                        .withOption("a", "urls", "new")
+                        .withOption("a", "other", "1")
+                        .text())
+                .isEqualTo(
+                        "members:\n  - name: a\n    options:\n      other: 1\n      urls:\n        new\n    zone: z\n");
+        assertThat(new ClusterText("members:\n  - {name: a}\n")
+                        .withOption("a", "other", "1")
+                        .text())
+                .isEqualTo("members:\n  - {options: {other: 1}, name: a}\n");
+    }
+
+    @Test
     void aMemberGoesWithItsLinesAlone() {
         assertThat(new ClusterText(TEXT).withoutMember("etcd1").text())
                 .isEqualTo(TEXT.replace("  - name: etcd1\n    address: 10.0.0.1   # rack 1\n", ""));

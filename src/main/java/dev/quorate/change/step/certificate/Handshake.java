@@ -1,4 +1,4 @@
-package dev.quorate.change.certificate;
+package dev.quorate.change.step.certificate;
 
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.x509.Certificate;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Starts a TLS handshake with a server to see its certificate. No data is sent, and the certificate is not verified. The
- * handshake fails if the server requires a client certificate, but the server has sent its own certificate by then.
+ * connection is closed as soon as the certificate has arrived, so that the server's log does not show a refused client.
  */
 public final class Handshake {
 
@@ -59,7 +59,7 @@ public final class Handshake {
     }
 
     private static @Nullable IOException shake(Endpoint endpoint, int milliseconds, Seen seen) {
-        try (Socket plain = new Socket()) {
+        try (Socket plain = seen.connection) {
             plain.connect(new InetSocketAddress(endpoint.host(), endpoint.port()), milliseconds);
             plain.setSoTimeout(milliseconds);
             try (SSLSocket socket = (SSLSocket)
@@ -87,22 +87,31 @@ public final class Handshake {
 
         private final AtomicReference<X509Certificate @Nullable []> chain = new AtomicReference<>();
 
-        private void keep(X509Certificate[] shown) {
+        private final Socket connection = new Socket();
+
+        private void keep(X509Certificate[] shown) throws CertificateException {
             chain.set(shown);
+            try {
+                connection.close();
+            } catch (IOException e) {
+                throw new CertificateException(e);
+            }
         }
 
         @Override
-        public void checkServerTrusted(X509Certificate[] chain, String authType) {
+        public void checkServerTrusted(X509Certificate[] chain, String authType) throws CertificateException {
             keep(chain);
         }
 
         @Override
-        public void checkServerTrusted(X509Certificate[] chain, String authType, Socket socket) {
+        public void checkServerTrusted(X509Certificate[] chain, String authType, Socket socket)
+                throws CertificateException {
             keep(chain);
         }
 
         @Override
-        public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine) {
+        public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
+                throws CertificateException {
             keep(chain);
         }
 

@@ -1,0 +1,104 @@
+package dev.quorate.feature.admin.cluster;
+
+import dev.quorate.change.operation.ClusterOperation;
+import dev.quorate.change.operation.MemberAccess;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.step.member.MemberOnHost;
+import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.node.MemberOwner;
+import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.node.OwnerTask;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.model.spec.file.ClusterText;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/** Writes the data directories, names and peer URLs that were changed on the hosts into the cluster file. No host is changed. */
+final class UpdateFromHosts implements ClusterOperation {
+
+    /** The data directory, the name and the peer URLs. */
+    private static final int MAX_EDITS = 3;
+
+    private UnaryOperator<ClusterText> edit = UnaryOperator.identity();
+
+    @Override
+    public String name() {
+        return "cluster up --update-file";
+    }
+
+    /** The owner is asked in {@link #survey}: the command itself also serves those whose settings cannot be changed. */
+    @Override
+    public MemberAccess access() {
+        return MemberAccess.CONTROLS;
+    }
+
+    @Override
+    public boolean needs(NodeSpec member, KnownCluster cluster) {
+        return false;
+    }
+
+    @Override
+    public void survey(OperationContext cluster) throws InterruptedException {
+        MemberOwner.require(OwnerTask.CONFIGURE, cluster.spec());
+        ClusterText text = new ClusterText(cluster.cluster().document().text());
+        for (NodeLayout member : cluster.current()) {
+            text = edited(cluster, member, text);
+        }
+        ClusterText result = text;
+        edit = _ -> result;
+    }
+
+    /** The name and the peer URLs are looked up in the data, so one edit can reveal the next. */
+    private static ClusterText edited(OperationContext cluster, NodeLayout member, ClusterText before)
+            throws InterruptedException {
+        int index = cluster.spec().members().indexOf(member.member());
+        ClusterText text = before;
+        NodeLayout layout = member;
+        for (int edits = 0; edits < MAX_EDITS; edits++) {
+            MemberOnHost onHost = new MemberOnHost(layout);
+            Optional<UnaryOperator<ClusterText>> next = onHost.edit();
+            if (next.isEmpty()) {
+                break;
+            }
+            ClusterText changed = next.get().apply(text);
+            text = changed;
+            layout = cluster.cluster()
+                    .with(_ -> changed)
+                    .layouts(_ -> member.host())
+                    .get(index);
+            if (!layout.joined()) {
+                // Under that name, it would be taken for a new member.
+                throw onHost.refusal().orElseThrow().failure();
+            }
+        }
+        return text;
+    }
+
+    @Override
+    public List<Stage> plan(OperationContext cluster) {
+        OperationContext edited = cluster.with(edit);
+        List<String> joined = edited.all().stream()
+                .filter(NodeLayout::joined)
+                .map(NodeLayout::name)
+                .toList();
+        boolean renames =
+                !edited.cluster().members(List.of()).equals(cluster.cluster().members(List.of()));
+        return List.of(
+                cluster.updateFile(edit), Stage.of(edited.remember(joined)).onlyIf(renames));
+    }
+
+    @Override
+    public Risk risk(PlanReport preview) {
+        return new Risk.Disruption("the cluster file will be changed as shown; no host is changed");
+    }
+
+    @Override
+    public void done(Invocation invocation, KnownCluster cluster, PlanReport report) {
+        invocation.note("next: run 'cluster plan %s' to see what still differs".formatted(cluster.name()));
+    }
+}
