@@ -25,7 +25,9 @@ record ManualPage(Path file, String text) {
     /** README, CONTRIBUTING and the pages in {@code docs/}. */
     static List<ManualPage> all() {
         try (Stream<Path> docs = Files.walk(Path.of("docs"))) {
-            return Stream.concat(Stream.of(Path.of("README.md"), Path.of("CONTRIBUTING.md")), docs.sorted())
+            return Stream.concat(
+                            Stream.of(Path.of("README.md"), Path.of("CONTRIBUTING.md"), Path.of("SECURITY.md")),
+                            docs.sorted())
                     .filter(file -> file.toString().endsWith(".md"))
                     .map(ManualPage::of)
                     .toList();

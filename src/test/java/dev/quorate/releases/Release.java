@@ -14,7 +14,8 @@ import java.util.stream.Stream;
  */
 enum Release {
     FIRST("4a8441b"),
-    SECOND("9402d64e");
+    SECOND("9402d64e"),
+    SIXTH("0920c737");
 
     /** Where the home was when it was written. */
     static final String HOME = "/srv/quorate";

@@ -10,6 +10,7 @@ import dev.quorate.feature.practice.sandbox.SandboxProcesses;
 import dev.quorate.testing.LoggedProcess;
 import dev.quorate.testing.TestPorts;
 import dev.quorate.testing.etcd.EtcdBinaries;
+import dev.quorate.testing.etcd.MemberIds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,8 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -61,9 +64,11 @@ class StoredSandboxIT {
     private void restore(Release release) throws IOException {
         String client = Integer.toString(TestPorts.next("127.0.0.1"));
         String peer = Integer.toString(TestPorts.next("127.0.0.1"));
+        UnaryOperator<String> newIds = idsFor(release, peer);
         release.copyHome(
                 home,
-                text -> text.replace("# ports: {client", "ports: {client")
+                text -> newIds.apply(text)
+                        .replace("# ports: {client", "ports: {client")
                         .replaceAll("\\b2379\\b", client)
                         .replaceAll("\\b2380\\b", peer)
                         .replace("/srv/cache/etcd/3.5.30/etcd", ETCD.toString()));
@@ -81,9 +86,32 @@ class StoredSandboxIT {
         stop();
     }
 
+    /** etcd derives the IDs of the members and of the cluster from the peer URLs, so the stored IDs change with the port. */
+    private static UnaryOperator<String> idsFor(Release release, String peerPort) throws IOException {
+        String token = release.lines("home/clusters/sandbox/members/etcd1/" + configurationFile(release)).stream()
+                .filter(line -> line.startsWith("initial-cluster-token: "))
+                .map(line -> line.substring(line.indexOf(' ') + 1).replace("\"", ""))
+                .findFirst()
+                .orElseThrow();
+        List<String> stored = MemberIds.withClusterId(peerUrls("2380"), token);
+        List<String> now = MemberIds.withClusterId(peerUrls(peerPort), token);
+        Pattern anyStored = Pattern.compile(String.join("|", stored));
+        return text -> anyStored.matcher(text).replaceAll(id -> now.get(stored.indexOf(id.group())));
+    }
+
+    private static List<String> peerUrls(String port) {
+        return Stream.of(1, 2, 3)
+                .map(number -> "https://127.0.0." + number + ":" + port)
+                .toList();
+    }
+
+    private static String configurationFile(Release release) {
+        return release == Release.FIRST ? "etcd.yaml" : "etc/etcd/etcd.conf.yml";
+    }
+
     private LoggedProcess start(Release release, String member) throws IOException {
         Path root = sandbox().resolve("members").resolve(member);
-        Path configuration = root.resolve(release == Release.FIRST ? "etcd.yaml" : "etc/etcd/etcd.conf.yml");
+        Path configuration = root.resolve(configurationFile(release));
         Path pki = Files.createDirectory(configuration.resolveSibling("pki"));
         for (String file : List.of("ca.crt", "server.crt", "server.key", "peer.crt", "peer.key")) {
             String issued = file.startsWith("ca") ? file : member + "-" + file;
@@ -95,8 +123,13 @@ class StoredSandboxIT {
                 Files.copy(ETCD.resolveSibling(program), programs.resolve(program));
             }
         }
+        // A release may have changed the state to "existing" once the cluster had formed.
+        Path firstStart = Files.writeString(
+                root.resolve("first-start.yaml"),
+                Files.readString(configuration)
+                        .replace("initial-cluster-state: existing", "initial-cluster-state: new"));
         return LoggedProcess.start(
-                new ProcessBuilder(ETCD.toString(), "--config-file", configuration.toString()), root.resolve("log"));
+                new ProcessBuilder(ETCD.toString(), "--config-file", firstStart.toString()), root.resolve("log"));
     }
 
     private List<String> missingFields(Release release) throws IOException {

@@ -7,9 +7,10 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The ids that etcd gives the first members of a cluster: eight bytes of a hash of peer URL and cluster token. */
-final class MemberIds {
+public final class MemberIds {
 
     private static final int DIGITS = 16;
 
@@ -24,10 +25,24 @@ final class MemberIds {
                 .orElseThrow();
     }
 
-    private static boolean ascend(List<EtcdServer> servers, String token) {
-        List<BigInteger> ids = servers.stream()
-                .map(server -> unsigned(hash((server.peerUrl() + token).getBytes(StandardCharsets.UTF_8))))
+    /** The ids of the members in the order of {@code peerUrls}, followed by that of their cluster, all in hexadecimal. */
+    public static List<String> withClusterId(List<String> peerUrls, String token) {
+        List<BigInteger> ids = memberIds(peerUrls, token);
+        return Stream.concat(
+                        ids.stream(), Stream.of(clusterId(ids.stream().sorted().toList())))
+                .map(id -> id.toString(16))
                 .toList();
+    }
+
+    private static List<BigInteger> memberIds(List<String> peerUrls, String token) {
+        return peerUrls.stream()
+                .map(url -> unsigned(hash((url + token).getBytes(StandardCharsets.UTF_8))))
+                .toList();
+    }
+
+    private static boolean ascend(List<EtcdServer> servers, String token) {
+        List<BigInteger> ids =
+                memberIds(servers.stream().map(EtcdServer::peerUrl).toList(), token);
         boolean whole = ids.stream().allMatch(id -> id.toString(16).length() == DIGITS);
         return whole
                 && ids.stream().sorted().toList().equals(ids)
