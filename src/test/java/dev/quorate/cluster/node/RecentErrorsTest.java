@@ -53,7 +53,8 @@ class RecentErrorsTest {
     void countsTheRecentExitsWithTheSameError() {
         List<String> run = List.of(
                 START, line("error", "creating peer listener failed", PEM), line("fatal", "discovery failed", PEM));
-        List<String> twice = Stream.concat(run.stream(), run.stream()).toList();
+        List<String> twice =
+                Collections.nCopies(2, run).stream().flatMap(List::stream).toList();
         List<String> other = Stream.concat(Stream.of(START, line("fatal", "discovery failed", "x")), run.stream())
                 .toList();
 
