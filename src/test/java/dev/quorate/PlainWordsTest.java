@@ -53,7 +53,7 @@ class PlainWordsTest {
                 String place = classes.relativize(file).toString();
                 if (place.endsWith(".class") && !place.contains("/proto/")) {
                     constants(file).forEach(words -> TEXTS.add(new Text(place, words)));
-                } else if (Stream.of("advisories.txt", "runbooks.txt", "log-lines.txt", ".yaml")
+                } else if (Stream.of("advisories.txt", "runbooks.txt", "log-lines.txt", "host-facts.txt", ".yaml")
                         .anyMatch(place::endsWith)) {
                     Files.readAllLines(file).forEach(words -> TEXTS.add(new Text(place, words)));
                 }

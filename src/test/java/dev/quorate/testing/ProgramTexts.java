@@ -44,7 +44,7 @@ public final class ProgramTexts {
             }
         }
         for (Path file : files("resources", ".*\\.(txt|yaml)")) {
-            add(texts, file, Files.readString(file));
+            add(texts, file, Files.readString(file).replaceAll("\\{\\d}", FILLED));
         }
         for (Path script : files("resources", ".*/scripts/.*\\.sh")) {
             // Only what a script says: its own commands are those of the shell.

@@ -31,7 +31,7 @@ public record CertificatesInUse(NodeLayout layout) {
     }
 
     /** Why it and its peers refuse each other. A peer without a CA file verifies nothing. */
-    public List<StartObstacle> obstacles(List<NodeLayout> members) throws InterruptedException {
+    public List<HostFact> obstacles(List<NodeLayout> members) throws InterruptedException {
         Optional<Path> file = layout.node().settings().path(PortSettings.PEERS.certificate());
         Optional<CertificateChain> own = chain(PortSettings.PEERS.certificate());
         if (file.isEmpty() || own.isEmpty()) {
@@ -53,16 +53,11 @@ public record CertificatesInUse(NodeLayout layout) {
         }
         return refusing.isEmpty()
                 ? List.of()
-                : List.of(
-                        replace(
-                                file.get(),
-                                "is not signed by a CA that the other members (%s) trust"
-                                        .formatted(String.join(", ", refusing)),
-                                "from the CA of the other members; if it is the right one, add its CA and any intermediate CA to their peer-trusted-ca-file, and restart them"));
+                : List.of(HostFact.of("peers-distrust", file.get(), String.join(", ", refusing)));
     }
 
     /** Why clients that use its advertised URLs refuse it. Others may know it by a name that the certificate has. */
-    public Optional<StartObstacle> forClients() throws InterruptedException {
+    public Optional<HostFact> forClients() throws InterruptedException {
         List<String> hosts = layout.node().settings().list(Setting.ADVERTISE_CLIENT_URLS).stream()
                 .flatMap(url -> new Endpoint(url).uri().stream())
                 .filter(url -> "https".equals(url.getScheme()) && url.getHost() != null)
@@ -76,21 +71,17 @@ public record CertificatesInUse(NodeLayout layout) {
                 .settings()
                 .path(PortSettings.CLIENTS.certificate())
                 .orElseThrow();
-        return Optional.of(new StartObstacle(
-                StartObstacle.Kind.SERVER_CERTIFICATE,
-                "%s is not valid for %s, the host in its client URL".formatted(file, hosts.getFirst()),
-                "replace %s and its key with a certificate for %s".formatted(file, hosts.getFirst())));
+        return Optional.of(HostFact.of("server-name", file, hosts.getFirst()));
     }
 
     /** etcd shows the same certificate as a server and as a client of its peers, unless it has a second one for that. */
-    private Optional<StartObstacle> unfit(Path file, Certificate certificate) {
+    private Optional<HostFact> unfit(Path file, Certificate certificate) {
         String host = new Endpoint(new MemberUrls(layout.spec()).advertisePeers(layout.member()))
                 .uri()
                 .map(URI::getHost)
                 .orElse(null);
         if (host != null && !certificate.covers(host)) {
-            return Optional.of(
-                    replace(file, "is not valid for %s, the host in its peer URL".formatted(host), "for " + host));
+            return Optional.of(HostFact.of("peer-name", file, host));
         }
         boolean second = Setting.ofFlag("peer-client-cert-file")
                 .flatMap(layout.node().settings()::path)
@@ -99,14 +90,11 @@ public record CertificatesInUse(NodeLayout layout) {
             return Optional.empty();
         }
         String usage = certificate.usages().serves() ? "clientAuth" : "serverAuth";
-        return Optional.of(replace(
-                file,
-                "does not have the usage " + usage + ", which peers require",
-                "that has the usages serverAuth and clientAuth"));
+        return Optional.of(HostFact.of("peer-usage", file, usage));
     }
 
     /** Its own CA file is at fault if it accepts none of the peers. */
-    private Optional<StartObstacle> distrusted(List<CertificatesInUse> peers) throws InterruptedException {
+    private Optional<HostFact> distrusted(List<CertificatesInUse> peers) throws InterruptedException {
         Optional<CertificateChain> trusted = chain(PortSettings.PEERS.authority());
         List<String> refused = new ArrayList<>();
         for (CertificatesInUse peer : trusted.isPresent() ? peers : List.<CertificatesInUse>of()) {
@@ -122,18 +110,7 @@ public record CertificatesInUse(NodeLayout layout) {
                 : layout.node()
                         .settings()
                         .path(PortSettings.PEERS.authority())
-                        .map(file -> new StartObstacle(
-                                StartObstacle.Kind.CERTIFICATE,
-                                "%s does not have the CA of the other members (%s)"
-                                        .formatted(file, String.join(", ", refused)),
-                                "add the CA of the other members to " + file));
-    }
-
-    private static StartObstacle replace(Path file, String problem, String wanted) {
-        return new StartObstacle(
-                StartObstacle.Kind.CERTIFICATE,
-                file + " " + problem,
-                "replace %s and its key with a certificate %s".formatted(file, wanted));
+                        .map(file -> HostFact.of("distrusts-peers", file, String.join(", ", refused)));
     }
 
     /** The certificates in the file that {@code setting} names. Empty if they cannot be read, which {@link StartRequirements} reports. */

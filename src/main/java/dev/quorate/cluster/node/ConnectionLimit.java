@@ -29,20 +29,19 @@ final class ConnectionLimit {
         return new Result(obstacle(counted.text()).stream().toList(), List.of());
     }
 
-    private static Optional<StartObstacle> obstacle(String answer) {
+    private static Optional<HostFact> obstacle(String answer) {
         Matcher found = ANSWER.matcher(answer.strip());
         if (!found.matches() || Long.parseLong(found.group(2)) < Long.parseLong(found.group(1)) - RESERVED) {
             return Optional.empty();
         }
-        String client = found.group(4);
-        return Optional.of(new StartObstacle(
-                StartObstacle.Kind.LIMIT,
-                "it accepts no more clients: it has %s connections, and its limit of open files is %s%s"
-                        .formatted(
+        return Optional.of(
+                found.group(4) == null
+                        ? HostFact.of("connections", found.group(2), found.group(1))
+                        : HostFact.of(
+                                "connections-of-client",
                                 found.group(2),
                                 found.group(1),
-                                client == null ? "" : "; %s of them are with %s".formatted(found.group(3), client)),
-                "stop or fix the client %sthat keeps so many connections open, or raise the limit (LimitNOFILE in a unit) and restart etcd"
-                        .formatted(client == null ? "" : "on " + client + " ")));
+                                found.group(3),
+                                found.group(4)));
     }
 }

@@ -11,7 +11,7 @@ public final class CopiedData {
     private CopiedData() {}
 
     /** Judges by the peer URL that the data has for itself, because etcd overwrites the name at its start. */
-    public static Optional<StartObstacle> in(NodeLayout layout, DataDirectory data) {
+    public static Optional<HostFact> in(NodeLayout layout, DataDirectory data) {
         List<String> own = data.database().stream()
                 .flatMap(database -> database.cluster().members().stream())
                 .filter(member -> member.id() == data.memberId())
@@ -24,10 +24,6 @@ public final class CopiedData {
         return layout.spec().members().stream()
                 .filter(other -> own.contains(urls.advertisePeers(other)))
                 .findFirst()
-                .map(other -> new StartObstacle(
-                        StartObstacle.Kind.COPIED_DATA,
-                        "%s has the data and the member ID of %s"
-                                .formatted(layout.node().dataDirectory(), other.name()),
-                        "rebuild the member"));
+                .map(other -> HostFact.of("copied-data", layout.node().dataDirectory(), other.name()));
     }
 }

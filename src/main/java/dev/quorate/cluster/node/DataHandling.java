@@ -29,7 +29,7 @@ public interface DataHandling {
     }
 
     /** Says that {@code node} has got another volume since its cluster was created, and where the old one may be. */
-    default Optional<RunProblem> replacedVolume(Node node) throws InterruptedException {
+    default Optional<HostFact> replacedVolume(Node node) throws InterruptedException {
         return Optional.empty();
     }
 

@@ -71,7 +71,7 @@ public interface LifeCycle {
     }
 
     /** What the engine or Kubernetes reports about {@code node}, which does not serve. */
-    default List<RunProblem> runProblems(Node node) throws InterruptedException {
+    default List<HostFact> runProblems(Node node) throws InterruptedException {
         return List.of();
     }
 

@@ -31,7 +31,7 @@ final class ListenOverlap {
 
     private ListenOverlap() {}
 
-    static Optional<StartObstacle> in(NodeSettings settings) {
+    static Optional<HostFact> in(NodeSettings settings) {
         if (Setting.ofFlag("socket-reuse-port")
                 .flatMap(settings::get)
                 .filter(Boolean::parseBoolean)
@@ -50,10 +50,7 @@ final class ListenOverlap {
         return all.stream()
                 .flatMap(one -> all.stream()
                         .filter(other -> !other.equals(one) && one.collidesWith(other))
-                        .map(other -> new StartObstacle(
-                                StartObstacle.Kind.UNIT,
-                                "%s and %s both need port %d".formatted(one.text(), other.text(), one.port()),
-                                "remove one of these URLs, or give it another port (0.0.0.0 includes every address)")))
+                        .map(other -> HostFact.of("same-socket", one.text(), other.text(), one.port())))
                 .findFirst();
     }
 }

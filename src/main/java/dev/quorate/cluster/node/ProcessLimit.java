@@ -32,19 +32,15 @@ enum ProcessLimit {
         this.minimum = minimum;
     }
 
-    static List<StartObstacle> tooLow(Node node) throws InterruptedException {
+    static List<HostFact> tooLow(Node node) throws InterruptedException {
         Map<String, Long> limits = node.services().limits(node.service());
         boolean starved = OF_MEMORY.stream().anyMatch(limit -> limits.containsKey(limit.setting))
                 && keepsRunningOutOfMemory(node);
         return Stream.of(values())
                 .filter(limit -> limits.getOrDefault(limit.setting, Long.MAX_VALUE)
                         < (starved && OF_MEMORY.contains(limit) ? Long.MAX_VALUE : limit.minimum(node)))
-                .map(limit -> new StartObstacle(
-                        StartObstacle.Kind.LIMIT,
-                        "its service has %s=%d, which is too low for etcd"
-                                .formatted(limit.setting, limits.get(limit.setting)),
-                        "raise or remove %s in the unit or its drop-ins ('systemctl cat %s' shows them), and run systemctl daemon-reload"
-                                .formatted(limit.setting, node.service())))
+                .map(limit ->
+                        HostFact.of("low-limit", limit.setting, limits.getOrDefault(limit.setting, 0L), node.service()))
                 .toList();
     }
 

@@ -8,11 +8,11 @@ import java.util.Map;
  *
  * @param discards the command that gives a member an empty volume, if that is how it moves to another machine
  */
-public record RunReports(Map<String, List<RunProblem>> problems, Map<String, String> discards) {
+public record RunReports(Map<String, List<HostFact>> problems, Map<String, String> discards) {
 
     public static final RunReports NONE = new RunReports(Map.of(), Map.of());
 
-    public List<RunProblem> of(String member) {
+    public List<HostFact> of(String member) {
         return problems.getOrDefault(member, List.of());
     }
 }

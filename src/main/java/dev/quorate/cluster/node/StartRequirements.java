@@ -4,7 +4,7 @@ import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.cluster.node.StartObstacle.Kind;
+import dev.quorate.cluster.node.HostFact.Kind;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.spec.PortSettings;
@@ -31,15 +31,16 @@ public record StartRequirements(Node node) {
             StorageProblem.Kind.NO_INODES);
 
     /** No step of a plan removes these, so a plan can be refused for them before its first step. */
-    private static final Set<Kind> LASTING = Set.of(Kind.STORAGE, Kind.LOCK, Kind.PORT, Kind.ADDRESS);
+    private static final Set<Kind> LASTING =
+            Set.of(Kind.MISSING_DISK, Kind.STORAGE, Kind.LOCK, Kind.PORT, Kind.ADDRESS);
 
     /** @param unchecked what could not be tested, each with the reason */
-    public record Result(List<StartObstacle> obstacles, List<String> unchecked) {}
+    public record Result(List<HostFact> obstacles, List<String> unchecked) {}
 
     /** @param installed whether its configuration and its certificates are supposed to be on its host */
     public Result check(boolean installed) throws InterruptedException {
         ServiceStatus before = node.status();
-        List<StartObstacle> obstacles = new ArrayList<>(storage());
+        List<HostFact> obstacles = new ArrayList<>(storage());
         // Permissions say nothing on a disk that is missing or read-only.
         Result files = obstacles.isEmpty()
                 ? test(pid(before), node.dataDirectory(), node.logDirectory(), queries(installed))
@@ -64,7 +65,7 @@ public record StartRequirements(Node node) {
 
     /** The refusal to start a member that is down. Empty if the check fails, because a start that fails does no harm. */
     public Optional<StepState.Blocked> refusal() throws InterruptedException {
-        List<StartObstacle> found = obstaclesIfKnown(false).stream()
+        List<HostFact> found = obstaclesIfKnown(false).stream()
                 .filter(each -> LASTING.contains(each.kind()))
                 .toList();
         return found.isEmpty() ? Optional.empty() : Optional.of(new StepState.Blocked(whats(found), remedies(found)));
@@ -72,7 +73,7 @@ public record StartRequirements(Node node) {
 
     /** {@code failure} of a start, with the obstacles that explain it. Unchanged if there are none, or if the check fails. */
     public OperatorException explain(OperatorException failure) throws InterruptedException {
-        List<StartObstacle> found = obstaclesIfKnown(true);
+        List<HostFact> found = obstaclesIfKnown(true);
         if (found.isEmpty()) {
             return failure;
         }
@@ -81,7 +82,7 @@ public record StartRequirements(Node node) {
                 new Failure(plain.what() + "; " + whats(found), remedies(found), plain.exitCode(), plain.refusal()));
     }
 
-    private List<StartObstacle> obstaclesIfKnown(boolean installed) throws InterruptedException {
+    private List<HostFact> obstaclesIfKnown(boolean installed) throws InterruptedException {
         try {
             return check(installed).obstacles();
         } catch (OperatorException _) {
@@ -89,18 +90,18 @@ public record StartRequirements(Node node) {
         }
     }
 
-    private static String whats(List<StartObstacle> found) {
-        return found.stream().map(StartObstacle::what).collect(Collectors.joining("; "));
+    private static String whats(List<HostFact> found) {
+        return found.stream().map(HostFact::what).collect(Collectors.joining("; "));
     }
 
-    private static String remedies(List<StartObstacle> found) {
-        return found.stream().map(StartObstacle::remedy).distinct().collect(Collectors.joining("; "));
+    private static String remedies(List<HostFact> found) {
+        return found.stream().map(HostFact::remedy).distinct().collect(Collectors.joining("; "));
     }
 
-    private List<StartObstacle> storage() throws InterruptedException {
+    private List<HostFact> storage() throws InterruptedException {
         return StorageProblem.of(node).stream()
                 .filter(problem -> STOPPING.contains(problem.kind()))
-                .map(problem -> new StartObstacle(Kind.STORAGE, problem.what(), problem.remedy()))
+                .map(StorageProblem::fact)
                 .toList();
     }
 
@@ -153,7 +154,7 @@ public record StartRequirements(Node node) {
     }
 
     /** Not the member itself, which systemd or the kubelet may just have started again. */
-    private List<StartObstacle> ports() throws InterruptedException {
+    private List<HostFact> ports() throws InterruptedException {
         List<URI> urls = node.runtime().isolation().portsOnHost(node, node.listenAddresses());
         if (urls.isEmpty()) {
             return List.of();
@@ -167,11 +168,7 @@ public record StartRequirements(Node node) {
         }
         long own = pid(node.status());
         if (holders.get().isEmpty() && own == 0) {
-            int port = taken.getFirst().getPort();
-            return List.of(new StartObstacle(
-                    Kind.PORT,
-                    "its port " + port + " is in use by another process",
-                    "stop the process that listens on port " + port));
+            return List.of(HostFact.of("port-taken", taken.getFirst().getPort()));
         }
         return holders.get().stream()
                 .filter(holder -> !holder.pid().equals(Long.toString(own)))
@@ -181,15 +178,8 @@ public record StartRequirements(Node node) {
     }
 
     /** An engine has a process of its own that listens for a container. */
-    private static StartObstacle takenBy(Listeners.Holder holder, int port) {
-        String stop = holder.name().startsWith("etcd")
-                ? "stop " + holder
-                : "stop %s if it is not needed, or else give etcd a port other than %d".formatted(holder, port);
-        return holder.name().matches("docker-proxy|conmon")
-                ? new StartObstacle(
-                        Kind.PORT,
-                        "its port " + port + " is published by another container",
-                        "stop the container that publishes port " + port)
-                : new StartObstacle(Kind.PORT, "its port is in use by " + holder, stop);
+    private static HostFact takenBy(Listeners.Holder holder, int port) {
+        String program = holder.name().startsWith("etcd") ? "port-of-etcd" : "port-of-program";
+        return HostFact.of(holder.name().matches("docker-proxy|conmon") ? "port-of-container" : program, port, holder);
     }
 }

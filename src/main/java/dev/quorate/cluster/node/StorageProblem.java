@@ -13,48 +13,22 @@ import java.util.stream.Stream;
 public record StorageProblem(Kind kind, String path) {
 
     private static final ShellScript INSPECT = ShellScript.file("inspect-storage", "inspect the data directory");
-    private static final String OUTSIDE =
-            "mount that disk on the data directory itself, or mount it outside the data directory and"
-                    + " use wal-dir for the write-ahead log";
 
     /** The problems, by the word that reports them. */
     public enum Kind {
-        DANGLING(
-                "dangling",
-                "%s is a symbolic link to a directory that does not exist",
-                "mount the disk that the link points to, or correct the link"),
-        UNMOUNTED(
-                "unmounted",
-                "%s is in /etc/fstab, but is not mounted",
-                "mount it, or remove its line from /etc/fstab if the disk is permanently lost"),
-        FOREIGN(
-                "foreign",
-                "%s is outside the member's directory, and Quorate changes nothing outside that directory",
-                "move the data into the member's directory"),
-        CLOSED(
-                "closed",
-                "the user that runs etcd has no permission to enter %s",
-                "run chmod o+x on that directory and its parent directories"),
-        READ_ONLY("read-only", "the file system of %s is read-only", "mount it read-write"),
-        NO_INODES("inodes", "the file system of %s has no free inodes", "delete files on that file system"),
-        MOUNT_INSIDE(
-                "mounted",
-                "%s is a mount point inside the member's data directory, so it cannot be moved with the data",
-                OUTSIDE),
-        LINK_INSIDE(
-                "linked",
-                "%s is a symbolic link inside the member's data directory, so its target would not be"
-                        + " moved with the data",
-                OUTSIDE);
+        DANGLING("dangling"),
+        UNMOUNTED("unmounted"),
+        FOREIGN("foreign"),
+        CLOSED("closed"),
+        READ_ONLY("read-only"),
+        NO_INODES("inodes"),
+        MOUNT_INSIDE("mounted"),
+        LINK_INSIDE("linked");
 
         private final String word;
-        private final String what;
-        private final String remedy;
 
-        Kind(String word, String what, String remedy) {
+        Kind(String word) {
             this.word = word;
-            this.what = what;
-            this.remedy = remedy;
         }
     }
 
@@ -117,14 +91,10 @@ public record StorageProblem(Kind kind, String path) {
     }
 
     private StepState.Blocked refusal() {
-        return new StepState.Blocked(what(), remedy());
+        return new StepState.Blocked(fact().what(), fact().remedy());
     }
 
-    public String what() {
-        return kind.what.formatted(path);
-    }
-
-    public String remedy() {
-        return kind.remedy;
+    public HostFact fact() {
+        return HostFact.of("storage-" + kind.word, path);
     }
 }

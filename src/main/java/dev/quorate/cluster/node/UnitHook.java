@@ -17,9 +17,6 @@ import java.util.stream.Stream;
  */
 public record UnitHook(String what, boolean certain, boolean erases, boolean atStop) {
 
-    private static final String REMEDY =
-            "take that command out of the unit or its script, and run systemctl daemon-reload";
-
     private static final String DELETE = "delete ";
     private static final String MESSAGE = "\\becho +(\"[^\"\\n]*\"|'[^'\\n]*'|[^;&|\\n]*)";
     private static final ShellScript LIST = ShellScript.file("unit-hooks", "read the commands of the unit");
@@ -31,19 +28,16 @@ public record UnitHook(String what, boolean certain, boolean erases, boolean atS
     }
 
     /** For a diagnosis, which must go on if they cannot be read. */
-    public static List<RunProblem> problems(Node node) throws InterruptedException {
+    public static List<HostFact> problems(Node node) throws InterruptedException {
         try {
             return of(node).stream().map(UnitHook::problem).toList();
         } catch (OperatorException e) {
-            return List.of(
-                    new RunProblem(RunProblem.Kind.FILES_UNKNOWN, e.failure().what()));
+            return List.of(HostFact.of(HostFact.Kind.FILES_UNKNOWN, e.failure().what()));
         }
     }
 
-    private RunProblem problem() {
-        return certain
-                ? new RunProblem(RunProblem.Kind.HARMFUL_HOOK, what, REMEDY)
-                : new RunProblem(RunProblem.Kind.UNUSUAL, what, "if that is not intended, " + REMEDY);
+    private HostFact problem() {
+        return HostFact.of(certain ? "harmful-hook" : "conditional-hook", what);
     }
 
     /** For a member that is to stay in a running cluster. */
@@ -67,7 +61,7 @@ public record UnitHook(String what, boolean certain, boolean erases, boolean atS
         return node.runtime().installation().hooks(node).stream()
                 .filter(harmful)
                 .findFirst()
-                .map(hook -> new StepState.Blocked(hook.what, REMEDY));
+                .map(hook -> new StepState.Blocked(hook.what, hook.problem().remedy()));
     }
 
     /** A unit that adds its member at each start is meant to begin anew. */

@@ -5,8 +5,9 @@ import dev.quorate.adapter.kubernetes.Kubectl;
 import dev.quorate.adapter.kubernetes.KubectlProblem;
 import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.cluster.node.RunProblem;
-import dev.quorate.cluster.node.RunProblem.Kind;
+import dev.quorate.cluster.node.ContainerExit;
+import dev.quorate.cluster.node.HostFact;
+import dev.quorate.cluster.node.HostFact.Kind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -15,15 +16,11 @@ import java.util.Optional;
 /** Explains a pod that does not serve from its status, its events, its claims and its node. It needs no temporary pod. */
 public final class PodProblems {
     private static final String LAST_LINES = "--tail=50";
-    private static final String IN_TEMPLATE = "in the chart's values or the manifest";
-
-    /** A pod that is not ready keeps its old template. Deleting it by hand would start Bitnami's script on unprotected data. */
-    private static final String THEN_START = ", and run 'cluster up' to create the pod again";
 
     private final StatefulSetDefinition definition;
     private final Kubectl kubectl;
     private final String name;
-    private final List<RunProblem> problems = new ArrayList<>();
+    private final List<HostFact> problems = new ArrayList<>();
 
     private PodProblems(StatefulSetDefinition definition, Kubectl kubectl, String name) {
         this.definition = definition;
@@ -32,7 +29,7 @@ public final class PodProblems {
     }
 
     /** @param pod its name */
-    public static List<RunProblem> of(StatefulSetDefinition definition, Kubectl kubectl, String pod)
+    public static List<HostFact> of(StatefulSetDefinition definition, Kubectl kubectl, String pod)
             throws InterruptedException {
         var search = new PodProblems(definition, kubectl, pod);
         Optional<PlainValue> json = kubectl.get("pod", pod);
@@ -64,7 +61,7 @@ public final class PodProblems {
 
     private void explainAbsence() throws InterruptedException {
         if (!definition.pods().contains(name)) {
-            add(Kind.STOPPED, "it has no pod, because the StatefulSet is scaled to " + definition.replicas(), "");
+            add(Kind.STOPPED, "it has no pod, because the StatefulSet is scaled to " + definition.replicas());
             return;
         }
         Optional<String> refusal = last(events(definition.json()), "FailedCreate|SuccessfulCreate", " " + name + " ")
@@ -72,11 +69,9 @@ public final class PodProblems {
                 .map(event -> event.text("message"));
         if (refusal.isPresent()) {
             add(
-                    Kind.BLOCKED,
-                    "Kubernetes cannot create its pod: " + refusal.get(),
-                    "correct what refuses the pod; for details, run: "
-                            + kubectl.line(
-                                    "describe", "statefulset", definition.spec().name()));
+                    "pod-refused",
+                    refusal.get(),
+                    kubectl.line("describe", "statefulset", definition.spec().name()));
         } else {
             add(
                     Kind.STOPPED,
@@ -87,8 +82,7 @@ public final class PodProblems {
                                             .text("podManagementPolicy")
                                             .equals("OrderedReady")
                                     ? "; with OrderedReady, it waits until all earlier pods are ready"
-                                    : ""),
-                    "");
+                                    : ""));
         }
     }
 
@@ -96,8 +90,7 @@ public final class PodProblems {
         if (pod.isStopped() || (pod.isHeld() && pod.node().isEmpty())) {
             add(
                     Kind.STOPPED,
-                    "Quorate has stopped it, so its pod remains Terminating (finalizer %s)".formatted(MemberPod.HOLD),
-                    "");
+                    "Quorate has stopped it, so its pod remains Terminating (finalizer %s)".formatted(MemberPod.HOLD));
             return;
         }
         List<PlainValue> events = events(pod.json());
@@ -108,7 +101,7 @@ public final class PodProblems {
             explainWaiting(pod, events);
             explainExit(pod, events);
             if (ready) {
-                add(Kind.READY, "Kubernetes reports its pod as ready", "");
+                add(Kind.READY, "Kubernetes reports its pod as ready");
             }
         }
     }
@@ -120,21 +113,16 @@ public final class PodProblems {
             Optional<PlainValue> claim = read("persistentvolumeclaim", mount.claim());
             String phase = claim.map(found -> found.get("status").text("phase")).orElse("");
             if (phase.equals("Lost") || (phase.equals("Pending") && scheduler.matches("(?is).*volume.*"))) {
-                add(
-                        Kind.DATA_OUT_OF_REACH,
-                        "its pod is Pending, and its claim %s has no volume (%s): %s"
-                                .formatted(mount.claim(), phase, scheduler),
-                        "provide a volume for that claim; for details, run: "
-                                + kubectl.line("describe", "pvc", mount.claim()));
+                add("claim-unbound", mount.claim(), phase, scheduler, kubectl.line("describe", "pvc", mount.claim()));
                 return;
             }
         }
         // The StatefulSet creates a missing claim only together with a pod.
-        String remedy = scheduler.matches("(?is).*persistentvolumeclaim .*(not found|being deleted).*")
-                ? "delete the pod, so that the StatefulSet creates it with a new claim: "
-                        + kubectl.line("delete", "pod", name)
-                : "make a node available that suits the pod and its volume" + details();
-        add(Kind.DATA_OUT_OF_REACH, "its pod is Pending: " + scheduler, remedy);
+        if (scheduler.matches("(?is).*persistentvolumeclaim.*(not found|being deleted).*")) {
+            add("claim-missing", scheduler, kubectl.line("delete", "pod", name));
+        } else {
+            add("pod-unscheduled", scheduler, description());
+        }
     }
 
     /** Whether its node is down. The status of the pod is out of date then. */
@@ -148,11 +136,7 @@ public final class PodProblems {
                         .filter(event -> !pod.isReady() && event.text("reason").equals("NodeNotReady"))
                         .isPresent());
         if (down) {
-            add(
-                    Kind.DATA_OUT_OF_REACH,
-                    "its node %s is not ready".formatted(node),
-                    "bring the node back; if it will stay powered off and the volume can be attached to another node, move the pod: "
-                            + deletion(kubectl, name, pod.isHeld(), List.of()));
+            add("node-down", node, deletion(kubectl, name, pod.isHeld(), List.of()));
         }
         return down;
     }
@@ -163,10 +147,11 @@ public final class PodProblems {
             PlainValue waiting = container.get("state").get("waiting");
             if (waiting.text("reason").matches(".*(Err|Invalid|BackOff).*")) {
                 add(
-                        Kind.BLOCKED,
-                        "its init container %s fails: %s: %s"
-                                .formatted(container.text("name"), waiting.text("reason"), waiting.text("message")),
-                        "correct that container " + IN_TEMPLATE + details());
+                        "init-container",
+                        container.text("name"),
+                        waiting.text("reason"),
+                        waiting.text("message"),
+                        description());
                 return true;
             }
         }
@@ -188,22 +173,11 @@ public final class PodProblems {
                     .get("waiting")
                     .text("reason")
                     .contains("Image");
-            add(
-                    Kind.BLOCKED,
-                    "its container cannot be started: " + pod.startFailure().get(),
-                    (image
-                                    ? "make the image %s available to the node, or correct it "
-                                            .formatted(definition.image())
-                                    : "create what is missing, or correct the container ")
-                            + IN_TEMPLATE
-                            + THEN_START);
+            add(image ? "pod-image" : "pod-container", pod.startFailure().get(), definition.image());
         } else if (mount.isPresent()) {
-            add(
-                    Kind.DATA_OUT_OF_REACH,
-                    "a volume of its pod cannot be mounted: " + mount.get(),
-                    "make that volume available" + details());
+            add("pod-mount", mount.get(), description());
         } else if (status.has("reason")) {
-            add(Kind.EXITED, "its pod has stopped: " + pod.waitingReason(), "");
+            add(Kind.EXITED, "its pod has stopped: " + pod.waitingReason());
         }
     }
 
@@ -220,19 +194,15 @@ public final class PodProblems {
                 last(events, "Killing", " probe").filter(event -> time(event).compareTo(exit.text("startedAt")) >= 0);
         if (exit.text("reason").equals("OOMKilled")) {
             String limit = definition.container().get("resources").get("limits").text("memory");
-            problems.add(RunProblem.outOfMemory(limit, restarts, "raise the memory limit " + IN_TEMPLATE + THEN_START));
+            problems.add(ContainerExit.outOfMemory(limit, restarts, ""));
             return;
         }
-        problems.add(RunProblem.exited(exit.text("exitCode") + " at " + exit.text("finishedAt"), restarts));
+        problems.add(ContainerExit.exited(exit.text("exitCode") + " at " + exit.text("finishedAt"), restarts));
         if (probe.isPresent()) {
-            add(
-                    Kind.PROBE_FAILED,
-                    "the kubelet has stopped it: "
-                            + failedProbe(events).orElse(probe.get()).text("message"),
-                    "correct that probe, or give etcd more time to start, " + IN_TEMPLATE + THEN_START);
+            add("pod-probe", failedProbe(events).orElse(probe.get()).text("message"));
         } else if (exit.has("message")) {
-            add(Kind.LAST_WORDS, "Kubernetes reports: " + exit.text("message"), "");
-        } else if (!exit.text("exitCode").equals(RunProblem.KILLED)) {
+            add(Kind.LAST_WORDS, "Kubernetes reports: " + exit.text("message"));
+        } else if (!exit.text("exitCode").equals(ContainerExit.KILLED)) {
             explainLog(pod.process().isPresent());
         }
     }
@@ -247,7 +217,7 @@ public final class PodProblems {
             String container = "--container=" + definition.spec().container();
             CommandResult log = kubectl.require(
                     "read the log of " + name, "logs", name, container, LAST_LINES, "--previous=" + previous);
-            RunProblem.lastWords(log.text().lines().toList()).ifPresent(problems::add);
+            ContainerExit.lastWords(log.text().lines().toList()).ifPresent(problems::add);
         } catch (OperatorException e) {
             unknown(e);
         }
@@ -293,15 +263,19 @@ public final class PodProblems {
         }
     }
 
-    private String details() {
-        return "; for details, run: " + kubectl.line("describe", "pod", name);
+    private String description() {
+        return kubectl.line("describe", "pod", name);
     }
 
     private void unknown(OperatorException failure) {
-        add(Kind.UNKNOWN, failure.failure().what(), "");
+        add(Kind.UNKNOWN, failure.failure().what());
     }
 
-    private void add(Kind kind, String what, String remedy) {
-        problems.add(new RunProblem(kind, what, remedy));
+    private void add(Kind kind, String what) {
+        problems.add(HostFact.of(kind, what));
+    }
+
+    private void add(String id, Object... details) {
+        problems.add(HostFact.of(id, details));
     }
 }

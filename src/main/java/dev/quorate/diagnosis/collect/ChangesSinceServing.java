@@ -2,8 +2,8 @@ package dev.quorate.diagnosis.collect;
 
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.Node;
-import dev.quorate.cluster.node.RunProblem;
 import dev.quorate.model.nodeconfig.MemberTexts;
 import dev.quorate.model.nodeconfig.ProcessSettings;
 import dev.quorate.model.nodeconfig.Setting;
@@ -32,7 +32,7 @@ record ChangesSinceServing(List<String> report, WrittenSettings written, Path pr
     private static final int MAX_SETTINGS = 4;
 
     /** Finding nothing proves nothing, because the journal may be short. */
-    static List<RunProblem> of(Node node, MemberTexts texts) throws InterruptedException {
+    static List<HostFact> of(Node node, MemberTexts texts) throws InterruptedException {
         List<Object> arguments =
                 new ArrayList<>(List.of(node.service(), node.program().etcd()));
         arguments.addAll(texts.ownersFiles());
@@ -43,7 +43,7 @@ record ChangesSinceServing(List<String> report, WrittenSettings written, Path pr
                 .problems();
     }
 
-    List<RunProblem> problems() {
+    List<HostFact> problems() {
         List<String> files = SettingsProbe.after("changed ", report).toList();
         if (files.isEmpty() || hidesItsStarts()) {
             return List.of();
@@ -51,18 +51,15 @@ record ChangesSinceServing(List<String> report, WrittenSettings written, Path pr
         Map<String, String> settings = settings();
         String names = String.join(", ", settings.isEmpty() ? files : settings.keySet());
 
-        var change = new RunProblem(
-                RunProblem.Kind.CHANGED,
-                "changed since its last successful start: " + String.join(", ", files),
-                isReversible(settings.keySet())
-                        ? "unless etcd is still starting, check the change to " + names
-                                + ", after which etcd has not served; correct or undo it (but never go back to force-new-cluster, an older data directory or an older etcd), run systemctl daemon-reload, and restart etcd"
-                        : "");
+        HostFact change = HostFact.of(
+                isReversible(settings.keySet()) ? "reversible-change" : "changed-files",
+                String.join(", ", files),
+                names);
         return Stream.concat(
                         Stream.of(change),
                         settings.values().stream()
                                 .limit(MAX_SETTINGS)
-                                .map(text -> new RunProblem(RunProblem.Kind.CHANGED, text)))
+                                .map(text -> HostFact.of(HostFact.Kind.CHANGED, text)))
                 .toList();
     }
 

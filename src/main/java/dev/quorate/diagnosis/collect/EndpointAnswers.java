@@ -6,9 +6,9 @@ import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.base.concurrent.Daemons;
 import dev.quorate.base.concurrent.Pending;
 import dev.quorate.base.failure.Failure;
+import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.NodeLayout;
-import dev.quorate.cluster.node.RunProblem;
 import dev.quorate.diagnosis.evidence.ClientEvidence;
 import dev.quorate.diagnosis.evidence.EndpointEvidence;
 import dev.quorate.diagnosis.evidence.MassDeletion;
@@ -128,7 +128,7 @@ record EndpointAnswers(
                         serving.traffic(),
                         settings.members().stream()
                                 .flatMap(member -> member.faults().stream())
-                                .anyMatch(fault -> fault.kind() == RunProblem.Kind.WAITS_FOR_CPU));
+                                .anyMatch(fault -> fault.kind() == HostFact.Kind.WAITS_FOR_CPU));
     }
 
     Optional<ClusterState> state() {

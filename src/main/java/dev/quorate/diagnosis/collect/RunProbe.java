@@ -4,12 +4,12 @@ import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
+import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.ImageScript;
 import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.RecentErrors;
-import dev.quorate.cluster.node.RunProblem;
 import dev.quorate.cluster.node.RunReports;
 import dev.quorate.diagnosis.evidence.HostEvidence;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
@@ -51,7 +51,7 @@ record RunProbe(Clock clock, Clock working) {
                         EvidenceCollector.answer(hosts, layout).value().isPresent())
                 .toList();
         List<NodeLayout> asked = MemberRuntime.of(cluster).site().reportedOn(down, answering);
-        Map<String, List<RunProblem>> problems = new HashMap<>();
+        Map<String, List<HostFact>> problems = new HashMap<>();
         Map<String, String> discards = new ConcurrentHashMap<>();
         try (var answers = HostAnswers.ask(asked, working, layout -> {
             layout.runtime()
@@ -62,7 +62,7 @@ record RunProbe(Clock clock, Clock working) {
                     layout.node(), EvidenceCollector.answer(hosts, layout).refusal());
         })) {
             answers.within(TIMEOUT)
-                    .forEach((name, answer) -> problems.put(name, orUnknown(answer, RunProblem.Kind.UNKNOWN)));
+                    .forEach((name, answer) -> problems.put(name, orUnknown(answer, HostFact.Kind.UNKNOWN)));
         }
         add(problems, all.getFirst().name(), ofCluster(all, endpoints));
         Map<String, RecentErrors> logs = logs(
@@ -72,7 +72,7 @@ record RunProbe(Clock clock, Clock working) {
                 answering);
         addOutdated(problems, cluster, down, logs);
         List<NodeLayout> reached = down.stream().filter(answering::contains).toList();
-        search(problems, reached, LOG_TIMEOUT, RunProblem.Kind.UNKNOWN, RunProbe::ofAdoptedUnit);
+        search(problems, reached, LOG_TIMEOUT, HostFact.Kind.UNKNOWN, RunProbe::ofAdoptedUnit);
         List<NodeLayout> probing = MemberRuntime.of(cluster).site().probingPeers(answering);
         addOtherData(problems, endpoints, members, probing);
         if (down.isEmpty()
@@ -82,11 +82,11 @@ record RunProbe(Clock clock, Clock working) {
         return new RunEvidence(new RunReports(problems, Map.copyOf(discards)), Optional.of(cluster), logs);
     }
 
-    private static List<RunProblem> orUnknown(HostAnswers.Answer<List<RunProblem>> answer, RunProblem.Kind unknown) {
-        return answer.value().orElseGet(() -> List.of(new RunProblem(unknown, answer.problem())));
+    private static List<HostFact> orUnknown(HostAnswers.Answer<List<HostFact>> answer, HostFact.Kind unknown) {
+        return answer.value().orElseGet(() -> List.of(HostFact.of(unknown, answer.problem())));
     }
 
-    private static void add(Map<String, List<RunProblem>> problems, String member, List<RunProblem> more) {
+    private static void add(Map<String, List<HostFact>> problems, String member, List<HostFact> more) {
         problems.merge(
                 member,
                 more,
@@ -94,19 +94,18 @@ record RunProbe(Clock clock, Clock working) {
     }
 
     /** These checks take several commands on each host, so they wait for an error in a log. */
-    private void addHidden(Map<String, List<RunProblem>> problems, List<NodeLayout> serving)
-            throws InterruptedException {
+    private void addHidden(Map<String, List<HostFact>> problems, List<NodeLayout> serving) throws InterruptedException {
         search(
                 problems,
                 serving,
                 TIMEOUT,
-                RunProblem.Kind.FILES_UNKNOWN,
+                HostFact.Kind.FILES_UNKNOWN,
                 layout -> ProcessFaults.ofFiles(layout, serving));
     }
 
     /** Only while the cluster has few writes, or for a member that has none. */
     private void addOtherData(
-            Map<String, List<RunProblem>> problems,
+            Map<String, List<HostFact>> problems,
             EndpointAnswers endpoints,
             List<MemberEvidence> members,
             List<NodeLayout> answering)
@@ -125,12 +124,12 @@ record RunProbe(Clock clock, Clock working) {
                 problems,
                 searched,
                 LOG_TIMEOUT,
-                RunProblem.Kind.OTHER_DATA_UNKNOWN,
+                HostFact.Kind.OTHER_DATA_UNKNOWN,
                 layout -> OtherData.beside(layout.node(), empty.contains(layout.name()) ? 1 : revision));
     }
 
     private void addOutdated(
-            Map<String, List<RunProblem>> problems,
+            Map<String, List<HostFact>> problems,
             ClusterSpec cluster,
             List<NodeLayout> down,
             Map<String, RecentErrors> logs)
@@ -141,23 +140,23 @@ record RunProbe(Clock clock, Clock working) {
                 .toList();
         List<Path> trusted =
                 distrusting.isEmpty() ? List.of() : List.copyOf(new ClusterCertificates(cluster).trusted());
-        search(problems, distrusting, LOG_TIMEOUT, RunProblem.Kind.UNKNOWN, layout -> outdated(layout.node(), trusted));
+        search(problems, distrusting, LOG_TIMEOUT, HostFact.Kind.UNKNOWN, layout -> outdated(layout.node(), trusted));
     }
 
     /** @param unknown what is reported for a member on which {@code search} fails */
     private void search(
-            Map<String, List<RunProblem>> problems,
+            Map<String, List<HostFact>> problems,
             List<NodeLayout> members,
             Duration timeout,
-            RunProblem.Kind unknown,
-            ParallelWork.Work<NodeLayout, List<RunProblem>> search)
+            HostFact.Kind unknown,
+            ParallelWork.Work<NodeLayout, List<HostFact>> search)
             throws InterruptedException {
         try (var answers = HostAnswers.ask(members, working, search)) {
             answers.within(timeout).forEach((name, answer) -> add(problems, name, orUnknown(answer, unknown)));
         }
     }
 
-    private static List<RunProblem> ofAdoptedUnit(NodeLayout layout) throws InterruptedException {
+    private static List<HostFact> ofAdoptedUnit(NodeLayout layout) throws InterruptedException {
         Optional<MemberTexts> texts = RunEvidence.isAdopted(layout.spec())
                 ? layout.runtime().definitions().texts(layout)
                 : Optional.empty();
@@ -165,25 +164,22 @@ record RunProbe(Clock clock, Clock working) {
             return List.of();
         }
         Node node = layout.node();
-        List<RunProblem> problems = new ArrayList<>(ChangesSinceServing.of(node, texts.get()));
+        List<HostFact> problems = new ArrayList<>(ChangesSinceServing.of(node, texts.get()));
         problems.addAll(StopReasons.of(node));
         if (node.state() == ServiceStatus.State.DEAD) {
             texts.get()
                     .settings(node.programs().version())
                     .worstFaults()
-                    .forEach(fault -> problems.add(new RunProblem(RunProblem.Kind.UNUSUAL, "in its files: " + fault)));
+                    .forEach(fault -> problems.add(HostFact.of(HostFact.Kind.UNUSUAL, "in its files: " + fault)));
         }
         return problems;
     }
 
     /** etcd reads its certificates for each connection, but its CA only once, so a check of the files finds nothing wrong. */
-    static List<RunProblem> outdated(Node node, List<Path> trusted) throws InterruptedException {
+    static List<HostFact> outdated(Node node, List<Path> trusted) throws InterruptedException {
         return node.services().changedSinceStart(node.service(), node.program().etcd(), trusted).stream()
                 .filter(trusted::contains)
-                .map(file -> new RunProblem(
-                        RunProblem.Kind.OUTDATED,
-                        file + " was changed after etcd started, and etcd reads its CA only at the start",
-                        "restart etcd on the host, so that it trusts the CA that is in the file now"))
+                .map(file -> HostFact.of("changed-authority", file))
                 .toList();
     }
 
@@ -196,7 +192,7 @@ record RunProbe(Clock clock, Clock working) {
     }
 
     /** What the runtime can add about a cluster that answers. No verdict depends on its absence. */
-    private static List<RunProblem> ofCluster(List<NodeLayout> all, EndpointAnswers endpoints)
+    private static List<HostFact> ofCluster(List<NodeLayout> all, EndpointAnswers endpoints)
             throws InterruptedException {
         NodeLayout first = all.getFirst();
         try {
@@ -209,7 +205,7 @@ record RunProbe(Clock clock, Clock working) {
                         .runtime()
                         .lifeCycle()
                         .rootLogin(first.spec())
-                        .map(how -> new RunProblem(RunProblem.Kind.ROOT_LOGIN, "", how))
+                        .map(how -> HostFact.relayed(HostFact.Kind.ROOT_LOGIN, "", how))
                         .stream()
                         .toList();
             }
@@ -219,12 +215,11 @@ record RunProbe(Clock clock, Clock working) {
         }
     }
 
-    private static List<RunProblem> ofVolume(Node only) throws InterruptedException {
+    private static List<HostFact> ofVolume(Node only) throws InterruptedException {
         try {
             return only.runtime().data().replacedVolume(only).stream().toList();
         } catch (OperatorException e) {
-            return List.of(
-                    new RunProblem(RunProblem.Kind.VOLUME_UNKNOWN, e.failure().what()));
+            return List.of(HostFact.of(HostFact.Kind.VOLUME_UNKNOWN, e.failure().what()));
         }
     }
 
@@ -248,21 +243,18 @@ record RunProbe(Clock clock, Clock working) {
         return Map.copyOf(logs);
     }
 
-    private static List<RunProblem> problems(Node node, Refusal ofHost) throws InterruptedException {
-        List<RunProblem> problems = new ArrayList<>(node.runtime().lifeCycle().runProblems(node));
+    private static List<HostFact> problems(Node node, Refusal ofHost) throws InterruptedException {
+        List<HostFact> problems = new ArrayList<>(node.runtime().lifeCycle().runProblems(node));
         if (ofHost == Refusal.NO_NODE) {
-            if (problems.stream().noneMatch(problem -> problem.kind() == RunProblem.Kind.DATA_OUT_OF_REACH)) {
-                problems.add(new RunProblem(
-                        RunProblem.Kind.DATA_OUT_OF_REACH,
-                        "no node takes a pod with its volume",
-                        "start the node that has its volume"));
+            if (problems.stream().noneMatch(problem -> problem.kind() == HostFact.Kind.DATA_OUT_OF_REACH)) {
+                problems.add(HostFact.of("no-node"));
             }
             return problems;
         }
         Optional<ImageScript> script = node.runtime().lifeCycle().imageScript(node);
         if (script.isPresent() && script.get().waitsWithoutEtcd()) {
-            problems.add(new RunProblem(
-                    RunProblem.Kind.HUNG, "Bitnami's start-up script is running in its container, but etcd is not"));
+            problems.add(HostFact.of(
+                    HostFact.Kind.HUNG, "Bitnami's start-up script is running in its container, but etcd is not"));
         }
         return problems;
     }

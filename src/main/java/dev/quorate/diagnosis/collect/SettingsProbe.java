@@ -9,9 +9,9 @@ import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.Sha256;
+import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
-import dev.quorate.cluster.node.RunProblem;
 import dev.quorate.cluster.node.UnitHook;
 import dev.quorate.diagnosis.settings.ObservedSettings;
 import dev.quorate.diagnosis.settings.ObservedSettings.Coverage;
@@ -79,7 +79,7 @@ public final class SettingsProbe {
                     .texts(layout)
                     .map(texts -> new WrittenSettings(texts, node.version()));
             List<SettingEntry> unread = files.isPresent() ? unread(node, files.get()) : List.of();
-            List<RunProblem> hooks = files.isPresent() ? hooks(node, files.get().texts()) : List.of();
+            List<HostFact> hooks = files.isPresent() ? hooks(node, files.get().texts()) : List.of();
             return files.map(written -> withFiles(running.orElseGet(() -> stopped(node, written)), written)
                             .with(unread)
                             .withFaults(hooks))
@@ -112,7 +112,7 @@ public final class SettingsProbe {
     }
 
     /** Most units run nothing but etcd, and need no further command on the host. */
-    private static List<RunProblem> hooks(Node node, MemberTexts texts) throws InterruptedException {
+    private static List<HostFact> hooks(Node node, MemberTexts texts) throws InterruptedException {
         boolean any = texts.ownersFiles().stream().map(texts::text).anyMatch(HOOK.asPredicate());
         return any ? UnitHook.problems(node) : List.of();
     }

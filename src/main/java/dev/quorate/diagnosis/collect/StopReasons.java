@@ -2,9 +2,9 @@ package dev.quorate.diagnosis.collect;
 
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.LogReason;
 import dev.quorate.cluster.node.Node;
-import dev.quorate.cluster.node.RunProblem;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,7 +29,7 @@ record StopReasons(Map<String, String> unit, List<String> log, String mount) {
             "13", "SIGPIPE, because the reader of its log had gone",
             "15", "SIGTERM from a process other than systemd");
 
-    static List<RunProblem> of(Node node) throws InterruptedException {
+    static List<HostFact> of(Node node) throws InterruptedException {
         List<String> shown = node.run(ShellCommand.reads("systemctl", "show", "-p", PROPERTIES, "--", node.service()))
                 .lines();
         String mount = node.run(ShellCommand.reads(
@@ -41,8 +41,8 @@ record StopReasons(Map<String, String> unit, List<String> log, String mount) {
                 .problems();
     }
 
-    List<RunProblem> problems() {
-        Optional<RunProblem> found = switch (value("ActiveState")) {
+    List<HostFact> problems() {
+        Optional<HostFact> found = switch (value("ActiveState")) {
             case "inactive" -> stoppedBySystemd() ? bound() : signal();
             case "failed" -> early().or(this::beforeMount).or(this::notRestarted);
             default -> Optional.empty();
@@ -59,58 +59,44 @@ record StopReasons(Map<String, String> unit, List<String> log, String mount) {
                 .orElse(true);
     }
 
-    private Optional<RunProblem> signal() {
+    private Optional<HostFact> signal() {
         return Optional.ofNullable(SIGNALS.get(value("ExecMainStatus")))
                 .filter(_ -> value("ExecMainCode").equals("2"))
-                .map(signal ->
-                        note("it was ended by " + signal, "remove that cause, and set Restart=always in its unit"));
+                .map(signal -> HostFact.of("signal", signal));
     }
 
-    private Optional<RunProblem> bound() {
+    private Optional<HostFact> bound() {
         return Stream.of("PartOf", "BindsTo", "Requires")
                 .flatMap(setting -> Stream.of(value(setting).split(" "))
                         .filter(other -> other.endsWith(".service"))
-                        .map(other -> note(
-                                "systemd stops it whenever %s is stopped (%s)".formatted(other, setting),
-                                "if that is not intended, use Wants instead")))
+                        .map(other -> HostFact.of("bound-unit", other, setting)))
                 .findFirst();
     }
 
-    private Optional<RunProblem> early() {
+    private Optional<HostFact> early() {
         return LogReason.of(log).contains("cannot assign requested address")
                         && !value("After").contains("network-online.target")
-                ? Optional.of(note(
-                        "its unit does not wait for the host's addresses",
-                        "if it fails at boot, add network-online.target to Wants and After, and set Restart=always"))
+                ? Optional.of(HostFact.of("before-network"))
                 : Optional.empty();
     }
 
-    private Optional<RunProblem> beforeMount() {
+    private Optional<HostFact> beforeMount() {
         String reason = LogReason.of(log);
         return mount.length() > 1
                         && reason.contains(mount)
                         && reason.matches(".*(permission denied|no such file).*")
                         && !value("RequiresMountsFor").contains(mount)
-                ? Optional.of(note(
-                        "its data is on the mount %s, which its unit does not require".formatted(mount),
-                        "if it has failed before that was mounted, add RequiresMountsFor=%s to [Unit]"
-                                .formatted(mount)))
+                ? Optional.of(HostFact.of("before-mount", mount))
                 : Optional.empty();
     }
 
-    private Optional<RunProblem> notRestarted() {
+    private Optional<HostFact> notRestarted() {
         if (value("Result").equals("protocol")) {
-            return Optional.of(note(
-                    "its command ended without an error before etcd was ready",
-                    "check that ExecStart runs etcd in the foreground"));
+            return Optional.of(HostFact.of("ended-early"));
         }
         return value("Restart").equals("no") && !value("Result").equals("exit-code")
-                ? Optional.of(note("systemd does not restart it", "set Restart=always in its unit"))
+                ? Optional.of(HostFact.of("not-restarted"))
                 : Optional.empty();
-    }
-
-    private static RunProblem note(String what, String remedy) {
-        return new RunProblem(RunProblem.Kind.UNUSUAL, what, remedy);
     }
 
     private String value(String property) {

@@ -5,7 +5,7 @@ import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
 import dev.quorate.cluster.advice.Precondition;
 import dev.quorate.cluster.advice.RepairOptions;
-import dev.quorate.cluster.node.RunProblem;
+import dev.quorate.cluster.node.HostFact;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.ExpiredCertificate;
 import dev.quorate.diagnosis.evidence.MemberCondition;
@@ -30,7 +30,7 @@ final class AccessDetectors {
                         List.of(Cause.fact(Cause.Kind.LOGIN_REFUSED, refusal.what())),
                         repairs -> RepairOptions.of(evidence.site()
                                         .runs()
-                                        .first(RunProblem.Kind.ROOT_LOGIN)
+                                        .first(HostFact.Kind.ROOT_LOGIN)
                                         .map(login -> repairs.step(Action.REPAIR_CONNECTION, login.remedy()))
                                         .orElse(logIn(repairs)))
                                 .or(repairs.step(Action.RESET_PASSWORD).onlyIf(Precondition.Kind.PASSWORD_LOST))));

@@ -3,8 +3,7 @@ package dev.quorate.diagnosis.detect;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.base.failure.Refusal;
-import dev.quorate.cluster.node.RunProblem;
-import dev.quorate.cluster.node.StartObstacle;
+import dev.quorate.cluster.node.HostFact;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.HostEvidence;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
@@ -43,12 +42,12 @@ final class MemberCauses {
             causes.addAll(
                     of(member, evidence.hosts() && evidence.subject().unknown().isPresent()));
             evidence.runProblems(member).stream()
-                    .filter(problem -> problem.kind() == RunProblem.Kind.UNUSUAL
+                    .filter(problem -> problem.kind() == HostFact.Kind.UNUSUAL
                             && evidence.site().runs().isAdopted())
                     .forEach(problem -> causes.add(Cause.fact(
                             Kind.WARNING,
                             member.name(),
-                            problem.what() + (problem.remedy().isEmpty() ? "" : "; " + problem.remedy()))));
+                            problem.what() + (problem.hasRemedy() ? "; " + problem.remedy() : ""))));
             evidence.changesOf(member)
                     .forEach(change -> causes.add(Cause.fact(Kind.SETTING, member.name(), change.what())));
         }
@@ -101,7 +100,7 @@ final class MemberCauses {
         return member.findings()
                 .filter(found -> !found.reason().isEmpty()
                         && found.newerCluster().isEmpty()
-                        && !member.has(StartObstacle.Kind.VERSION))
+                        && !member.has(HostFact.Kind.VERSION))
                 .flatMap(found -> found.installation().version())
                 .filter(own -> !running.isEmpty() && !running.contains(own.minorVersion()))
                 .map(own -> Cause.fact(
@@ -182,7 +181,7 @@ final class MemberCauses {
                 && found.management().obstacle().isEmpty()) {
             causes.add(Cause.fact(Kind.PROGRAM_MISSING, name, "its etcd binary is missing or cannot be run"));
         }
-        if (!found.installation().has(StartObstacle.Kind.VERSION)) {
+        if (!found.installation().has(HostFact.Kind.VERSION)) {
             olderProgram(name, found).ifPresent(causes::add);
         }
         if (!found.differences().isEmpty()) {
@@ -204,14 +203,14 @@ final class MemberCauses {
                                 .formatted(found.installation().version().orElseThrow(), cluster)));
     }
 
-    private static Kind kindOf(StartObstacle obstacle) {
+    private static Kind kindOf(HostFact obstacle) {
         return switch (obstacle.kind()) {
             case OWNER -> Kind.WRONG_OWNER;
             case COPIED_DATA -> Kind.COPIED_DATA;
             case VERSION -> Kind.VERSION;
             case PORT -> Kind.PORT_IN_USE;
             case CERTIFICATE, OWN_CERTIFICATE, SERVER_CERTIFICATE -> Kind.CERTIFICATE_REJECTED;
-            case STORAGE, PERMISSION, USER, LOCK, ADDRESS, STORED_URL, UNIT, LIMIT -> Kind.HOST_OBSTACLE;
+            default -> Kind.HOST_OBSTACLE;
         };
     }
 }

@@ -3,8 +3,8 @@ package dev.quorate.diagnosis.detect;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.LoopbackRule;
 import dev.quorate.cluster.advice.Action;
+import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.RecentErrors;
-import dev.quorate.cluster.node.StartObstacle;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.MemberCondition;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
@@ -104,7 +104,7 @@ final class PeerDetectors {
     /** A connection to an address that the host does not have says nothing about a firewall. */
     static List<String> withoutAddress(ClusterEvidence evidence) {
         return MemberEvidence.names(evidence.members().stream()
-                .filter(member -> member.has(StartObstacle.Kind.ADDRESS))
+                .filter(member -> member.has(HostFact.Kind.ADDRESS))
                 .toList());
     }
 

@@ -2,9 +2,9 @@ package dev.quorate.diagnosis.detect;
 
 import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.RepairOptions;
+import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.RecentErrors;
 import dev.quorate.cluster.node.RecurringFaults;
-import dev.quorate.cluster.node.RunProblem;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.EvidenceObservations;
 import dev.quorate.diagnosis.evidence.MemberCondition;
@@ -95,10 +95,10 @@ final class RiskDetectors {
         List<Cause> causes = new ArrayList<>();
         Map<String, String> remedies = new LinkedHashMap<>();
         for (MemberEvidence member : evidence.members()) {
-            for (RunProblem problem : evidence.runProblems(member)) {
-                if (problem.kind() == RunProblem.Kind.LOG_BLOCKED
-                        || problem.kind() == RunProblem.Kind.HARMFUL_HOOK
-                        || (problem.kind() == RunProblem.Kind.AT_RISK
+            for (HostFact problem : evidence.runProblems(member)) {
+                if (problem.kind() == HostFact.Kind.LOG_BLOCKED
+                        || problem.kind() == HostFact.Kind.HARMFUL_HOOK
+                        || (problem.kind() == HostFact.Kind.AT_RISK
                                 && evidence.conditionOf(member) == MemberCondition.SERVES)) {
                     causes.add(Cause.fact(Cause.Kind.HOST_OBSTACLE, member.name(), problem.what()));
                     remedies.putIfAbsent(member.name(), problem.remedy());

@@ -1,7 +1,7 @@
 package dev.quorate.diagnosis.detect;
 
 import dev.quorate.cluster.advice.Action;
-import dev.quorate.cluster.node.RunProblem;
+import dev.quorate.cluster.node.HostFact;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.MemberCondition;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
@@ -26,8 +26,8 @@ final class RunDetectors {
         List<Cause> causes = new ArrayList<>();
         Map<String, String> remedies = new LinkedHashMap<>();
         for (MemberEvidence member : evidence.members()) {
-            for (RunProblem problem : evidence.site().runs().of(member)) {
-                if (problem.kind() != RunProblem.Kind.READY || evidence.denial().isPresent()) {
+            for (HostFact problem : evidence.site().runs().of(member)) {
+                if (problem.kind() != HostFact.Kind.READY || evidence.denial().isPresent()) {
                     cause(member, problem).ifPresent(causes::add);
                 }
                 if (comesFirst(evidence, member, problem)) {
@@ -47,17 +47,17 @@ final class RunDetectors {
                 evidence.fallenFrom().isPresent() || state.leaderRevision().equals(Optional.of(1L));
         return evidence.site()
                 .runs()
-                .first(RunProblem.Kind.NEW_VOLUME)
-                .filter(volume -> lost || !volume.remedy().isEmpty())
+                .first(HostFact.Kind.NEW_VOLUME)
+                .filter(volume -> lost || volume.hasRemedy())
                 .map(volume -> {
                     String member = evidence.members().getFirst().name();
                     List<Cause> causes = List.of(Cause.fact(Cause.Kind.DATA_REPLACED, member, volume.what()));
                     if (!lost) {
                         return Problem.of(ProblemKind.NEW_VOLUME, causes, Repair.NONE);
                     }
-                    Repair copy = volume.remedy().isEmpty()
-                            ? Repair.NONE
-                            : Repair.of(Action.REMOVE_OBSTACLE, List.of(member), volume.remedy());
+                    Repair copy = volume.hasRemedy()
+                            ? Repair.of(Action.REMOVE_OBSTACLE, List.of(member), volume.remedy())
+                            : Repair.NONE;
                     return evidence.fallenFrom().isPresent()
                             ? Problem.of(ProblemKind.NEW_VOLUME, causes, copy)
                             : Problem.of(
@@ -68,7 +68,7 @@ final class RunDetectors {
                 });
     }
 
-    private static Optional<Cause> cause(MemberEvidence member, RunProblem problem) {
+    private static Optional<Cause> cause(MemberEvidence member, HostFact problem) {
         boolean quoted =
                 member.findings().filter(found -> !found.reason().isEmpty()).isPresent();
         Optional<Cause.Kind> kind = switch (problem.kind()) {
@@ -78,35 +78,22 @@ final class RunDetectors {
             case LAST_WORDS -> quoted ? Optional.empty() : Optional.of(Cause.Kind.LOG_ENTRY);
             case OUTDATED -> Optional.of(Cause.Kind.SETTING);
             case READY -> Optional.of(Cause.Kind.ACTIVITY);
-            case LOG_BLOCKED,
-                    HARMFUL_HOOK,
-                    CHANGED,
-                    UNUSUAL,
-                    WAITS_FOR_CPU,
-                    AT_RISK,
-                    VOLATILE,
-                    OTHER_DATA,
-                    OTHER_DATA_UNKNOWN,
-                    NEW_VOLUME,
-                    VOLUME_UNKNOWN,
-                    ROOT_LOGIN,
-                    FILES_UNKNOWN,
-                    UNKNOWN -> Optional.empty();
+            default -> Optional.empty();
         };
         return kind.map(found -> Cause.fact(found, member.name(), problem.what()));
     }
 
     /** A member without usable data fails its probes, and so does every member while there is no quorum. */
-    private static boolean comesFirst(ClusterEvidence evidence, MemberEvidence member, RunProblem problem) {
+    private static boolean comesFirst(ClusterEvidence evidence, MemberEvidence member, HostFact problem) {
         MemberCondition condition = evidence.conditionOf(member);
-        if (problem.kind() == RunProblem.Kind.OUTDATED) {
+        if (problem.kind() == HostFact.Kind.OUTDATED) {
             return condition.canVote() && filesAreValid(evidence);
         }
-        return !problem.remedy().isEmpty()
+        return problem.hasRemedy()
                 && condition != MemberCondition.HOST_SILENT
                 && cause(member, problem).isPresent()
                 && (evidence.quorum() || !evidence.site().runs().waitsForVolume(member))
-                && (problem.kind() != RunProblem.Kind.PROBE_FAILED || (evidence.quorum() && condition.canVote()));
+                && (problem.kind() != HostFact.Kind.PROBE_FAILED || (evidence.quorum() && condition.canVote()));
     }
 
     /** If they are not, a restart is in vain, and their repair includes one. */
@@ -123,8 +110,8 @@ final class RunDetectors {
         List<Cause> causes = new ArrayList<>();
         Map<String, String> remedies = new LinkedHashMap<>();
         for (MemberEvidence member : evidence.members()) {
-            for (RunProblem problem : evidence.site().runs().of(member)) {
-                if (problem.kind() == RunProblem.Kind.OTHER_DATA) {
+            for (HostFact problem : evidence.site().runs().of(member)) {
+                if (problem.kind() == HostFact.Kind.OTHER_DATA) {
                     causes.add(Cause.fact(Cause.Kind.STRAY_FILES, member.name(), problem.what()));
                     remedies.put(member.name(), problem.remedy());
                 }

@@ -2,11 +2,10 @@ package dev.quorate.diagnosis.detect;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.etcd.Quorum;
-import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
 import dev.quorate.cluster.advice.RepairOptions;
-import dev.quorate.cluster.node.StartObstacle;
+import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.StartRequirements;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.HostEvidence;
@@ -158,21 +157,21 @@ final class StartDetectors {
         Map<String, List<String>> byCommand = new LinkedHashMap<>();
         Map<String, String> byHand = new LinkedHashMap<>();
         for (MemberEvidence member : evidence.members()) {
-            List<StartObstacle> found = obstacles(evidence, member);
+            List<HostFact> found = obstacles(evidence, member);
             String manual = found.stream()
-                    .filter(each -> each.commands().isEmpty())
-                    .map(StartObstacle::remedy)
+                    .filter(each -> each.command().isEmpty())
+                    .map(HostFact::remedy)
                     .distinct()
                     .collect(Collectors.joining("; "));
-            List<ShellCommand> commands =
-                    found.stream().flatMap(each -> each.commands().stream()).toList();
+            String commands = found.stream()
+                    .map(HostFact::command)
+                    .filter(command -> !command.isEmpty())
+                    .collect(Collectors.joining(" && "));
             if (!manual.isEmpty()) {
                 byHand.put(member.name(), manual);
             }
             if (!commands.isEmpty()) {
-                byCommand
-                        .computeIfAbsent(StartObstacle.shellText(commands), _ -> new ArrayList<>())
-                        .add(member.name());
+                byCommand.computeIfAbsent(commands, _ -> new ArrayList<>()).add(member.name());
             }
         }
         List<Advice> steps = new ArrayList<>(
@@ -193,7 +192,7 @@ final class StartDetectors {
      * Those that no other advice removes. A rebuild creates the user and writes new files with the right owner and permissions, and other rules
      * have the advice for certificates that are known to be expired or rejected.
      */
-    private static List<StartObstacle> obstacles(ClusterEvidence evidence, MemberEvidence member) {
+    private static List<HostFact> obstacles(ClusterEvidence evidence, MemberEvidence member) {
         // The paths in settings that etcd has never accepted are not worth creating.
         boolean neverAccepted = member.failedOnSetting()
                 && FirstStartDetector.neverFormed(evidence).isPresent();
@@ -206,7 +205,7 @@ final class StartDetectors {
         boolean rebuilt = evidence.conditionOf(member).needsData();
         return Stream.concat(member.obstacles().stream(), tooOldToJoin(evidence, member).stream())
                 .filter(obstacle -> switch (obstacle.kind()) {
-                    case STORAGE -> !member.diskFull();
+                    case MISSING_DISK, STORAGE -> !member.diskFull();
                     case CERTIFICATE -> !renewed;
                     case OWN_CERTIFICATE, COPIED_DATA -> false;
                     case SERVER_CERTIFICATE ->
@@ -215,19 +214,19 @@ final class StartDetectors {
                                         .isEmpty()
                                 && SILENT.contains(evidence.conditionOf(member));
                     case OWNER, STORED_URL -> !rebuilt;
-                    case PERMISSION -> !rebuilt || obstacle.commands().isEmpty();
+                    case PERMISSION -> !rebuilt || obstacle.command().isEmpty();
                     case USER -> !rebuilt || evidence.subject().unknown().isPresent();
                     case ADDRESS ->
                         member.data().isPresent()
                                 || FirstStartDetector.neverFormed(evidence).isEmpty();
-                    case LIMIT, UNIT, VERSION -> true;
                     case LOCK, PORT -> evidence.site().recovery().isEmpty();
+                    default -> true;
                 })
                 .toList();
     }
 
     /** With a cluster file, the dry run of its repair finds this. */
-    private static Optional<StartObstacle> tooOldToJoin(ClusterEvidence evidence, MemberEvidence member) {
+    private static Optional<HostFact> tooOldToJoin(ClusterEvidence evidence, MemberEvidence member) {
         Optional<EtcdVersion> own =
                 member.findings().flatMap(found -> found.installation().version());
         if (evidence.subject().unknown().isEmpty() || member.data().isPresent() || own.isEmpty()) {
@@ -236,8 +235,7 @@ final class StartDetectors {
         return evidence.state()
                 .flatMap(state -> state.versions().keySet().stream().findFirst())
                 .filter(oldest -> oldest.minor() > own.get().minor())
-                .map(oldest -> new StartObstacle(
-                        StartObstacle.Kind.VERSION, "its etcd is too old to join", "install etcd " + oldest));
+                .map(oldest -> HostFact.of("too-old-to-join", oldest));
     }
 
     /** A recovery in place sets the flag itself, for one start. */

@@ -10,7 +10,7 @@ import dev.quorate.cluster.data.DataRanking;
 import dev.quorate.cluster.data.Exclusion;
 import dev.quorate.cluster.data.KnownMembership;
 import dev.quorate.cluster.data.MemberCopy;
-import dev.quorate.cluster.node.RunProblem;
+import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.records.RevisionRecord;
 import dev.quorate.diagnosis.load.LoadEvidence;
 import dev.quorate.diagnosis.settings.SettingComparison;
@@ -260,7 +260,7 @@ public record ClusterEvidence(
     }
 
     /** What its runtime and its process show. */
-    public List<RunProblem> runProblems(MemberEvidence member) {
+    public List<HostFact> runProblems(MemberEvidence member) {
         return Stream.concat(
                         settings.of(member.name()).stream().flatMap(found -> found.faults().stream()),
                         site.runs().of(member).stream())
@@ -268,13 +268,13 @@ public record ClusterEvidence(
     }
 
     /** The changes that may be why it does not serve. None if its host shows the reason, or if it only waits for other members. */
-    public List<RunProblem> changesOf(MemberEvidence member) {
+    public List<HostFact> changesOf(MemberEvidence member) {
         boolean unexplained = conditionOf(member).canVote()
                 && member.obstacles().isEmpty()
                 && !member.diskFull()
                 && !(member.hasProcess() && tooFewRun());
         return site.runs().of(member).stream()
-                .filter(problem -> unexplained && problem.kind() == RunProblem.Kind.CHANGED)
+                .filter(problem -> unexplained && problem.kind() == HostFact.Kind.CHANGED)
                 .toList();
     }
 

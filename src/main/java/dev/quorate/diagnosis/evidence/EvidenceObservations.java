@@ -1,7 +1,7 @@
 package dev.quorate.diagnosis.evidence;
 
 import dev.quorate.base.failure.Failure;
-import dev.quorate.cluster.node.RunProblem;
+import dev.quorate.cluster.node.HostFact;
 import dev.quorate.diagnosis.load.PathTrial;
 import dev.quorate.diagnosis.load.Traffic;
 import dev.quorate.diagnosis.result.Observation;
@@ -137,24 +137,24 @@ public record EvidenceObservations(ClusterEvidence evidence) {
 
     private List<Observation> process(MemberEvidence member) {
         List<Observation> unknown = new ArrayList<>();
-        for (RunProblem problem : evidence.runProblems(member)) {
+        for (HostFact problem : evidence.runProblems(member)) {
             unchecked(problem.kind(), member)
                     .ifPresent(subject -> unknown.add(Observation.unknown(subject, member.name(), problem.what())));
         }
         return unknown;
     }
 
-    private static Optional<Subject> unchecked(RunProblem.Kind kind, MemberEvidence member) {
-        if (kind == RunProblem.Kind.UNKNOWN) {
+    private static Optional<Subject> unchecked(HostFact.Kind kind, MemberEvidence member) {
+        if (kind == HostFact.Kind.UNKNOWN) {
             return Optional.of(member.answers() ? Subject.PROCESS : Subject.EXIT_REASON);
         }
-        if (kind == RunProblem.Kind.VOLUME_UNKNOWN) {
+        if (kind == HostFact.Kind.VOLUME_UNKNOWN) {
             return Optional.of(Subject.VOLUME);
         }
-        if (kind == RunProblem.Kind.OTHER_DATA_UNKNOWN) {
+        if (kind == HostFact.Kind.OTHER_DATA_UNKNOWN) {
             return Optional.of(Subject.UNUSED_DATA);
         }
-        return kind == RunProblem.Kind.FILES_UNKNOWN && member.answers()
+        return kind == HostFact.Kind.FILES_UNKNOWN && member.answers()
                 ? Optional.of(Subject.HOST_FILES)
                 : Optional.empty();
     }

@@ -4,7 +4,7 @@ import dev.quorate.adapter.etcd.KnownLogLine;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Refusal;
 import dev.quorate.change.recovery.UnfinishedRecovery;
-import dev.quorate.cluster.node.StartObstacle;
+import dev.quorate.cluster.node.HostFact;
 import dev.quorate.kernel.command.CommandParser;
 import dev.quorate.kernel.plan.Obstacles;
 import dev.quorate.session.audit.AuditEntry;
@@ -126,7 +126,7 @@ public record FailedRepair(AuditEntry run, Outcome outcome, CommandParser parser
                     member.host().map(HostEvidence::clockWrong),
                     member.known().map(KnownLogLine::text),
                     member.findings().map(found -> found.installation().canRun()),
-                    member.obstacles().stream().map(StartObstacle::what).toList(),
+                    member.obstacles().stream().map(HostFact::what).toList(),
                     member.findings()
                             .map(found -> found.certificates().rejected().size())));
         }

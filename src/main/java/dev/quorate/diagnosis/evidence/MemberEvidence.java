@@ -6,8 +6,8 @@ import dev.quorate.adapter.remote.ProcessExit;
 import dev.quorate.adapter.remote.ServiceStatus.State;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.Refusal;
+import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.LogReason;
-import dev.quorate.cluster.node.StartObstacle;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.format.store.Integrity;
 import dev.quorate.session.health.MemberState;
@@ -133,7 +133,7 @@ public record MemberEvidence(
         if (line.reportsFullDisk()) {
             return obstacles().isEmpty() && host.filter(HostEvidence::knowsFree).isPresent() && !diskFull();
         }
-        return line.reportsUsedPort() && !has(StartObstacle.Kind.PORT);
+        return line.reportsUsedPort() && !has(HostFact.Kind.PORT);
     }
 
     /** Whether its configuration or unit is not as the cluster file wants it. */
@@ -178,7 +178,7 @@ public record MemberEvidence(
     }
 
     public boolean hasCopiedData() {
-        return has(StartObstacle.Kind.COPIED_DATA);
+        return has(HostFact.Kind.COPIED_DATA);
     }
 
     /** The member whose data and ID it has a copy of. The two have one vote between them. */
@@ -193,7 +193,7 @@ public record MemberEvidence(
                 .findFirst();
     }
 
-    public boolean has(StartObstacle.Kind kind) {
+    public boolean has(HostFact.Kind kind) {
         return findings.filter(found -> found.installation().has(kind)).isPresent();
     }
 
@@ -211,7 +211,7 @@ public record MemberEvidence(
     }
 
     /** What keeps it from starting, as far as its host was checked. */
-    public List<StartObstacle> obstacles() {
+    public List<HostFact> obstacles() {
         return findings.map(found -> found.installation().obstacles()).orElse(List.of());
     }
 

@@ -7,11 +7,11 @@ import dev.quorate.base.failure.Failure;
 import dev.quorate.cluster.data.MemberData;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.EditScope;
+import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.LogReason;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.SettingsEdits;
-import dev.quorate.cluster.node.StartObstacle;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.Step;
@@ -58,7 +58,7 @@ public record MemberFindings(
         if (service == State.RUNNING
                 && !cluster.changesTls()
                 && !cluster.hasNewAddresses()
-                && !installation.has(StartObstacle.Kind.COPIED_DATA)) {
+                && !installation.has(HostFact.Kind.COPIED_DATA)) {
             installation = installation.with(
                     data.flatMap(found -> StoredPeerUrls.of(node, found, differences.contains(CONFIGURATION))));
         }
@@ -94,16 +94,12 @@ public record MemberFindings(
     }
 
     /** etcd reads the data of its own minor version and of the one before. A cluster has version 3.0 until all its members have been seen. */
-    static Optional<StartObstacle> unfitVersion(EtcdVersion cluster, EtcdVersion program) {
+    static Optional<HostFact> unfitVersion(EtcdVersion cluster, EtcdVersion program) {
         int ahead = program.minor() - cluster.minor();
         if (cluster.minor() == 0 || ahead == 0 || ahead == 1) {
             return Optional.empty();
         }
-        return Optional.of(new StartObstacle(
-                StartObstacle.Kind.VERSION,
-                "etcd %s cannot use data of etcd %s".formatted(program, cluster.minorVersion()),
-                "install etcd %s again; an upgrade must not skip a minor version, and a downgrade must be enabled first"
-                        .formatted(cluster.minorVersion())));
+        return Optional.of(HostFact.of("unfit-version", program, cluster.minorVersion()));
     }
 
     public MemberFindings with(DataDirectory other) {

@@ -6,9 +6,9 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.cluster.node.CertificatesInUse;
 import dev.quorate.cluster.node.CopiedData;
+import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
-import dev.quorate.cluster.node.StartObstacle;
 import dev.quorate.cluster.node.StartRequirements;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.format.datadir.RaftSnapshots;
@@ -29,11 +29,11 @@ import java.util.stream.Stream;
 public record MemberInstallation(
         Optional<EtcdVersion> version,
         long snapshotIndex,
-        List<StartObstacle> obstacles,
+        List<HostFact> obstacles,
         List<String> unchecked,
         Optional<ProcessExit> lastExit) {
 
-    public MemberInstallation(Optional<EtcdVersion> version, long snapshotIndex, List<StartObstacle> obstacles) {
+    public MemberInstallation(Optional<EtcdVersion> version, long snapshotIndex, List<HostFact> obstacles) {
         this(version, snapshotIndex, obstacles, List.of(), Optional.empty());
     }
 
@@ -49,7 +49,7 @@ public record MemberInstallation(
                 new RaftSnapshots(node.host().files().list(node.data().resolve("snap"))).newestIndex(Long.MAX_VALUE);
 
         StartRequirements.Result start = new StartRequirements(node).check(complete);
-        List<StartObstacle> obstacles = new ArrayList<>(start.obstacles());
+        List<HostFact> obstacles = new ArrayList<>(start.obstacles());
         data.flatMap(found -> CopiedData.in(layout, found)).ifPresent(obstacles::add);
         if (complete) {
             var certificates = new CertificatesInUse(layout);
@@ -57,7 +57,7 @@ public record MemberInstallation(
             certificates.forClients().ifPresent(obstacles::add);
         }
         if (ClusterAuthority.of(layout.spec()).stream().allMatch(authority -> authority.signsHere(pki))) {
-            obstacles.replaceAll(StartObstacle::withOwnAuthority);
+            obstacles.replaceAll(HostFact::withOwnAuthority);
         }
         return new MemberInstallation(
                 node.programs().version(),
@@ -67,7 +67,7 @@ public record MemberInstallation(
                 node.services().lastExit(node.service()));
     }
 
-    MemberInstallation with(Optional<StartObstacle> another) {
+    MemberInstallation with(Optional<HostFact> another) {
         return new MemberInstallation(
                 version,
                 snapshotIndex,
@@ -78,11 +78,12 @@ public record MemberInstallation(
 
     /** The paths of its certificates are guesses, so the obstacle is {@code why} its settings could not be read. */
     MemberInstallation assumed(Failure why) {
-        List<StartObstacle> certain = new ArrayList<>(obstacles);
-        boolean guessed = certain.removeIf(each -> each.kind() == StartObstacle.Kind.CERTIFICATE);
-        if (!has(StartObstacle.Kind.UNIT) && (guessed || why.exitCode() == ExitCode.INVALID_INPUT)) {
-            certain.addFirst(new StartObstacle(
-                    StartObstacle.Kind.UNIT, why.what(), why.remedy().orElse("correct its settings")));
+        List<HostFact> certain = new ArrayList<>(obstacles);
+        boolean guessed = certain.removeIf(each -> each.kind() == HostFact.Kind.CERTIFICATE);
+        if (!has(HostFact.Kind.UNIT) && (guessed || why.exitCode() == ExitCode.INVALID_INPUT)) {
+            certain.addFirst(why.remedy()
+                    .map(hint -> HostFact.relayed(HostFact.Kind.UNIT, why.what(), hint))
+                    .orElse(HostFact.of("unread-settings", why.what())));
         }
         return new MemberInstallation(version, snapshotIndex, List.copyOf(certain), unchecked, lastExit);
     }
@@ -90,12 +91,12 @@ public record MemberInstallation(
     /** Whether nothing on its host was found to keep etcd from starting. */
     public boolean canRun() {
         return version.isPresent()
-                && obstacles.stream().allMatch(each -> each.kind() == StartObstacle.Kind.SERVER_CERTIFICATE)
+                && obstacles.stream().allMatch(each -> each.kind() == HostFact.Kind.SERVER_CERTIFICATE)
                 && unchecked.isEmpty()
                 && lastExit.stream().noneMatch(exit -> exit.kind() == ProcessExit.Kind.OUT_OF_MEMORY);
     }
 
-    public boolean has(StartObstacle.Kind kind) {
+    public boolean has(HostFact.Kind kind) {
         return obstacles.stream().anyMatch(obstacle -> obstacle.kind() == kind);
     }
 }

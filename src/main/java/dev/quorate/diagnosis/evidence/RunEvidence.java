@@ -2,10 +2,10 @@ package dev.quorate.diagnosis.evidence;
 
 import dev.quorate.base.failure.Refusal;
 import dev.quorate.cluster.advice.AdviceTarget;
+import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.MachineAdvice;
 import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.RecentErrors;
-import dev.quorate.cluster.node.RunProblem;
 import dev.quorate.cluster.node.RunReports;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.EtcdSpec;
@@ -47,12 +47,12 @@ public record RunEvidence(RunReports reports, Optional<ClusterSpec> cluster, Map
                 .orElse(() -> target);
     }
 
-    public List<RunProblem> of(MemberEvidence member) {
+    public List<HostFact> of(MemberEvidence member) {
         return reports.of(member.name());
     }
 
     /** A problem of this kind, of any member. */
-    public Optional<RunProblem> first(RunProblem.Kind kind) {
+    public Optional<HostFact> first(HostFact.Kind kind) {
         return reports.problems().values().stream()
                 .flatMap(List::stream)
                 .filter(problem -> problem.kind() == kind)
@@ -62,10 +62,10 @@ public record RunEvidence(RunReports reports, Optional<ClusterSpec> cluster, Map
     /** Whether it has no volume, and its pod cannot get one now. */
     public boolean waitsForVolume(MemberEvidence member) {
         return member.isUnread(Refusal.NO_VOLUME)
-                && of(member).stream().anyMatch(problem -> problem.kind() == RunProblem.Kind.DATA_OUT_OF_REACH);
+                && of(member).stream().anyMatch(problem -> problem.kind() == HostFact.Kind.DATA_OUT_OF_REACH);
     }
 
     boolean hangs(MemberEvidence member) {
-        return of(member).stream().anyMatch(problem -> problem.kind() == RunProblem.Kind.HUNG);
+        return of(member).stream().anyMatch(problem -> problem.kind() == HostFact.Kind.HUNG);
     }
 }

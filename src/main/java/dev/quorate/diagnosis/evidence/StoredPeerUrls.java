@@ -1,7 +1,7 @@
 package dev.quorate.diagnosis.evidence;
 
+import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.Node;
-import dev.quorate.cluster.node.StartObstacle;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.model.nodeconfig.Setting;
 import java.util.Collections;
@@ -35,38 +35,29 @@ public final class StoredPeerUrls {
     }
 
     /** @param edited whether its host has other settings than {@code node}, which has those of the cluster file */
-    static Optional<StartObstacle> of(Node node, DataDirectory data, boolean edited) {
+    static Optional<HostFact> of(Node node, DataDirectory data, boolean edited) {
         List<String> stored = in(data);
         List<String> listening = node.settings().list(Setting.LISTEN_PEER_URLS);
         return mismatch(stored, listening)
                 .or(() -> moved(
                         node.name(), stored, node.settings().list(Setting.INITIAL_ADVERTISE_PEER_URLS), listening))
-                .map(found -> edited ? unlikeClusterFile(stored) : found);
-    }
-
-    private static StartObstacle unlikeClusterFile(List<String> stored) {
-        return new StartObstacle(
-                StartObstacle.Kind.STORED_URL,
-                "the member list in its data has the peer URL %s, which does not fit the cluster file"
-                        .formatted(String.join(",", stored)),
-                "if that URL is intended, adopt the cluster again with --force; otherwise change it back with 'member update'");
+                .map(found -> edited ? HostFact.of("stored-url-unlike-file", String.join(",", stored)) : found);
     }
 
     /** Only the schemes are compared, because addresses and ports may be forwarded. */
-    static Optional<StartObstacle> mismatch(List<String> stored, List<String> listening) {
+    static Optional<HostFact> mismatch(List<String> stored, List<String> listening) {
         if (stored.isEmpty() || listening.isEmpty() || !Collections.disjoint(schemes(stored), schemes(listening))) {
             return Optional.empty();
         }
-        return Optional.of(new StartObstacle(
-                StartObstacle.Kind.STORED_URL,
-                "the member list in its data has the peer URL %s, but it listens on %s"
-                        .formatted(String.join(",", stored), String.join(",", listening)),
-                "change listen-peer-urls and initial-advertise-peer-urls back to %s://, restart etcd, and, if the cluster was adopted, adopt it again with --force; to switch later, run 'member update' for one member at a time before you change its settings"
-                        .formatted(schemes(stored).getFirst())));
+        return Optional.of(HostFact.of(
+                "stored-url-scheme",
+                String.join(",", stored),
+                String.join(",", listening),
+                schemes(stored).getFirst()));
     }
 
     /** Names are not compared: two of them, or a name and an address, may mean the same host. */
-    static Optional<StartObstacle> moved(
+    static Optional<HostFact> moved(
             String member, List<String> stored, List<String> advertised, List<String> listening) {
         boolean comparable = !stored.isEmpty()
                 && !advertised.isEmpty()
@@ -75,13 +66,8 @@ public final class StoredPeerUrls {
         if (!comparable || !Collections.disjoint(stored, advertised) || !Collections.disjoint(stored, listening)) {
             return Optional.empty();
         }
-        String urls = String.join(",", advertised);
-        return Optional.of(new StartObstacle(
-                StartObstacle.Kind.STORED_URL,
-                "the member list in its data has the peer URL %s, but its settings now have %s"
-                        .formatted(String.join(",", stored), urls),
-                "if the cluster has a quorum, run 'member update %s --peer-urls %s'; otherwise give the members their old addresses and ports again, or create a cluster at the new addresses with 'recover force-new-cluster --from MEMBER', from the member with the highest term and index"
-                        .formatted(member, urls)));
+        return Optional.of(
+                HostFact.of("stored-url-moved", String.join(",", stored), String.join(",", advertised), member));
     }
 
     private static List<String> schemes(List<String> urls) {

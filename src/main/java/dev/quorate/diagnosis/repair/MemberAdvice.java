@@ -10,9 +10,9 @@ import dev.quorate.cluster.advice.Advice;
 import dev.quorate.cluster.advice.Loss;
 import dev.quorate.cluster.advice.Precondition;
 import dev.quorate.cluster.advice.RepairOptions;
+import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.MachineAdvice;
 import dev.quorate.cluster.node.MemberOwner;
-import dev.quorate.cluster.node.StartObstacle;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.KubeadmNodes;
 import dev.quorate.diagnosis.evidence.MemberCondition;
@@ -74,7 +74,7 @@ public record MemberAdvice(Repairs repairs, ClusterEvidence evidence) {
         if (handshake.isPresent() && member.obstacles().isEmpty()) {
             return repairs.step(Action.REPAIR_CONNECTION, handshake.get());
         }
-        return member.has(StartObstacle.Kind.OWN_CERTIFICATE)
+        return member.has(HostFact.Kind.OWN_CERTIFICATE)
                 ? repairs.step(Action.INSTALL_CERTIFICATES, name, "")
                 : readLog(member);
     }
@@ -246,7 +246,7 @@ public record MemberAdvice(Repairs repairs, ClusterEvidence evidence) {
             return repairs.machines().freeSpace(List.of(member.name()), MachineAdvice.SpaceUse.START);
         }
         if (member.failedOnSetting()
-                || member.has(StartObstacle.Kind.VERSION)
+                || member.has(HostFact.Kind.VERSION)
                 || member.known().filter(KnownLogLine::reportsUsedPort).isPresent()) {
             return startStopped(); // which rewrites the setting, or follows the step that removes the obstacle
         }

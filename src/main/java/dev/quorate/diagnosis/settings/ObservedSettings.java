@@ -3,7 +3,7 @@ package dev.quorate.diagnosis.settings;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.etcd.LoopbackRule;
-import dev.quorate.cluster.node.RunProblem;
+import dev.quorate.cluster.node.HostFact;
 import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.nodeconfig.SettingDefaults;
@@ -33,7 +33,7 @@ public record ObservedSettings(
         List<SettingEntry> entries,
         Coverage complete,
         String problem,
-        List<RunProblem> faults) {
+        List<HostFact> faults) {
 
     /** No URL at all is the default, which is localhost too. */
     private static final String LOCAL_URLS = "(https?://(localhost|127[.\\d]+|\\[::1]):\\d+,?)*";
@@ -65,7 +65,7 @@ public record ObservedSettings(
                 member, version, Stream.concat(entries.stream(), more.stream()).toList(), complete, problem, faults);
     }
 
-    public ObservedSettings withFaults(List<RunProblem> more) {
+    public ObservedSettings withFaults(List<HostFact> more) {
         return new ObservedSettings(
                 member,
                 version,

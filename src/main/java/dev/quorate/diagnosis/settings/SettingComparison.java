@@ -1,7 +1,7 @@
 package dev.quorate.diagnosis.settings;
 
 import dev.quorate.adapter.etcd.Endpoint;
-import dev.quorate.cluster.node.RunProblem;
+import dev.quorate.cluster.node.HostFact;
 import dev.quorate.kernel.finding.Severity;
 import dev.quorate.kernel.output.Tree;
 import dev.quorate.model.nodeconfig.SettingEntry;
@@ -61,7 +61,7 @@ public record SettingComparison(List<ObservedSettings> members, Map<String, Endp
                             && entry.value().matches("--[a-z].*"))
                     .forEach(entry -> findings.add(withoutValue(member, entry)));
             member.faults().stream()
-                    .filter(fault -> fault.kind() == RunProblem.Kind.VOLATILE)
+                    .filter(fault -> fault.kind() == HostFact.Kind.VOLATILE)
                     .forEach(fault -> findings.add(new SettingFinding(
                             "data-dir", member.member(), Severity.WARNING, fault.what(), fault.remedy())));
         }

@@ -5,9 +5,9 @@ import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
 import dev.quorate.cluster.advice.Precondition;
 import dev.quorate.cluster.advice.RepairOptions;
+import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.LogReason;
 import dev.quorate.cluster.node.RecentErrors;
-import dev.quorate.cluster.node.RunProblem;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.MemberCondition;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
@@ -57,7 +57,7 @@ record GoalCheck(Planner planner) {
     private Optional<Advice> revert(MemberCondition condition) {
         List<String> remedies = evidence().members(condition::equals).stream()
                 .map(member -> evidence().changesOf(member).stream()
-                        .map(RunProblem::remedy)
+                        .map(HostFact::remedy)
                         .findFirst()
                         .orElse(""))
                 .distinct()

@@ -80,7 +80,7 @@ class CertificatesInUseTest {
         NodeLayout first = member(0, own);
         return new CertificatesInUse(first)
                 .obstacles(List.of(first, member(1, certificates.peer()))).stream()
-                        .map(StartObstacle::what)
+                        .map(HostFact::what)
                         .toList();
     }
 

@@ -21,7 +21,7 @@ class ConnectionLimitTest {
     void findsAProcessWhoseSocketsLeaveOnlyTheReserve() throws Exception {
         assertThat(check(154).obstacles())
                 .singleElement()
-                .extracting(StartObstacle::what)
+                .extracting(HostFact::what)
                 .asString()
                 .contains("it has 4 connections, and its limit of open files is 154");
         assertThat(check(155).obstacles()).isEmpty();

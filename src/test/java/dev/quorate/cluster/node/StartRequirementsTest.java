@@ -72,7 +72,7 @@ class StartRequirementsTest {
     void findsAUserThatDoesNotExist() throws InterruptedException {
         assertThat(check(Optional.of(new FileAccess.Owner("no-such-user", "root")))
                         .obstacles())
-                .extracting(StartObstacle::what)
+                .extracting(HostFact::what)
                 .containsExactly("the user no-such-user, which runs etcd, does not exist");
     }
 
@@ -99,9 +99,7 @@ class StartRequirementsTest {
     }
 
     private List<String> obstacles() throws InterruptedException {
-        return check(Optional.empty()).obstacles().stream()
-                .map(StartObstacle::what)
-                .toList();
+        return check(Optional.empty()).obstacles().stream().map(HostFact::what).toList();
     }
 
     private StartRequirements.Result check(Optional<FileAccess.Owner> owner) throws InterruptedException {
@@ -129,7 +127,7 @@ class StartRequirementsTest {
         assertThat(new StartReport(node(Optional.empty()))
                         .parse("unloadable two ExecStart lines\ndependency data.mount")
                         .obstacles())
-                .extracting(StartObstacle::kind)
-                .containsExactly(StartObstacle.Kind.UNIT, StartObstacle.Kind.UNIT);
+                .extracting(HostFact::kind)
+                .containsExactly(HostFact.Kind.UNIT, HostFact.Kind.UNIT);
     }
 }

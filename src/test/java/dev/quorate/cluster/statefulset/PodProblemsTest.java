@@ -3,8 +3,8 @@ package dev.quorate.cluster.statefulset;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.kubernetes.Kubectl;
-import dev.quorate.cluster.node.RunProblem;
-import dev.quorate.cluster.node.RunProblem.Kind;
+import dev.quorate.cluster.node.HostFact;
+import dev.quorate.cluster.node.HostFact.Kind;
 import dev.quorate.model.spec.StatefulSetSpec;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -68,14 +68,14 @@ class PodProblemsTest {
                         .formatted(time, reason, message));
     }
 
-    private List<RunProblem> problems() throws InterruptedException {
+    private List<HostFact> problems() throws InterruptedException {
         var kubectl = new Kubectl(directory.resolve("kubectl").toString(), Optional.empty(), "prod", "db");
         var spec = new StatefulSetSpec(Optional.empty(), "prod", "db", "etcd", Optional.empty(), "etcd", "busybox");
         return PodProblems.of(StatefulSetDefinition.read(spec, kubectl), kubectl, "etcd-1");
     }
 
-    private RunProblem only(Kind kind) throws InterruptedException {
-        assertThat(problems()).extracting(RunProblem::kind).containsExactly(kind);
+    private HostFact only(Kind kind) throws InterruptedException {
+        assertThat(problems()).extracting(HostFact::kind).containsExactly(kind);
         return problems().getFirst();
     }
 
@@ -85,7 +85,7 @@ class PodProblemsTest {
         put("log", "starting\n\u001b[38;5;1mERROR\u001b[0m There was no snapshot to restore!\n");
 
         assertThat(problems())
-                .extracting(RunProblem::what)
+                .extracting(HostFact::what)
                 .containsExactly(
                         "its container last exited with status 1 at 2026-01-01T10:01:00Z, and has been restarted 4 times",
                         "the log of that run says: ERROR There was no snapshot to restore!");
@@ -103,7 +103,7 @@ class PodProblemsTest {
         crashed("'exitCode':137,'reason':'Error'");
 
         event("10:01", "Killing", "Container etcd failed liveness probe, will be restarted");
-        assertThat(problems()).extracting(RunProblem::kind).containsExactly(Kind.EXITED, Kind.PROBE_FAILED);
+        assertThat(problems()).extracting(HostFact::kind).containsExactly(Kind.EXITED, Kind.PROBE_FAILED);
         event("09:30", "Killing", "Container etcd failed liveness probe, will be restarted");
         only(Kind.EXITED);
     }
@@ -154,7 +154,7 @@ class PodProblemsTest {
         Files.delete(directory.resolve("events"));
         Files.delete(directory.resolve("node"));
 
-        assertThat(problems()).extracting(RunProblem::kind).containsExactly(Kind.UNKNOWN, Kind.EXITED, Kind.UNKNOWN);
+        assertThat(problems()).extracting(HostFact::kind).containsExactly(Kind.UNKNOWN, Kind.EXITED, Kind.UNKNOWN);
     }
 
     @Test

@@ -3,7 +3,7 @@ package dev.quorate.diagnosis.collect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
-import dev.quorate.cluster.node.RunProblem;
+import dev.quorate.cluster.node.HostFact;
 import dev.quorate.model.nodeconfig.MemberTexts;
 import dev.quorate.model.nodeconfig.SettingEntry;
 import dev.quorate.model.nodeconfig.UnitName;
@@ -23,11 +23,11 @@ class ChangesSinceServingTest {
 
     @Test
     void namesWhatWasAddedChangedAndRemoved() {
-        List<RunProblem> found = changes(
+        List<HostFact> found = changes(
                 "--name a --max-wals 3 --snapshot-count 7", "argument --max-wals=9", "variable ETCD_MAX_TXN_OPS=200");
 
         assertThat(found)
-                .extracting(RunProblem::what)
+                .extracting(HostFact::what)
                 .containsExactly(
                         "changed since its last successful start: " + UNIT,
                         "max-txn-ops was 200 then, and is not set now",
@@ -45,7 +45,7 @@ class ChangesSinceServingTest {
                 "argument --force-new-cluster"
             })
     void neverAdvisesUndoingWhatCanLoseData(String before) {
-        assertThat(changes("--name a", before)).extracting(RunProblem::remedy).containsOnly("");
+        assertThat(changes("--name a", before)).extracting(HostFact::remedy).containsOnly("");
     }
 
     @Test
@@ -55,7 +55,7 @@ class ChangesSinceServingTest {
                                 written("--name a"),
                                 Path.of("/usr/bin/etcd"))
                         .problems())
-                .extracting(RunProblem::remedy)
+                .extracting(HostFact::remedy)
                 .containsOnly("");
     }
 
@@ -79,7 +79,7 @@ class ChangesSinceServingTest {
         assertThat(written("--name a").unread(UNIT, "ETCD_MAX_WALS=3")).isEmpty();
     }
 
-    private static List<RunProblem> changes(String flags, String... before) {
+    private static List<HostFact> changes(String flags, String... before) {
         List<String> report = new ArrayList<>(List.of("program /usr/bin/etcd", "argument --name=a", "changed " + UNIT));
         report.addAll(List.of(before));
         return new ChangesSinceServing(report, written(flags), Path.of("/usr/bin/etcd")).problems();

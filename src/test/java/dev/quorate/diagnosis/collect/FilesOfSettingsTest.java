@@ -2,7 +2,7 @@ package dev.quorate.diagnosis.collect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.cluster.node.RunProblem;
+import dev.quorate.cluster.node.HostFact;
 import dev.quorate.diagnosis.settings.ObservedSettings;
 import dev.quorate.diagnosis.settings.SettingComparison;
 import dev.quorate.diagnosis.settings.SettingFinding;
@@ -24,7 +24,7 @@ class FilesOfSettingsTest {
         FakeHost host = new FakeHost("etcd1").withChangedSinceStart(Path.of("/usr/bin/etcd"), CA);
 
         assertThat(RunProbe.outdated(TestNode.on(host, DATA), List.of(CA)))
-                .extracting(RunProblem::what)
+                .extracting(HostFact::what)
                 .singleElement()
                 .asString()
                 .startsWith("/etc/etcd/ca.crt was changed after etcd started");

@@ -3,7 +3,7 @@ package dev.quorate.diagnosis.collect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.remote.FileAccess;
-import dev.quorate.cluster.node.RunProblem;
+import dev.quorate.cluster.node.HostFact;
 import dev.quorate.testing.FakeHost;
 import dev.quorate.testing.TestNode;
 import java.nio.file.Path;
@@ -21,8 +21,8 @@ class OtherDataTest {
         "README.txt, OTHER_DATA, but with README.txt",
         "lost+found, UNUSUAL, the right disk"
     })
-    void theEntriesOfAMountShowWhereElseTheDataMayBe(String entry, RunProblem.Kind kind, String text) throws Exception {
-        RunProblem found = within(entry).orElseThrow();
+    void theEntriesOfAMountShowWhereElseTheDataMayBe(String entry, HostFact.Kind kind, String text) throws Exception {
+        HostFact found = within(entry).orElseThrow();
 
         assertThat(found.kind()).isEqualTo(kind);
         assertThat(found.what() + found.remedy()).contains(text);
@@ -33,7 +33,7 @@ class OtherDataTest {
         assertThat(within("member.old")).isEmpty();
     }
 
-    private static Optional<RunProblem> within(String entry) throws InterruptedException {
+    private static Optional<HostFact> within(String entry) throws InterruptedException {
         FakeHost host = new FakeHost("etcd1")
                 .withDirectory(DATA.resolve(entry), FileAccess.PRIVATE_DIRECTORY)
                 .answeringBeginning("", "");

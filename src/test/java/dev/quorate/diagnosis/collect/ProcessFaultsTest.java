@@ -6,7 +6,7 @@ import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.local.LocalHost;
 import dev.quorate.adapter.remote.local.Supervisor;
 import dev.quorate.base.time.Sleeper;
-import dev.quorate.cluster.node.RunProblem;
+import dev.quorate.cluster.node.HostFact;
 import dev.quorate.testing.Waits;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,7 +37,7 @@ class ProcessFaultsTest {
                 Files.createDirectories(directory.resolve("member/snap")).resolve("db"));
         start("exec 3<member/snap/db; echo; read line");
 
-        assertThat(faults()).doesNotContain(RunProblem.Kind.AT_RISK, RunProblem.Kind.LOG_BLOCKED);
+        assertThat(faults()).doesNotContain(HostFact.Kind.AT_RISK, HostFact.Kind.LOG_BLOCKED);
         Files.delete(database);
         assertThat(problems()).anyMatch(found -> found.remedy().contains("copy /proc/" + process.pid() + "/fd/3 "));
     }
@@ -52,7 +52,7 @@ class ProcessFaultsTest {
     @Test
     void countsWalFilesThatPileUp() throws Exception {
         start("exec 3>0.wal; touch 1.wal 2.wal 3.wal 4.wal 5.wal 6.wal; echo; read line");
-        assertThat(faults()).doesNotContain(RunProblem.Kind.UNUSUAL);
+        assertThat(faults()).doesNotContain(HostFact.Kind.UNUSUAL);
 
         Files.createFile(directory.resolve("7.wal"));
 
@@ -63,7 +63,7 @@ class ProcessFaultsTest {
     void aPurgedWalFileIsNoFault() throws Exception {
         start("mkdir snap; exec 5>snap/db 3>0.wal 4>1.wal; rm 0.wal; echo; read line");
 
-        assertThat(faults()).doesNotContain(RunProblem.Kind.AT_RISK);
+        assertThat(faults()).doesNotContain(HostFact.Kind.AT_RISK);
     }
 
     @Test
@@ -76,14 +76,13 @@ class ProcessFaultsTest {
                 || Files.readString(proc.resolve("wchan")).equals("0");
 
         assertThat(faults())
-                .containsAnyOf(
-                        RunProblem.Kind.LOG_BLOCKED, hidden ? RunProblem.Kind.UNKNOWN : RunProblem.Kind.LOG_BLOCKED);
+                .containsAnyOf(HostFact.Kind.LOG_BLOCKED, hidden ? HostFact.Kind.UNKNOWN : HostFact.Kind.LOG_BLOCKED);
     }
 
     @Test
     void aProcessWithoutADatabaseIsUnknown() throws Exception {
         start("echo; read line");
-        assertThat(faults()).contains(RunProblem.Kind.FILES_UNKNOWN);
+        assertThat(faults()).contains(HostFact.Kind.FILES_UNKNOWN);
     }
 
     @Test
@@ -105,11 +104,11 @@ class ProcessFaultsTest {
         assertThat(process.getInputStream().read()).isEqualTo('\n');
     }
 
-    private List<RunProblem.Kind> faults() throws InterruptedException {
-        return problems().stream().map(RunProblem::kind).toList();
+    private List<HostFact.Kind> faults() throws InterruptedException {
+        return problems().stream().map(HostFact::kind).toList();
     }
 
-    private List<RunProblem> problems() throws InterruptedException {
+    private List<HostFact> problems() throws InterruptedException {
         Host host = new LocalHost("here", new Supervisor(Map.of(), Sleeper.real()));
         return ProcessFaults.in(
                 host.run(SettingsProbe.PROCESS.reads(process.pid())).orThrow().lines());

@@ -3,7 +3,7 @@ package dev.quorate.diagnosis.collect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.remote.ServiceStatus;
-import dev.quorate.cluster.node.RunProblem;
+import dev.quorate.cluster.node.HostFact;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +22,11 @@ class StopReasonsTest {
         "ActiveState=failed Result=signal Restart=no, killed, does not restart"
     })
     void saysWhatWouldStopItAgain(String unit, String line, String reason) {
-        assertThat(reasons(unit, line)).singleElement().asString().contains(reason);
+        assertThat(reasons(unit, line))
+                .singleElement()
+                .extracting(fact -> fact.what() + "; " + fact.remedy())
+                .asString()
+                .contains(reason);
     }
 
     @ParameterizedTest
@@ -32,7 +36,7 @@ class StopReasonsTest {
                 .isEmpty();
     }
 
-    private static List<RunProblem> reasons(String unit, String line) {
+    private static List<HostFact> reasons(String unit, String line) {
         return new StopReasons(ServiceStatus.facts(Stream.of(unit.split(" "))), List.of(line), "/data").problems();
     }
 }

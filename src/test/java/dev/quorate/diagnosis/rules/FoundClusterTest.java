@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.cluster.node.RunProblem;
+import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.RunReports;
-import dev.quorate.cluster.node.StartObstacle;
+import dev.quorate.cluster.node.SampleFacts;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.EvidenceSubject;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
@@ -39,7 +39,7 @@ class FoundClusterTest {
     void aGuessedCertificatePathIsNotReported() {
         MemberFindings guessed = StartRulesTest.blocked(
                 MemberFixtures.data(2, 10, Optional.empty()),
-                new StartObstacle(StartObstacle.Kind.CERTIFICATE, "etcd.crt is missing", "restore etcd.crt"));
+                SampleFacts.of(HostFact.Kind.CERTIFICATE, "etcd.crt is missing", "restore etcd.crt"));
 
         Diagnosis found = diagnose(
                 two().stopped(guessed.assumed(OperatorException.of(ExitCode.INVALID_INPUT, "no binary", "install it")
@@ -84,14 +84,14 @@ class FoundClusterTest {
         var cluster =
                 new BrokenCluster().stopped(MemberFixtures.findings(Optional.empty(), "permission denied", List.of()));
 
-        assertThat(diagnose(reporting(cluster, RunProblem.Kind.OTHER_DATA)).condition())
+        assertThat(diagnose(reporting(cluster, HostFact.Kind.OTHER_DATA)).condition())
                 .isEqualTo(ClusterCondition.MISCONFIGURED);
     }
 
     @Test
     void unusedDataOfSomeMembersIsNamedButNotStarted() {
         Diagnosis found = diagnose(
-                reporting(new BrokenCluster().withoutData().withoutData().stopped(2, 10), RunProblem.Kind.OTHER_DATA));
+                reporting(new BrokenCluster().withoutData().withoutData().stopped(2, 10), HostFact.Kind.OTHER_DATA));
 
         assertThat(found.reasons()).contains("etcd1: found");
         assertThat(found.next()).doesNotContain("use it");
@@ -99,7 +99,7 @@ class FoundClusterTest {
 
     @Test
     void aFailedSearchIsListed() {
-        assertThat(Observation.notChecked(diagnose(reporting(two(), RunProblem.Kind.OTHER_DATA_UNKNOWN))
+        assertThat(Observation.notChecked(diagnose(reporting(two(), HostFact.Kind.OTHER_DATA_UNKNOWN))
                         .unchecked()))
                 .contains("not checked on etcd1: data in other directories (found)");
     }
@@ -159,9 +159,9 @@ class FoundClusterTest {
         return new BrokenCluster().serving().serving();
     }
 
-    private static BrokenCluster reporting(BrokenCluster cluster, RunProblem.Kind kind) {
+    private static BrokenCluster reporting(BrokenCluster cluster, HostFact.Kind kind) {
         cluster.runs = new RunEvidence(
-                new RunReports(Map.of("etcd1", List.of(new RunProblem(kind, "found", "use it"))), Map.of()),
+                new RunReports(Map.of("etcd1", List.of(SampleFacts.of(kind, "found", "use it"))), Map.of()),
                 Optional.empty());
         return cluster;
     }

@@ -2,16 +2,16 @@ package dev.quorate.diagnosis.rules;
 
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdVersion;
-import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.backup.snapshot.LastSnapshot;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.Refusal;
 import dev.quorate.change.recovery.RecoveryPhase;
 import dev.quorate.change.recovery.UnfinishedRecovery;
+import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.MemberManifest;
 import dev.quorate.cluster.node.RunReports;
-import dev.quorate.cluster.node.StartObstacle;
+import dev.quorate.cluster.node.SampleFacts;
 import dev.quorate.diagnosis.evidence.CertificateFindings;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.ExpiredCertificate;
@@ -54,10 +54,8 @@ public final class RandomClusters {
                             cluster -> cluster.stopped(9, 900).in(ALONE),
                             cluster -> cluster.withoutData().in(BLANK),
                             cluster -> cluster.stopped(2, 9).in(BLANK),
-                            cluster -> cluster.stopped(blocked(StartObstacle.Kind.STORAGE, List.of())),
-                            cluster -> cluster.stopped(blocked(
-                                    StartObstacle.Kind.OWNER,
-                                    List.of(ShellCommand.changes("chown", "etcd", "/data"))))))
+                            cluster -> cluster.stopped(blocked(HostFact.Kind.STORAGE, "")),
+                            cluster -> cluster.stopped(blocked(HostFact.Kind.OWNER, "chown etcd /data"))))
             .toList();
 
     private static final List<UnaryOperator<BrokenCluster>> CIRCUMSTANCES = List.of(
@@ -119,8 +117,8 @@ public final class RandomClusters {
         return new PeerLink("etcd1", "etcd2", new Endpoint("https://etcd2:2380"), result, "timed out");
     }
 
-    private static MemberFindings blocked(StartObstacle.Kind kind, List<ShellCommand> commands) {
-        var obstacle = new StartObstacle(kind, "it cannot write its files", "correct that", commands);
+    private static MemberFindings blocked(HostFact.Kind kind, String commands) {
+        var obstacle = SampleFacts.of(kind, "it cannot write its files", "correct that", commands);
         return new MemberFindings(
                 MemberFixtures.data(2, 9, Optional.empty()),
                 "",

@@ -6,8 +6,9 @@ import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
 import dev.quorate.cluster.home.ClusterDirectory;
-import dev.quorate.cluster.node.RunProblem;
+import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.RunReports;
+import dev.quorate.cluster.node.SampleFacts;
 import dev.quorate.diagnosis.collect.RememberedFindings;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.LocalRecords;
@@ -109,7 +110,7 @@ class RememberedFindingsTest {
         BrokenCluster cluster = three();
         cluster.runs = new RunEvidence(
                 new RunReports(
-                        Map.of("etcd1", List.of(new RunProblem(RunProblem.Kind.AT_RISK, "db was deleted", "copy it"))),
+                        Map.of("etcd1", List.of(SampleFacts.of(HostFact.Kind.AT_RISK, "db was deleted", "copy it"))),
                         Map.of()),
                 Optional.empty());
 

@@ -10,9 +10,10 @@ import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.Refusal;
 import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
-import dev.quorate.cluster.node.RunProblem;
-import dev.quorate.cluster.node.RunProblem.Kind;
+import dev.quorate.cluster.node.HostFact;
+import dev.quorate.cluster.node.HostFact.Kind;
 import dev.quorate.cluster.node.RunReports;
+import dev.quorate.cluster.node.SampleFacts;
 import dev.quorate.diagnosis.evidence.ExpiredCertificate;
 import dev.quorate.diagnosis.evidence.RunEvidence;
 import dev.quorate.diagnosis.result.Diagnosis;
@@ -26,11 +27,11 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class RunRulesTest {
-    private static final RunProblem NODE_DOWN =
-            new RunProblem(Kind.DATA_OUT_OF_REACH, "its node is not ready", "bring it back");
-    private static final RunProblem PROBE = new RunProblem(Kind.PROBE_FAILED, "its probe failed", "correct the probe");
+    private static final HostFact NODE_DOWN =
+            SampleFacts.of(Kind.DATA_OUT_OF_REACH, "its node is not ready", "bring it back");
+    private static final HostFact PROBE = SampleFacts.of(Kind.PROBE_FAILED, "its probe failed", "correct the probe");
 
-    private static Diagnosis withPods(BrokenCluster cluster, Map<String, List<RunProblem>> problems) {
+    private static Diagnosis withPods(BrokenCluster cluster, Map<String, List<HostFact>> problems) {
         Map<String, String> discards =
                 problems.keySet().stream().collect(Collectors.toMap(name -> name, "discard "::concat));
         cluster.runs = new RunEvidence(new RunReports(problems, discards), Optional.of(MemberFixtures.STATEFUL_SET));
@@ -96,7 +97,7 @@ class RunRulesTest {
 
     @Test
     void aProbeIsBlamedOnlyIfTheMemberHasDataAndTheOthersHaveAQuorum() {
-        Map<String, List<RunProblem>> problems = Map.of("etcd3", List.of(PROBE));
+        Map<String, List<HostFact>> problems = Map.of("etcd3", List.of(PROBE));
 
         assertThat(withPods(new BrokenCluster().serving().serving().stopped(2, 10), problems)
                         .steps())
@@ -116,7 +117,7 @@ class RunRulesTest {
     void aContainerWhoseScriptHangsIsStartedAgain() {
         Diagnosis diagnosis = withPods(
                 new BrokenCluster().serving().serving().unanswering(),
-                Map.of("etcd3", List.of(new RunProblem(Kind.HUNG, "no etcd"))));
+                Map.of("etcd3", List.of(SampleFacts.of(Kind.HUNG, "no etcd"))));
 
         assertThat(diagnosis.steps()).extracting(Advice::action).containsExactly(Action.START_MEMBERS);
     }
@@ -125,7 +126,7 @@ class RunRulesTest {
     void aCheckThatCouldNotBeMadeIsUnknownAndNoCause() {
         Diagnosis diagnosis = withPods(
                 new BrokenCluster().serving().serving().stopped(2, 10),
-                Map.of("etcd3", List.of(new RunProblem(Kind.UNKNOWN, "cannot list events"))));
+                Map.of("etcd3", List.of(SampleFacts.of(Kind.UNKNOWN, "cannot list events"))));
 
         assertThat(diagnosis.unchecked())
                 .contains(Observation.unknown(Observation.Subject.EXIT_REASON, "etcd3", "cannot list events"));
@@ -135,7 +136,7 @@ class RunRulesTest {
     @Test
     void restartsAMemberThatStillTrustsTheOldCaInsteadOfReadingLogs() {
         BrokenCluster cluster = new BrokenCluster().unanswering().unanswering();
-        var outdated = new RunProblem(Kind.OUTDATED, "ca.crt was changed", "restart etcd");
+        var outdated = SampleFacts.of(Kind.OUTDATED, "ca.crt was changed", "restart etcd");
         cluster.runs = new RunEvidence(new RunReports(Map.of("etcd1", List.of(outdated)), Map.of()), Optional.empty());
 
         assertThat(cluster.diagnosis().advice()).extracting(Advice::action).containsExactly(Action.REMOVE_OBSTACLE);

@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.RecentErrors;
 import dev.quorate.cluster.node.RecurringFaults;
-import dev.quorate.cluster.node.RunProblem;
 import dev.quorate.cluster.node.RunReports;
+import dev.quorate.cluster.node.SampleFacts;
 import dev.quorate.diagnosis.evidence.PeerLink;
 import dev.quorate.diagnosis.evidence.RunEvidence;
 import dev.quorate.diagnosis.result.ClusterCondition;
@@ -78,7 +79,7 @@ class ServingFaultsTest {
     @Test
     void aMemberThatWouldNotSurviveARestartIsNotHealthy() {
         Diagnosis found = with(
-                cluster, "name", "etcd1", new RunProblem(RunProblem.Kind.AT_RISK, "db was deleted", "save a snapshot"));
+                cluster, "name", "etcd1", SampleFacts.of(HostFact.Kind.AT_RISK, "db was deleted", "save a snapshot"));
 
         assertThat(found.condition()).isEqualTo(ClusterCondition.AT_RISK);
         assertThat(found.next()).startsWith("for etcd1: save a snapshot");
@@ -86,14 +87,14 @@ class ServingFaultsTest {
 
     @Test
     void reportsDataThatIsOnlyInMemory() {
-        assertThat(with(cluster, "name", "etcd1", new RunProblem(RunProblem.Kind.VOLATILE, "in memory"))
+        assertThat(with(cluster, "name", "etcd1", SampleFacts.of(HostFact.Kind.VOLATILE, "in memory"))
                         .reasons())
                 .containsExactly("etcd1: in memory");
     }
 
     @Test
     void aProcessThatCouldNotBeReadIsListedAsNotChecked() {
-        assertThat(with(cluster, "name", "etcd1", new RunProblem(RunProblem.Kind.UNKNOWN, "hidden"))
+        assertThat(with(cluster, "name", "etcd1", SampleFacts.of(HostFact.Kind.UNKNOWN, "hidden"))
                         .unchecked())
                 .contains(Observation.unknown(Observation.Subject.PROCESS, "etcd1", "hidden"));
     }
@@ -135,7 +136,7 @@ class ServingFaultsTest {
 
     @Test
     void aMemberWhoseFilesCouldNotBeCheckedIsNotCalledHealthy() {
-        assertThat(with(cluster, "name", "etcd1", new RunProblem(RunProblem.Kind.FILES_UNKNOWN, "timed out"))
+        assertThat(with(cluster, "name", "etcd1", SampleFacts.of(HostFact.Kind.FILES_UNKNOWN, "timed out"))
                         .condition())
                 .isEqualTo(ClusterCondition.UNVERIFIED);
     }
@@ -179,7 +180,7 @@ class ServingFaultsTest {
                 new RunReports(
                         Map.of(
                                 "etcd1",
-                                List.of(new RunProblem(RunProblem.Kind.OTHER_DATA, "/old has data", "set data-dir"))),
+                                List.of(SampleFacts.of(HostFact.Kind.OTHER_DATA, "/old has data", "set data-dir"))),
                         Map.of()),
                 Optional.empty());
         assertThat(lost.diagnosis().next()).startsWith("for etcd1: set data-dir");
@@ -216,7 +217,7 @@ class ServingFaultsTest {
                 .doesNotContain("secret");
     }
 
-    private static Diagnosis with(BrokenCluster cluster, String setting, String value, RunProblem... faults) {
+    private static Diagnosis with(BrokenCluster cluster, String setting, String value, HostFact... faults) {
         var member = new ObservedSettings(
                 "etcd1",
                 new EtcdVersion(3, 5, 30),

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.remote.ServiceStatus;
-import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
+import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.RunReports;
-import dev.quorate.cluster.node.StartObstacle;
+import dev.quorate.cluster.node.SampleFacts;
 import dev.quorate.diagnosis.evidence.ClientEvidence;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.EvidenceSubject;
@@ -147,8 +147,7 @@ class SettingAdviceTest {
 
     @Test
     void theDataDirectoryIsCorrectedBeforeAnythingLetsTheMemberStart() {
-        var owner =
-                new StartObstacle(StartObstacle.Kind.OWNER, "root owns it", "", List.of(ShellCommand.changes("chown")));
+        var owner = SampleFacts.of(HostFact.Kind.OWNER, "root owns it", "", "chown");
         MemberFindings blocked = StartRulesTest.blocked(MemberFixtures.data(2, 9, Optional.empty()), owner);
 
         assertThat(withData("/srv/new", new BrokenCluster().stopped(blocked)))
@@ -281,7 +280,7 @@ class SettingAdviceTest {
     @Test
     void noDirectoryIsCreatedForSettingsThatEtcdRejects() {
         MemberFindings plain = StartRulesTest.blocked(
-                Optional.empty(), new StartObstacle(StartObstacle.Kind.PERMISSION, "missing", "create it"));
+                Optional.empty(), SampleFacts.of(HostFact.Kind.PERMISSION, "missing", "create it"));
         var failed = new MemberFindings(
                 plain.data(),
                 "'x' is not a valid flag",
@@ -338,7 +337,7 @@ class SettingAdviceTest {
         var foreign = new DataDirectory(
                 MemberFixtures.log(MemberFixtures.CLUSTER + 1, 2, 5), Optional.empty(), Optional.empty());
         MemberFindings found = StartRulesTest.blocked(
-                Optional.of(foreign), new StartObstacle(StartObstacle.Kind.STORED_URL, "it has http", "turn TLS off"));
+                Optional.of(foreign), SampleFacts.of(HostFact.Kind.STORED_URL, "it has http", "turn TLS off"));
 
         assertThat(new BrokenCluster()
                         .serving()

@@ -6,7 +6,8 @@ import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
 import dev.quorate.cluster.data.MemberData;
-import dev.quorate.cluster.node.StartObstacle;
+import dev.quorate.cluster.node.HostFact;
+import dev.quorate.cluster.node.SampleFacts;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.ExternalManagement;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
@@ -28,8 +29,8 @@ import org.junit.jupiter.api.Test;
 
 class StartRulesTest {
 
-    private static final StartObstacle READ_ONLY = new StartObstacle(
-            StartObstacle.Kind.STORAGE, "the file system of /data is read-only", "mount it read-write");
+    private static final HostFact READ_ONLY =
+            SampleFacts.of(HostFact.Kind.STORAGE, "the file system of /data is read-only", "mount it read-write");
 
     @Test
     void anObstacleIsRemovedBeforeTheMemberIsStarted() {
@@ -47,7 +48,7 @@ class StartRulesTest {
 
     @Test
     void aRebuildCreatesTheUserOnABlankHost() {
-        var noUser = new StartObstacle(StartObstacle.Kind.USER, "the user etcd does not exist", "create it");
+        var noUser = SampleFacts.of(HostFact.Kind.USER, "the user etcd does not exist", "create it");
         BrokenCluster blank = new BrokenCluster().serving().serving().stopped(blocked(Optional.empty(), noUser));
         BrokenCluster withData = new BrokenCluster()
                 .serving()
@@ -185,7 +186,7 @@ class StartRulesTest {
 
     @Test
     void aCopyOfAnotherMembersDataIsRebuiltAndNotStarted() {
-        var copy = new StartObstacle(StartObstacle.Kind.COPIED_DATA, "/data has the data of etcd1", "");
+        var copy = SampleFacts.of(HostFact.Kind.COPIED_DATA, "/data has the data of etcd1", "");
 
         Diagnosis diagnosis = new BrokenCluster()
                 .serving()
@@ -198,7 +199,7 @@ class StartRulesTest {
 
     @Test
     void aRunningCopyIsStoppedBeforeAnythingElseIfTheOriginalIsDown() {
-        var copy = new StartObstacle(StartObstacle.Kind.COPIED_DATA, "/data has the data of etcd4", "");
+        var copy = SampleFacts.of(HostFact.Kind.COPIED_DATA, "/data has the data of etcd4", "");
         Optional<DataDirectory> data = MemberFixtures.data(2, 9, Optional.empty());
         Diagnosis diagnosis = new BrokenCluster()
                 .serving()
@@ -213,7 +214,7 @@ class StartRulesTest {
 
     @Test
     void aRunningCopyIsStoppedIfItHasCostTheQuorum() {
-        var copy = new StartObstacle(StartObstacle.Kind.COPIED_DATA, "/data has the data of etcd1", "");
+        var copy = SampleFacts.of(HostFact.Kind.COPIED_DATA, "/data has the data of etcd1", "");
         Optional<DataDirectory> data = MemberFixtures.data(2, 9, Optional.empty());
         Diagnosis diagnosis = new BrokenCluster()
                 .unanswering(MemberFixtures.findings(data, "", List.of()))
@@ -254,7 +255,7 @@ class StartRulesTest {
         return blocked(data, READ_ONLY);
     }
 
-    static MemberFindings blocked(Optional<DataDirectory> data, StartObstacle... obstacles) {
+    static MemberFindings blocked(Optional<DataDirectory> data, HostFact... obstacles) {
         MemberFindings standard = MemberFixtures.findings(data, "", List.of());
         return new MemberFindings(
                 data,

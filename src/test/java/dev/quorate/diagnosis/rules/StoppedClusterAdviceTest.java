@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.cluster.advice.Advice;
-import dev.quorate.cluster.node.StartObstacle;
+import dev.quorate.cluster.node.HostFact;
+import dev.quorate.cluster.node.SampleFacts;
 import dev.quorate.diagnosis.evidence.ExternalManagement;
 import dev.quorate.diagnosis.evidence.MemberFindings;
 import dev.quorate.diagnosis.evidence.MemberInstallation;
@@ -83,7 +84,7 @@ class StoppedClusterAdviceTest {
                 new MemberInstallation(
                         standard.installation().version(),
                         0,
-                        List.of(new StartObstacle(StartObstacle.Kind.OWNER, "not owned", "", List.of(chown)))),
+                        List.of(SampleFacts.of(HostFact.Kind.OWNER, "not owned", "", chown.line()))),
                 Optional.empty(),
                 ExternalManagement.OWN);
     }

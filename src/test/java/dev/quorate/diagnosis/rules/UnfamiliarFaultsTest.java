@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.etcd.Member;
+import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.LogLine;
 import dev.quorate.cluster.node.RecentErrors;
-import dev.quorate.cluster.node.RunProblem;
 import dev.quorate.cluster.node.RunReports;
-import dev.quorate.cluster.node.StartObstacle;
+import dev.quorate.cluster.node.SampleFacts;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.EvidenceObservations;
 import dev.quorate.diagnosis.evidence.LocalRecords;
@@ -70,8 +70,7 @@ class UnfamiliarFaultsTest {
     private static Diagnosis changed(BrokenCluster cluster) {
         cluster.runs = new RunEvidence(
                 new RunReports(
-                        Map.of("etcd1", List.of(new RunProblem(RunProblem.Kind.CHANGED, "edited", "undo it"))),
-                        Map.of()),
+                        Map.of("etcd1", List.of(SampleFacts.of(HostFact.Kind.CHANGED, "edited", "undo it"))), Map.of()),
                 Optional.empty(),
                 Map.of("etcd1", new RecentErrors(List.of(), 2)));
         return DiagnosisRules.assess(cluster.evidence()
@@ -106,7 +105,7 @@ class UnfamiliarFaultsTest {
         BrokenCluster cluster = new BrokenCluster()
                 .serving()
                 .serving()
-                .stopped(with(new StartObstacle(StartObstacle.Kind.ADDRESS, "lost", "assign it")))
+                .stopped(with(SampleFacts.of(HostFact.Kind.ADDRESS, "lost", "assign it")))
                 .with(new PeerLink(
                         "etcd1",
                         "etcd3",
@@ -231,7 +230,7 @@ class UnfamiliarFaultsTest {
 
     @Test
     void copiesOfOneMemberAreNoQuorum() {
-        MemberFindings copy = with(new StartObstacle(StartObstacle.Kind.COPIED_DATA, "a copy", ""));
+        MemberFindings copy = with(SampleFacts.of(HostFact.Kind.COPIED_DATA, "a copy", ""));
 
         assertThat(new BrokenCluster()
                         .unanswering(with())
@@ -242,7 +241,7 @@ class UnfamiliarFaultsTest {
                 .startsWith("recover force-new-cluster");
     }
 
-    private static MemberFindings with(StartObstacle... obstacles) {
+    private static MemberFindings with(HostFact... obstacles) {
         return StartRulesTest.blocked(MemberFixtures.data(2, 10, Optional.empty()), obstacles);
     }
 }

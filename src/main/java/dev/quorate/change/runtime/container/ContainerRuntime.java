@@ -15,6 +15,7 @@ import dev.quorate.change.runtime.SshSite;
 import dev.quorate.cluster.advice.AdviceTarget;
 import dev.quorate.cluster.container.BitnamiImage;
 import dev.quorate.cluster.container.MemberContainer;
+import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.ImageScript;
 import dev.quorate.cluster.node.Isolation;
 import dev.quorate.cluster.node.MachineAdvice;
@@ -26,7 +27,6 @@ import dev.quorate.cluster.node.MemberSite;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.OwnerTask;
-import dev.quorate.cluster.node.RunProblem;
 import dev.quorate.cluster.node.RunReports;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
@@ -145,7 +145,7 @@ public final class ContainerRuntime extends AbstractRuntime {
     }
 
     @Override
-    public List<RunProblem> runProblems(Node node) throws InterruptedException {
+    public List<HostFact> runProblems(Node node) throws InterruptedException {
         return Stream.concat(
                         ContainerProblems.of(node.host(), containerOf(node)).stream(),
                         ContainerProblems.withoutRoot(node).stream())

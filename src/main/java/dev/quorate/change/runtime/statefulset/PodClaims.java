@@ -8,7 +8,7 @@ import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
 import dev.quorate.base.job.CommandNotes;
-import dev.quorate.cluster.node.RunProblem;
+import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.statefulset.StatefulSetDefinition;
 import java.time.Duration;
 import java.time.Instant;
@@ -97,7 +97,7 @@ record PodClaims(PodAccess access, StatefulSetDefinition definition) {
     }
 
     /** See {@link DataHandling#replacedVolume}. */
-    Optional<RunProblem> replaced() throws InterruptedException {
+    Optional<HostFact> replaced() throws InterruptedException {
         String name = dataClaim();
         Instant first = created(definition.json());
         Optional<Instant> created = get(name).map(PodClaims::created).filter(first.plus(CREATION_TIME)::isBefore);
@@ -114,18 +114,8 @@ record PodClaims(PodAccess access, StatefulSetDefinition definition) {
                                         .equals(access.spec().namespace()))
                 .map(volume -> volume.get("metadata").text("name"))
                 .collect(Collectors.joining(", "));
-        String what =
-                "its claim %s was created at %s, later than the StatefulSet (%s)".formatted(name, created.get(), first);
-        return Optional.of(
-                released.isEmpty()
-                        ? new RunProblem(
-                                RunProblem.Kind.NEW_VOLUME,
-                                what + "; Quorate can see no released volume of an earlier claim")
-                        : new RunProblem(
-                                RunProblem.Kind.NEW_VOLUME,
-                                what + "; the released volume %s may still have its earlier data".formatted(released),
-                                "copy the data directory from the volume %s to this machine, make a snapshot of it with 'snapshot copy DIRECTORY FILE', and run 'recover restore FILE'"
-                                        .formatted(released)));
+        return Optional.of(HostFact.of(
+                released.isEmpty() ? "new-claim" : "released-volume", name, created.get(), first, released));
     }
 
     private static Instant created(PlainValue object) {

@@ -12,6 +12,7 @@ import dev.quorate.change.runtime.Isolated;
 import dev.quorate.cluster.advice.AdviceTarget;
 import dev.quorate.cluster.binary.EtcdProgram;
 import dev.quorate.cluster.container.BitnamiImage;
+import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.ImageScript;
 import dev.quorate.cluster.node.Isolation;
 import dev.quorate.cluster.node.MachineAdvice;
@@ -23,7 +24,6 @@ import dev.quorate.cluster.node.MemberSite;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.OwnerTask;
-import dev.quorate.cluster.node.RunProblem;
 import dev.quorate.cluster.node.RunReports;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.cluster.statefulset.MemberPod;
@@ -174,7 +174,7 @@ public final class StatefulSetRuntime extends AbstractRuntime {
     }
 
     @Override
-    public Optional<RunProblem> replacedVolume(Node node) throws InterruptedException {
+    public Optional<HostFact> replacedVolume(Node node) throws InterruptedException {
         PodAccess access = PodAccess.of(node);
         return new PodClaims(access, access.definition()).replaced();
     }
@@ -200,7 +200,7 @@ public final class StatefulSetRuntime extends AbstractRuntime {
     }
 
     @Override
-    public List<RunProblem> runProblems(Node node) throws InterruptedException {
+    public List<HostFact> runProblems(Node node) throws InterruptedException {
         PodAccess access = PodAccess.of(node);
         return PodProblems.of(access.definition(), access.kubectl(), access.name());
     }

@@ -4,8 +4,8 @@ import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
 import dev.quorate.cluster.advice.AdviceTarget;
 import dev.quorate.cluster.advice.Precondition;
+import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.MachineAdvice;
-import dev.quorate.cluster.node.RunProblem;
 import dev.quorate.cluster.node.RunReports;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,8 +31,8 @@ record VolumeAdvice(AdviceTarget target, RunReports reports) implements MachineA
         List<String> unexplained = new ArrayList<>();
         for (String member : members) {
             reports.of(member).stream()
-                    .filter(problem -> problem.kind() == RunProblem.Kind.BLOCKED
-                            || problem.kind() == RunProblem.Kind.DATA_OUT_OF_REACH)
+                    .filter(problem -> problem.kind() == HostFact.Kind.BLOCKED
+                            || problem.kind() == HostFact.Kind.DATA_OUT_OF_REACH)
                     .findFirst()
                     .ifPresentOrElse(
                             problem ->
@@ -64,7 +64,7 @@ record VolumeAdvice(AdviceTarget target, RunReports reports) implements MachineA
     /** That no temporary pod can run is no reason to give up a volume. */
     @Override
     public boolean mayBeLost(String member) {
-        return reports.of(member).stream().anyMatch(problem -> problem.kind() == RunProblem.Kind.DATA_OUT_OF_REACH);
+        return reports.of(member).stream().anyMatch(problem -> problem.kind() == HostFact.Kind.DATA_OUT_OF_REACH);
     }
 
     @Override

@@ -119,7 +119,7 @@ public record CheckHost(Node node, HostNeeds needs, Optional<MemberMove> move) i
 
     /** Returns whether the member's directories can be inspected further. */
     private static boolean judgeStorage(HostFindings verdict, List<StorageProblem> problems) {
-        problems.forEach(problem -> verdict.fault(problem.what(), problem.remedy()));
+        problems.stream().map(StorageProblem::fact).forEach(fact -> verdict.fault(fact.what(), fact.remedy()));
         return problems.stream().noneMatch(StorageProblem::hidesData);
     }
 

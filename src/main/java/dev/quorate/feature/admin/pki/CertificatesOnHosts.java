@@ -7,9 +7,9 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.hosts.ClusterHosts.Hosts;
 import dev.quorate.cluster.node.CertificatesInUse;
+import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.NodeLayout;
-import dev.quorate.cluster.node.StartObstacle;
 import dev.quorate.cluster.node.StartRequirements;
 import dev.quorate.cluster.node.UsableHints;
 import dev.quorate.feature.SharedServices;
@@ -97,7 +97,7 @@ record CertificatesOnHosts(Map<String, Map<Setting, Certificate>> files, List<Fi
         return true;
     }
 
-    private void add(NodeLayout member, StartObstacle obstacle) {
+    private void add(NodeLayout member, HostFact obstacle) {
         findings.add(Finding.blocker(member.member().name() + ": " + obstacle.what(), obstacle.remedy()));
     }
 }

@@ -3,14 +3,14 @@ package dev.quorate.change.runtime.container;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.remote.ContainerName;
-import dev.quorate.cluster.node.RunProblem;
+import dev.quorate.cluster.node.HostFact;
 import dev.quorate.testing.FakeHost;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ContainerProblemsTest {
-    private static List<RunProblem> of(String state) throws InterruptedException {
+    private static List<HostFact> of(String state) throws InterruptedException {
         return ContainerProblems.of(
                 new FakeHost("host").answeringBeginning("sh -c", state),
                 new ContainerName("docker", "etcd", Optional.empty()));
@@ -18,9 +18,9 @@ class ContainerProblemsTest {
 
     @Test
     void aHigherMemoryLimitIsAdvisedOnlyIfAnotherStartHasNotHelped() throws Exception {
-        RunProblem once =
+        HostFact once =
                 of("code=137\nkilled=true\nrestarts=0\nlimit=64000000\nerror=").getFirst();
-        RunProblem again =
+        HostFact again =
                 of("code=137\nkilled=true\nrestarts=4\nlimit=64000000\nerror=").getFirst();
 
         assertThat(once.what()).contains("OOMKilled", "64 MB");
@@ -32,7 +32,7 @@ class ContainerProblemsTest {
     @Test
     void quotesTheEngineIfItCouldNotStartTheContainer() throws Exception {
         assertThat(of("code=128\nkilled=false\nrestarts=0\nlimit=0\nerror=port is already allocated"))
-                .extracting(RunProblem::what)
+                .extracting(HostFact::what)
                 .containsExactly("docker could not start its container: port is already allocated");
     }
 

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.Node;
-import dev.quorate.cluster.node.RunProblem;
 import dev.quorate.cluster.node.UnitHook;
 import dev.quorate.kernel.plan.CheckPreconditions;
 import dev.quorate.kernel.plan.Stage;
@@ -84,7 +84,7 @@ class ErasingHookTest {
         Node node = node("ExecStop");
         host.answering(LIST, 1, "", "timed out");
 
-        assertThat(UnitHook.problems(node)).extracting(RunProblem::kind).containsExactly(RunProblem.Kind.FILES_UNKNOWN);
+        assertThat(UnitHook.problems(node)).extracting(HostFact::kind).containsExactly(HostFact.Kind.FILES_UNKNOWN);
     }
 
     @Test
