@@ -71,7 +71,7 @@ record QuorateWiring(SharedServices shared, ConsoleWiring console) implements Au
                                 snapshots::toRestoreContext,
                                 parser,
                                 dryRuns,
-                                DoctorFeature.blockers(shared))),
+                                snapshots::lastBackup)),
                 status::versions,
                 jobs);
         return new QuorateWiring(shared, console.forLine(start.arguments()));
@@ -92,7 +92,7 @@ record QuorateWiring(SharedServices shared, ConsoleWiring console) implements Au
                 clusters(shared, snapshots, status),
                 status,
                 new UpgradeFeature(shared, snapshots::save),
-                new DoctorFeature(shared, snapshots::lastBackup, recover::diagnose),
+                new DoctorFeature(shared, recover::diagnose),
                 new TopFeature(
                         shared,
                         () -> jobs.running().stream().map(JobStatus::summary).toList()),

@@ -96,8 +96,8 @@ public final class Sessions {
     }
 
     /** Runs {@code line} with {@code overlay} as its own session. */
-    public <T> T under(Session overlay, Callable<T> line) throws Exception {
-        return ScopedValue.where(OVERLAY, Optional.of(overlay)).call(line::call);
+    public <T, X extends Exception> T under(Session overlay, ScopedValue.CallableOp<T, X> line) throws X {
+        return ScopedValue.where(OVERLAY, Optional.of(overlay)).call(line);
     }
 
     /**

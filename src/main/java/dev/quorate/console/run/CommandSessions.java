@@ -84,6 +84,6 @@ public record CommandSessions(Sessions sessions, SessionResolver resolver, Membe
             line.call();
             return;
         }
-        sessions.under(session, line);
+        sessions.under(session, line::call);
     }
 }

@@ -1,20 +1,17 @@
 package dev.quorate.diagnosis.collect;
 
-import dev.quorate.base.concurrent.Daemons;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
+import dev.quorate.diagnosis.evidence.Depth;
 import dev.quorate.diagnosis.evidence.FailedRepair;
 import dev.quorate.diagnosis.evidence.RestorableSnapshot;
-import dev.quorate.diagnosis.result.Observation;
 import dev.quorate.diagnosis.rules.Assessment;
 import dev.quorate.diagnosis.rules.DiagnosisRules;
 import dev.quorate.kernel.command.CommandParser;
 import dev.quorate.kernel.command.DryRunResult;
 import dev.quorate.kernel.command.DryRuns;
-import dev.quorate.kernel.finding.Finding;
-import dev.quorate.kernel.finding.Severity;
 import dev.quorate.session.audit.AuditFile;
 import dev.quorate.session.audit.Auditor;
 import java.time.Duration;
@@ -23,12 +20,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.stream.Stream;
 
 /** Makes the assessment that {@code recover} and {@code doctor} show, and records it for {@code status} and the prompt. */
 public record Assessments(
@@ -38,15 +29,13 @@ public record Assessments(
         Auditor auditor,
         CommandParser parser,
         DryRuns dryRuns,
-        BlockerSearch blockers) {
+        EndpointDiagnosis withoutHosts) {
 
     /** Enough for the entries of several large plans. */
     private static final int LOG_BYTES = 1 << 20;
 
     /** For all dry runs of one assessment, on top of the time that a connection to a host may take. */
     private static final Duration DRY_RUN_TIMEOUT = Duration.ofSeconds(10);
-
-    private static final Duration BLOCKER_TIMEOUT = Duration.ofSeconds(30);
 
     public Assessment of(AssessedCluster cluster) throws InterruptedException {
         return of(cluster, Optional.empty());
@@ -61,63 +50,17 @@ public record Assessments(
                     "run 'recover restore FILE'; Quorate can restore this cluster itself");
         }
         Optional<RestorableSnapshot> source = snapshot.map(endpoints::snapshot);
-        // The search runs meanwhile, so that it does not add to the time that a healthy cluster takes.
-        Future<List<Finding>> search = search(cluster);
-        try {
-            Instant start = auditor.clock().instant();
-            Assessment found = assess(cluster, source);
-            return logged(found.diagnosis().healthy() ? withBlockers(cluster, found, search, true) : found, start);
-        } finally {
-            search.cancel(true);
-        }
-    }
-
-    private Future<List<Finding>> search(AssessedCluster cluster) {
-        FutureTask<List<Finding>> search = new FutureTask<>(blockers.in(cluster));
-        Daemons.start("search for blockers", search);
-        return search;
-    }
-
-    /** @param early whether the search began before the cluster was known to be healthy, so that it deserves another try */
-    private Assessment withBlockers(
-            AssessedCluster cluster, Assessment found, Future<List<Finding>> search, boolean early)
-            throws InterruptedException {
-        if (cluster.client().isEmpty()) {
-            return found.observing(Stream.of(
-                            Observation.Subject.READ, Observation.Subject.WATCH, Observation.Subject.BLOCKERS)
-                    .map(subject -> Observation.skipped(subject, "", "Quorate has no client connection to the cluster"))
-                    .toList());
-        }
-        try {
-            List<Finding> blockers = search.get(
-                    BLOCKER_TIMEOUT
-                            .plus(cluster.settings().timeouts().command())
-                            .toSeconds(),
-                    TimeUnit.SECONDS);
-            return DiagnosisRules.assess(found.evidence(), blockers)
-                    .observing(List.of(Observation.of(
-                            Observation.Subject.BLOCKERS,
-                            "",
-                            blockers.stream().noneMatch(each -> each.severity() == Severity.BLOCKER))));
-        } catch (TimeoutException _) {
-            return DiagnosisRules.unverified(found.evidence(), "the checks took too long");
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof OperatorException failed) {
-                return early
-                        ? withBlockers(cluster, found, search(cluster), false)
-                        : DiagnosisRules.unverified(
-                                found.evidence(), failed.failure().what());
-            }
-            throw new IllegalStateException(e);
-        } finally {
-            search.cancel(true);
-        }
+        Instant start = auditor.clock().instant();
+        return logged(assess(cluster, Depth.forRepair(cluster.settings().timeouts()), source), start);
     }
 
     /** For routine checks, of which only a fault belongs in the audit log. */
-    public Assessment asRoutine(AssessedCluster cluster) throws InterruptedException {
+    public Assessment asRoutine(AssessedCluster cluster, Depth depth) throws InterruptedException {
         Instant start = auditor.clock().instant();
-        Assessment found = assess(cluster, Optional.empty());
+        if (!depth.hosts()) {
+            return withoutHosts.of(collector.of(cluster, depth), start);
+        }
+        Assessment found = assess(cluster, depth, Optional.empty());
         return found.diagnosis().healthy() ? found : logged(found, start);
     }
 
@@ -126,12 +69,12 @@ public record Assessments(
         return found;
     }
 
-    private Assessment assess(AssessedCluster cluster, Optional<RestorableSnapshot> snapshot)
+    private Assessment assess(AssessedCluster cluster, Depth depth, Optional<RestorableSnapshot> snapshot)
             throws InterruptedException {
         Instant start = auditor.clock().instant();
-        Assessment found = look(cluster, snapshot);
+        Assessment found = look(cluster, depth, snapshot);
         if (found.mayBeOutdated()) {
-            found = look(cluster, snapshot);
+            found = look(cluster, depth, snapshot);
         }
         if (cluster.clusterDirectory().isPresent()) {
             new RememberedFindings(found, cluster.clusterDirectory().get()).remember(start);
@@ -141,9 +84,9 @@ public record Assessments(
         return found;
     }
 
-    private Assessment look(AssessedCluster cluster, Optional<RestorableSnapshot> snapshot)
+    private Assessment look(AssessedCluster cluster, Depth depth, Optional<RestorableSnapshot> snapshot)
             throws InterruptedException {
-        ClusterEvidence evidence = endpoints.addTo(cluster, collector.of(cluster), snapshot);
+        ClusterEvidence evidence = endpoints.addTo(cluster, collector.of(cluster, depth), snapshot);
         Assessment found = DiagnosisRules.assess(evidence);
         if (!found.diagnosis().healthy() || !found.diagnosis().steps().isEmpty()) {
             // The audit log is large, so it is read only if there is something to repair.
@@ -153,7 +96,7 @@ public record Assessments(
             found = tried(
                     found,
                     FailedRepair.in(
-                            log.last(LOG_BYTES), evidence, evidence.records().now(), parser),
+                            log.last(LOG_BYTES), evidence, evidence.records().now(), parser, found.commands()),
                     DRY_RUN_TIMEOUT.plus(connecting));
         }
 

@@ -3,19 +3,19 @@ package dev.quorate.diagnosis.collect;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdSettings;
-import dev.quorate.base.concurrent.Daemons;
 import dev.quorate.base.concurrent.Pending;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.diagnosis.evidence.ClientEvidence;
+import dev.quorate.diagnosis.evidence.Depth;
 import dev.quorate.diagnosis.evidence.EndpointEvidence;
-import dev.quorate.diagnosis.evidence.MassDeletion;
 import dev.quorate.diagnosis.evidence.ServingEvidence;
 import dev.quorate.diagnosis.load.ClientPaths;
 import dev.quorate.diagnosis.load.LoadEvidence;
 import dev.quorate.diagnosis.load.PathTrial;
+import dev.quorate.diagnosis.reading.MemberReadings;
 import dev.quorate.diagnosis.settings.SettingComparison;
 import dev.quorate.session.EndpointQuery;
 import dev.quorate.session.Reply;
@@ -31,9 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Future;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -47,6 +45,7 @@ record EndpointAnswers(
         List<EndpointEvidence> each,
         ServingEvidence serving,
         List<PathTrial> paths,
+        List<MemberReadings> readings,
         Instant asked,
         Optional<Failure> unasked) {
     /** Asks the members from their own hosts. */
@@ -64,41 +63,56 @@ record EndpointAnswers(
         MemberHashes hashes = together.orElse(null) instanceof ClusterState state
                 ? HashesOverSsh.of(layouts, state, working)
                 : MemberHashes.NONE;
-        var serving = new ServingEvidence(Optional.empty(), hashes, Map.of(), MassDeletion.Search.NONE, Map.of());
         return new EndpointAnswers(
                 together,
                 StatusOverSsh.each(layouts, statuses),
-                serving,
+                ServingEvidence.of(hashes, Map.of()),
+                List.of(),
                 List.of(),
                 start,
                 unasked.values().stream().findFirst());
     }
 
-    static EndpointAnswers of(AssessedCluster assessed, Clock clock) throws InterruptedException {
+    /** @param answered gets the state of the cluster as soon as it is known, before the metrics are read */
+    static EndpointAnswers of(AssessedCluster assessed, Depth depth, Clock clock, Consumer<ClusterState> answered)
+            throws InterruptedException {
         Instant start = clock.instant();
         if (assessed.client().isEmpty()) {
             return new EndpointAnswers(
-                    Optional.empty(), List.of(), ServingEvidence.NONE, List.of(), start, Optional.empty());
+                    Optional.empty(), List.of(), ServingEvidence.NONE, List.of(), List.of(), start, Optional.empty());
         }
         EtcdClient client = assessed.client().get();
         EtcdSettings.Timeouts timeouts = assessed.settings().timeouts();
-        ExecutorService thread = Daemons.perTask("endpoints");
-        try {
-            Future<List<EndpointEvidence>> each = thread.submit(() -> each(client, timeouts, clock));
+        try (var each = Pending.of(true, () -> each(client, timeouts, clock))) {
             ProbeResult together = ClusterProbe.forDiagnosis(client, timeouts);
-            if (!(together instanceof ClusterState state) || !state.quorum()) {
+            if (!(together instanceof ClusterState state) || state.refusal().isPresent()) {
                 return new EndpointAnswers(
-                        Optional.of(together), each.get(), ServingEvidence.NONE, List.of(), start, Optional.empty());
+                        Optional.of(together),
+                        each.get(),
+                        ServingEvidence.NONE,
+                        List.of(),
+                        List.of(),
+                        start,
+                        Optional.empty());
             }
-            try (var paths = Pending.of(true, new ClientPaths(client, assessed.settings(), state)::tryAll)) {
-                ServingEvidence serving = ServingEvidence.of(client, assessed.settings(), state);
+            answered.accept(state);
+            try (var paths = Pending.of(
+                    true,
+                    () -> state.quorum()
+                            ? new ClientPaths(client, assessed.settings(), state).tryAll()
+                            : List.<PathTrial>of())) {
+                ServingEvidence serving =
+                        state.quorum() ? ServingEvidence.of(client, assessed.settings(), state) : ServingEvidence.NONE;
+                MemberProbe.Result members = new MemberProbe(client, timeouts, state, depth).read();
                 return new EndpointAnswers(
-                        Optional.of(together), each.get(), serving, paths.get(), start, Optional.empty());
+                        Optional.of(together),
+                        each.get(),
+                        serving.with(members.traffic()),
+                        paths.get(),
+                        members.readings(),
+                        start,
+                        Optional.empty());
             }
-        } catch (ExecutionException e) {
-            throw new IllegalStateException(e);
-        } finally {
-            thread.shutdownNow();
         }
     }
 

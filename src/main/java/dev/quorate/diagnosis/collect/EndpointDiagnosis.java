@@ -4,9 +4,11 @@ import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.cluster.records.RecordWarnings;
 import dev.quorate.cluster.records.RevisionRecord;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
+import dev.quorate.diagnosis.evidence.Depth;
 import dev.quorate.diagnosis.evidence.LocalRecords;
-import dev.quorate.diagnosis.evidence.MassDeletion;
+import dev.quorate.diagnosis.evidence.PastData;
 import dev.quorate.diagnosis.evidence.ServingEvidence;
+import dev.quorate.diagnosis.reading.Readings;
 import dev.quorate.diagnosis.result.Diagnosis;
 import dev.quorate.diagnosis.result.SeenDiagnosis;
 import dev.quorate.diagnosis.rules.Assessment;
@@ -32,20 +34,43 @@ public record EndpointDiagnosis(RecordWarnings records) {
 
     /** @param quotas the maximum size of the database at each endpoint, as far as known */
     public Diagnosis of(ProbeResult result, Map<Endpoint, Long> quotas) {
-        return assess(result, quotas, MemberHashes.NONE).diagnosis();
+        return of(result, quotas, records.clock().instant().minus(SINCE_ASKED), Readings.Backups.NONE);
     }
 
     /** @param asked when the check began that has found {@code result} */
-    public Diagnosis of(ProbeResult result, Map<Endpoint, Long> quotas, Instant asked) {
-        return assess(result, quotas, MemberHashes.NONE, asked).diagnosis();
+    public Diagnosis of(ProbeResult result, Map<Endpoint, Long> quotas, Instant asked, Readings.Backups backups) {
+        return assess(evidence(result, ServingEvidence.of(MemberHashes.NONE, quotas), asked)
+                        .with(Depth.ENDPOINTS, Readings.of(backups)))
+                .diagnosis();
     }
 
-    /** For a caller that has also compared the data of the members. */
-    public Assessment assess(ProbeResult result, Map<Endpoint, Long> quotas, MemberHashes hashes) {
-        return assess(result, quotas, hashes, records.clock().instant().minus(SINCE_ASKED));
+    /** For the evidence of all that the members say. It gets the records that {@code status} reads. */
+    Assessment of(ClusterEvidence collected, Instant asked) {
+        ClusterEvidence recorded = evidence(
+                collected.state().map(ProbeResult.class::cast).orElse(new ProbeResult.Nothing(List.of())),
+                ServingEvidence.NONE,
+                asked);
+        return assess(new ClusterEvidence(
+                recorded.subject(),
+                collected.client(),
+                collected.members(),
+                recorded.site(),
+                new PastData(collected.past().seen(), recorded.past().highest(), Optional.empty()),
+                recorded.records(),
+                collected.depth(),
+                collected.settings(),
+                collected.readings()));
     }
 
-    private Assessment assess(ProbeResult result, Map<Endpoint, Long> quotas, MemberHashes hashes, Instant asked) {
+    private Assessment assess(ClusterEvidence evidence) {
+        Assessment found = DiagnosisRules.assess(evidence);
+        records.cluster()
+                .ifPresent(clusterDirectory ->
+                        new RememberedFindings(found, clusterDirectory).rememberRevision(RECORD_INTERVAL));
+        return found;
+    }
+
+    private ClusterEvidence evidence(ProbeResult result, ServingEvidence serving, Instant asked) {
         Optional<ClusterState> state = result instanceof ClusterState answer ? Optional.of(answer) : Optional.empty();
         Instant now = records.clock().instant();
         var local = new LocalRecords(
@@ -59,12 +84,6 @@ public record EndpointDiagnosis(RecordWarnings records) {
         Optional<RevisionRecord> highest = state.flatMap(ClusterState::leader)
                 .flatMap(MemberState::status)
                 .flatMap(leader -> records.highestRevision(leader.header(), asked));
-        var serving = new ServingEvidence(Optional.empty(), hashes, Map.of(), MassDeletion.Search.NONE, quotas);
-        Assessment found = DiagnosisRules.assess(
-                ClusterEvidence.ofEndpoints(result, ConnectionFlags.of(records.sessions()), serving, highest, local));
-        records.cluster()
-                .ifPresent(clusterDirectory ->
-                        new RememberedFindings(found, clusterDirectory).rememberRevision(RECORD_INTERVAL));
-        return found;
+        return ClusterEvidence.ofEndpoints(result, ConnectionFlags.of(records.sessions()), serving, highest, local);
     }
 }

@@ -27,7 +27,7 @@ import dev.quorate.diagnosis.collect.HostAnswers.Answer;
 import dev.quorate.diagnosis.evidence.ClientEvidence;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.ClusterHistory;
-import dev.quorate.diagnosis.evidence.CollectionMode;
+import dev.quorate.diagnosis.evidence.Depth;
 import dev.quorate.diagnosis.evidence.ExpiredCertificate;
 import dev.quorate.diagnosis.evidence.HostEvidence;
 import dev.quorate.diagnosis.evidence.LocalRecords;
@@ -51,7 +51,6 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -73,6 +72,7 @@ public record EvidenceCollector(
         SizeLog sizes,
         Function<ClusterSpec, Optional<LastSnapshot>> snapshots,
         UnfinishedRecovery.Source recoveries,
+        ReadingsProbe.Sources sources,
         Clock clock,
         Clock working) {
 
@@ -82,21 +82,60 @@ public record EvidenceCollector(
     /** To read all files of the log of a member that is down: as a rule five, of 64 MB each. */
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
+    /** What the endpoints and the hosts have said, before the readings are complete. */
+    private record Collected(EndpointAnswers endpoints, ClusterEvidence evidence) {}
+
+    /** The evidence that a repair depends on. */
     public ClusterEvidence of(AssessedCluster assessed) throws InterruptedException {
-        if (assessed.known().isEmpty()) {
-            EndpointAnswers endpoints = EndpointAnswers.of(assessed, clock);
-            return evidence(
-                            assessed,
-                            endpoints,
-                            unhosted(endpoints),
-                            SiteEvidence.withoutHosts(PeerProbes.fromHere(assessed, endpoints)))
-                    .with(SettingsProbe.of(assessed, endpoints, List.of(), Map.of()))
-                    .with(endpoints.load(assessed, List.of(), SettingComparison.NONE, clock));
+        return of(assessed, Depth.forRepair(assessed.settings().timeouts()));
+    }
+
+    ClusterEvidence of(AssessedCluster assessed, Depth depth) throws InterruptedException {
+        try (var readings = new ReadingsProbe(sources, assessed, depth, clock)) {
+            Collected found = assessed.known().isEmpty()
+                    ? ofEndpoints(assessed, depth, readings)
+                    : ofHosts(assessed, depth, readings);
+            return found.evidence().with(depth, readings.finish(found.endpoints()));
         }
-        KnownCluster cluster = assessed.known().get();
+    }
+
+    private Collected ofEndpoints(AssessedCluster assessed, Depth depth, ReadingsProbe readings)
+            throws InterruptedException {
+        EndpointAnswers endpoints = EndpointAnswers.of(assessed, depth, clock, readings::beginWith);
+        readings.beginAfter(endpoints);
+        return new Collected(
+                endpoints,
+                evidence(
+                                assessed,
+                                endpoints,
+                                unhosted(endpoints),
+                                SiteEvidence.withoutHosts(PeerProbes.fromHere(assessed, endpoints)))
+                        .with(SettingsProbe.of(assessed, endpoints, List.of(), Map.of()))
+                        .with(endpoints.load(assessed, List.of(), SettingComparison.NONE, clock)));
+    }
+
+    private Collected ofHosts(AssessedCluster assessed, Depth depth, ReadingsProbe readings)
+            throws InterruptedException {
+        KnownCluster cluster = assessed.known().orElseThrow();
         try (Hosts open = hosts.open(cluster.spec())) {
             List<NodeLayout> layouts = cluster.layouts(member -> new ReadOnlyHost(open.of(member)));
-            return ofHosts(assessed, cluster, layouts);
+            try (var asked = HostAnswers.ask(layouts, working, layout -> HostEvidence.of(layout, clock));
+                    var settings = HostAnswers.ask(layouts, working, SettingsProbe::onHost)) {
+                readings.beginOnHosts(layouts, asked);
+                EndpointAnswers endpoints = assessed.unknown().isPresent()
+                                && assessed.client().isEmpty()
+                                && cluster.spec().service().route().isEmpty()
+                        ? EndpointAnswers.overSsh(layouts, clock, working)
+                        : EndpointAnswers.of(assessed, depth, clock, readings::beginWith);
+                readings.beginAfter(endpoints);
+                Map<String, Answer<HostEvidence>> found = await(asked, assessed, endpoints, layouts);
+                List<NodeLayout> answering = readable(found, layouts);
+                var compared = SettingsProbe.of(
+                        assessed, endpoints, layouts, settings.of(answering, MemberRuntime.SSH_TIMEOUT));
+                ClusterEvidence evidence = closerLook(assessed, endpoints, layouts, found, compared);
+                readings.awaitHosts(answering.stream().map(NodeLayout::name).toList());
+                return new Collected(endpoints, evidence);
+            }
         }
     }
 
@@ -113,42 +152,36 @@ public record EvidenceCollector(
                 .toList();
     }
 
-    private ClusterEvidence ofHosts(AssessedCluster assessed, KnownCluster cluster, List<NodeLayout> layouts)
+    private ClusterEvidence closerLook(
+            AssessedCluster assessed,
+            EndpointAnswers endpoints,
+            List<NodeLayout> layouts,
+            Map<String, Answer<HostEvidence>> found,
+            SettingComparison compared)
             throws InterruptedException {
-        try (var asked = HostAnswers.ask(layouts, working, layout -> HostEvidence.of(layout, clock));
-                var settings = HostAnswers.ask(layouts, working, SettingsProbe::onHost)) {
-            EndpointAnswers endpoints = assessed.unknown().isPresent()
-                            && assessed.client().isEmpty()
-                            && cluster.spec().service().route().isEmpty()
-                    ? EndpointAnswers.overSsh(layouts, clock, working)
-                    : EndpointAnswers.of(assessed, clock);
-            Map<String, Answer<HostEvidence>> found = await(asked, assessed, endpoints, layouts);
-            List<NodeLayout> answering = readable(found, layouts);
-            // A member that has not noticed the loss of the quorum yet looks healthy, and may have the only data.
-            List<NodeLayout> broken = answering.stream()
-                    .filter(layout ->
-                            !endpoints.quorum() || !serves(endpoints, layout) || mayBeAlone(endpoints, layout))
+        KnownCluster cluster = assessed.known().orElseThrow();
+        List<NodeLayout> answering = readable(found, layouts);
+        // A member that has not noticed the loss of the quorum yet looks healthy, and may have the only data.
+        List<NodeLayout> broken = answering.stream()
+                .filter(layout -> !endpoints.quorum() || !serves(endpoints, layout) || mayBeAlone(endpoints, layout))
+                .toList();
+        try (var load = Pending.of(true, () -> endpoints.load(assessed, answering, compared, clock));
+                var closer = HostAnswers.ask(
+                        broken, working, layout -> findings(assessed, layout, answer(found, layout), answering))) {
+            Map<String, Answer<MemberFindings>> findings = closer.within(TIMEOUT);
+            var list = new MemberMatching(endpoints, layouts);
+            List<MemberEvidence> members = layouts.stream()
+                    .map(layout -> layout.member().name())
+                    .map(name -> list.member(
+                            name, Objects.requireNonNull(found.get(name)), Optional.ofNullable(findings.get(name))))
                     .toList();
-            var compared =
-                    SettingsProbe.of(assessed, endpoints, layouts, settings.of(answering, MemberRuntime.SSH_TIMEOUT));
-            try (var load = Pending.of(true, () -> endpoints.load(assessed, answering, compared, clock));
-                    var closer = HostAnswers.ask(
-                            broken, working, layout -> findings(assessed, layout, answer(found, layout), answering))) {
-                Map<String, Answer<MemberFindings>> findings = closer.within(TIMEOUT);
-                var list = new MemberMatching(endpoints, layouts);
-                List<MemberEvidence> members = layouts.stream()
-                        .map(layout -> layout.member().name())
-                        .map(name -> list.member(
-                                name, Objects.requireNonNull(found.get(name)), Optional.ofNullable(findings.get(name))))
-                        .toList();
-                List<MemberEvidence> own =
-                        endpoints.quorum() ? members : combined(members, cluster.clusterDirectory(), answering);
-                List<MemberEvidence> all =
-                        Stream.concat(own.stream(), list.others(members)).toList();
-                return evidence(assessed, endpoints, all, onHosts(assessed, endpoints, layouts, found, members))
-                        .with(compared)
-                        .with(load.get());
-            }
+            List<MemberEvidence> own =
+                    endpoints.quorum() ? members : combined(members, cluster.clusterDirectory(), answering);
+            List<MemberEvidence> all =
+                    Stream.concat(own.stream(), list.others(members)).toList();
+            return evidence(assessed, endpoints, all, onHosts(assessed, endpoints, layouts, found, members))
+                    .with(compared)
+                    .with(load.get());
         }
     }
 
@@ -318,10 +351,9 @@ public record EvidenceCollector(
                 LoadEvidence.NONE);
         var past = new PastData(
                 clusterId.map(sizes::of).orElse(List.of()), highest, snapshot(assessed, endpoints, members, highest));
-        EtcdSettings.Timeouts timeouts = assessed.settings().timeouts();
-        var mode = new CollectionMode(true, Collections.min(List.of(timeouts.dial(), timeouts.command())));
+
         return new ClusterEvidence(
-                assessed.subject(), client, members, found, past, records(assessed, endpoints), mode);
+                assessed.subject(), client, members, found, past, records(assessed, endpoints), Depth.ENDPOINTS);
     }
 
     /** Searching verifies whole snapshots, so it is done only if data may be lost. */

@@ -58,6 +58,15 @@ public record HostAnswers<T>(ExecutorService threads, Map<String, Future<T>> ans
         return found;
     }
 
+    /** The answer of one host, however long it takes. Throws what the question has thrown. */
+    T await(String member) throws InterruptedException {
+        try {
+            return Objects.requireNonNull(answers.get(member)).get();
+        } catch (ExecutionException e) {
+            throw new OperatorException(problem(Objects.requireNonNullElse(e.getCause(), e)));
+        }
+    }
+
     /** Like {@link #within}, but does not wait for other hosts than those of {@code members}. */
     Map<String, Answer<T>> of(List<NodeLayout> members, Duration timeout) throws InterruptedException {
         Map<String, Future<T>> some = new LinkedHashMap<>(answers);

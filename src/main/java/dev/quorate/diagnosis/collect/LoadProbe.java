@@ -42,7 +42,7 @@ import java.util.stream.Stream;
  *
  * @param layouts the members whose hosts answer
  */
-public record LoadProbe(EtcdClient client, EtcdSettings settings, List<NodeLayout> layouts, Clock clock) {
+record LoadProbe(EtcdClient client, EtcdSettings settings, List<NodeLayout> layouts, Clock clock) {
 
     private static final Duration PERIOD = Duration.ofSeconds(2);
     private static final Duration HOST_TIMEOUT = Duration.ofSeconds(20);
@@ -55,11 +55,6 @@ public record LoadProbe(EtcdClient client, EtcdSettings settings, List<NodeLayou
     private record Reading(Metrics metrics, long time) {}
 
     private record OnHost(Optional<HostLoad> load, SlowLog log, String problem) {}
-
-    /** For a caller that has neither tried the paths nor read the metrics. */
-    public LoadEvidence of(ClusterState state) throws InterruptedException {
-        return of(Optional.of(state), new ClientPaths(client, settings, state).tryAll(), Map.of(), false);
-    }
 
     /**
      * @param known what the diagnosis has read already, by member

@@ -188,12 +188,6 @@ public final class SettingsProbe {
         return lines.stream().filter(line -> line.startsWith(prefix)).map(line -> line.substring(prefix.length()));
     }
 
-    /** Only what the members say themselves. */
-    public static SettingComparison withoutHosts(ClusterState state, EtcdClient client, Duration deadline)
-            throws InterruptedException {
-        return new SettingComparison(members(Map.of(), Optional.of(state), Optional.of(client), deadline), Map.of());
-    }
-
     /** @param hosts what {@link #onHost} has found for each of {@code layouts} */
     static SettingComparison of(
             AssessedCluster assessed,

@@ -107,7 +107,7 @@ final class QuorumDetectors {
     }
 
     private static boolean canWaitLonger(ClusterEvidence evidence) {
-        return evidence.inquiry().waited().compareTo(LONGER_TIMEOUT) < 0;
+        return evidence.depth().waited().compareTo(LONGER_TIMEOUT) < 0;
     }
 
     private static Repair readLogs(String why) {

@@ -13,6 +13,7 @@ import dev.quorate.cluster.data.MemberCopy;
 import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.records.RevisionRecord;
 import dev.quorate.diagnosis.load.LoadEvidence;
+import dev.quorate.diagnosis.reading.Readings;
 import dev.quorate.diagnosis.settings.SettingComparison;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.session.health.ClusterState;
@@ -33,8 +34,9 @@ public record ClusterEvidence(
         SiteEvidence site,
         PastData past,
         LocalRecords records,
-        CollectionMode inquiry,
-        SettingComparison settings) {
+        Depth depth,
+        SettingComparison settings,
+        Readings readings) {
 
     /** Of these, nothing shows that the member is down. */
     private static final Set<MemberCondition> UNANSWERED =
@@ -52,8 +54,8 @@ public record ClusterEvidence(
             SiteEvidence site,
             PastData past,
             LocalRecords records,
-            CollectionMode inquiry) {
-        this(subject, client, members, site, past, records, inquiry, SettingComparison.NONE);
+            Depth depth) {
+        this(subject, client, members, site, past, records, depth, SettingComparison.NONE, Readings.NONE);
     }
 
     /**
@@ -79,19 +81,23 @@ public record ClusterEvidence(
                 SiteEvidence.withoutHosts(PeerNetwork.NONE),
                 new PastData(List.of(), highest, Optional.empty()),
                 records,
-                CollectionMode.ENDPOINTS_ONLY);
+                Depth.ENDPOINTS);
     }
 
     public ClusterEvidence with(LocalRecords other) {
-        return new ClusterEvidence(subject, client, members, site, past, other, inquiry, settings);
+        return new ClusterEvidence(subject, client, members, site, past, other, depth, settings, readings);
+    }
+
+    public ClusterEvidence with(Depth reached, Readings read) {
+        return new ClusterEvidence(subject, client, members, site, past, records, reached, settings, read);
     }
 
     public ClusterEvidence with(SettingComparison compared) {
-        return new ClusterEvidence(subject, client, members, site, past, records, inquiry, compared);
+        return new ClusterEvidence(subject, client, members, site, past, records, depth, compared, readings);
     }
 
     public ClusterEvidence with(LoadEvidence load) {
-        return new ClusterEvidence(subject, client.with(load), members, site, past, records, inquiry, settings);
+        return new ClusterEvidence(subject, client.with(load), members, site, past, records, depth, settings, readings);
     }
 
     public String cluster() {
@@ -114,7 +120,7 @@ public record ClusterEvidence(
 
     /** Whether everything within reach was checked, as {@code recover} does. */
     public boolean examined() {
-        return inquiry.thorough();
+        return depth.hosts();
     }
 
     /** Whether {@code recover} knows only the endpoints, and these are the members' own. */

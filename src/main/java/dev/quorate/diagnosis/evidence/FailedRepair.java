@@ -20,14 +20,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
  * A command that was run a short while ago and may not have helped, according to the audit log, which all consoles of this machine share.
  *
  * @param run its entry, with the error and the hint if it is a command that runs a plan
+ * @param advised the advised commands that are the same repair, however it was spelled
  */
-public record FailedRepair(AuditEntry run, Outcome outcome, CommandParser parser) {
+public record FailedRepair(AuditEntry run, Outcome outcome, List<String> advised) {
 
     /** How the command ended. */
     public enum Outcome {
@@ -49,7 +51,11 @@ public record FailedRepair(AuditEntry run, Outcome outcome, CommandParser parser
      * @param log the newest entries, in the order in which they ended
      */
     public static List<FailedRepair> in(
-            List<AuditEntry> log, ClusterEvidence evidence, Instant now, CommandParser parser) {
+            List<AuditEntry> log, ClusterEvidence evidence, Instant now, CommandParser parser, List<String> advised) {
+        Function<AuditEntry, List<String>> same = run -> advised.stream()
+                .filter(command -> meaning(parser, command, run)
+                        .equals(meaning(parser, run.event().text(), run)))
+                .toList();
         List<AuditEntry> own = log.stream()
                 .filter(entry -> entry.cluster().equals(evidence.cluster()))
                 .filter(entry -> entry.time().plus(entry.took()).isAfter(now.minus(RECENT)))
@@ -61,19 +67,22 @@ public record FailedRepair(AuditEntry run, Outcome outcome, CommandParser parser
             if (entry.event().kind() == Kind.DONE && !isPartOfFailure(entry, own)) {
                 break;
             }
-            var repair = new FailedRepair(entry, Outcome.FAILED, parser);
+
             if (entry.event().kind() == Kind.CHANGE
-                    && repair.meaning(entry.event().text()).filter(seen::add).isPresent()
+                    && meaning(parser, entry.event().text(), entry)
+                            .filter(seen::add)
+                            .isPresent()
                     && hasFailed(entry)
                     && isUnchanged(own, i, fingerprint(evidence))) {
-                failures.add(repair);
+                failures.add(new FailedRepair(entry, Outcome.FAILED, same.apply(entry)));
             }
         }
-        lastSuccess(own, fingerprint(evidence), parser).ifPresent(failures::add);
+        lastSuccess(own, fingerprint(evidence), same).ifPresent(failures::add);
         return failures;
     }
 
-    private static Optional<FailedRepair> lastSuccess(List<AuditEntry> log, String fingerprint, CommandParser parser) {
+    private static Optional<FailedRepair> lastSuccess(
+            List<AuditEntry> log, String fingerprint, Function<AuditEntry, List<String>> same) {
         Optional<AuditEntry> last = log.reversed().stream()
                 .filter(entry -> entry.event().kind() == Kind.CHANGE)
                 .findFirst()
@@ -87,7 +96,7 @@ public record FailedRepair(AuditEntry run, Outcome outcome, CommandParser parser
                     .flatMap(AuditNote.STATE::in)
                     .filter(fingerprint::equals)
                     .isPresent();
-            return new FailedRepair(run, unchanged ? Outcome.NO_EFFECT : Outcome.COMPLETED, parser);
+            return new FailedRepair(run, unchanged ? Outcome.NO_EFFECT : Outcome.COMPLETED, same.apply(run));
         });
     }
 
@@ -148,7 +157,7 @@ public record FailedRepair(AuditEntry run, Outcome outcome, CommandParser parser
     }
 
     /** The command with its decisive flags, and without the name of the cluster. */
-    private Optional<CommandParser.Command> meaning(String text) {
+    private static Optional<CommandParser.Command> meaning(CommandParser parser, String text, AuditEntry run) {
         return parser.parse(text).map(command -> {
             Map<String, List<String>> flags = new HashMap<>(command.flags());
             flags.keySet().retainAll(DECISIVE);
@@ -160,7 +169,7 @@ public record FailedRepair(AuditEntry run, Outcome outcome, CommandParser parser
 
     /** Whether {@code command} is the same repair. */
     public boolean matches(String command) {
-        return meaning(run.event().text()).equals(meaning(command));
+        return advised.contains(command);
     }
 
     public Optional<String> error() {

@@ -7,17 +7,11 @@ import dev.quorate.adapter.etcd.RangeRequest;
 import dev.quorate.adapter.x509.PemFiles;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.base.time.Sleeper;
 import dev.quorate.diagnosis.load.Traffic;
-import dev.quorate.session.EndpointQuery;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberHashes;
 import dev.quorate.session.health.MemberQuotas;
-import dev.quorate.session.health.MemberState;
-import dev.quorate.session.health.Metrics;
-import dev.quorate.session.health.MetricsPeriod;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -39,34 +33,24 @@ public record ServingEvidence(
     public static final ServingEvidence NONE =
             new ServingEvidence(Optional.empty(), MemberHashes.NONE, Map.of(), MassDeletion.Search.NONE, Map.of());
 
-    private static final int MAX_PERIODS = 4;
-    private static final Duration PERIOD = Duration.ofSeconds(1);
-
+    /** All but the traffic, which is measured afterwards so that these reads and watches are not counted as those of clients. */
     public static ServingEvidence of(EtcdClient client, EtcdSettings settings, ClusterState state)
             throws InterruptedException {
         Duration deadline = settings.timeouts().command();
         Map<Endpoint, Long> quotas = MemberQuotas.of(client, state, deadline);
         MemberHashes hashes = MemberHashes.of(client, state.members(), deadline);
-        if (!state.members().stream().allMatch(MemberState::healthy)) {
-            return new ServingEvidence(Optional.empty(), hashes, Map.of(), MassDeletion.Search.NONE, quotas);
-        }
-        Optional<Failure> refusal = refusal(client, settings);
-        // First, so that its own reads and watches are not counted as those of clients.
-        MassDeletion.Search deletion = refusal.isPresent() ? MassDeletion.Search.NONE : deletion(client, state);
-        List<Metrics> before = metrics(client, state, deadline);
-        long start = System.nanoTime();
-        Map<String, Traffic> traffic = new TreeMap<>();
-        int periods = 0;
-        do {
-            Sleeper.real().sleep(PERIOD);
-            List<Metrics> after = metrics(client, state, deadline);
-            Duration length = Duration.ofNanos(System.nanoTime() - start);
-            for (int i = 0; i < after.size(); i++) {
-                Metrics first = before.get(i).samples().isEmpty() ? after.get(i) : before.get(i);
-                traffic.put(state.members().get(i).name(), new Traffic(new MetricsPeriod(first, after.get(i), length)));
-            }
-        } while (++periods < MAX_PERIODS && traffic.values().stream().anyMatch(Traffic::needsMoreSyncs));
-        return new ServingEvidence(refusal, hashes, traffic, deletion, quotas);
+        Optional<Failure> refusal = state.allServe() ? refusal(client, settings) : Optional.empty();
+        MassDeletion.Search deletion =
+                state.allServe() && refusal.isEmpty() ? deletion(client, state) : MassDeletion.Search.NONE;
+        return new ServingEvidence(refusal, hashes, Map.of(), deletion, quotas);
+    }
+
+    public static ServingEvidence of(MemberHashes hashes, Map<Endpoint, Long> quotas) {
+        return new ServingEvidence(Optional.empty(), hashes, Map.of(), MassDeletion.Search.NONE, quotas);
+    }
+
+    public ServingEvidence with(Map<String, Traffic> measured) {
+        return new ServingEvidence(refusal, hashes, measured, deletion, quotas);
     }
 
     /** The mean time that each member takes to sync its log, in seconds, by its name. */
@@ -74,18 +58,6 @@ public record ServingEvidence(
         Map<String, Double> syncs = new TreeMap<>();
         traffic.forEach((name, seen) -> seen.meanSync().ifPresent(seconds -> syncs.put(name, seconds)));
         return syncs;
-    }
-
-    private static List<Metrics> metrics(EtcdClient client, ClusterState state, Duration deadline)
-            throws InterruptedException {
-        List<Endpoint> endpoints = state.members().stream()
-                .map(member -> member.endpoint().orElseThrow())
-                .toList();
-        return EndpointQuery.ask(
-                        endpoints, deadline, endpoint -> Metrics.parse(client.metrics(endpoint), Traffic.SIGNS))
-                .stream()
-                .map(reply -> reply.value().orElse(Metrics.NONE))
-                .toList();
     }
 
     private static MassDeletion.Search deletion(EtcdClient client, ClusterState state) throws InterruptedException {

@@ -40,6 +40,14 @@ public record Assessment(
                 : evidence.conditionOf(member);
     }
 
+    public List<String> commands() {
+        return diagnosis.advice().stream()
+                .filter(step -> !step.isManual())
+                .map(Advice::command)
+                .distinct()
+                .toList();
+    }
+
     /** The commands that the advice begins with, and whose dry runs are not part of the evidence yet. */
     public List<String> untriedCommands() {
         return diagnosis.options().all().stream()

@@ -1,10 +1,13 @@
 package dev.quorate.diagnosis.rules;
 
 import dev.quorate.cluster.advice.RepairOptions;
+import dev.quorate.diagnosis.check.DoctorChecks;
+import dev.quorate.diagnosis.check.ExaminedCluster;
 import dev.quorate.diagnosis.detect.Detectors;
 import dev.quorate.diagnosis.detect.Problem;
 import dev.quorate.diagnosis.detect.Problems;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
+import dev.quorate.diagnosis.evidence.Depth;
 import dev.quorate.diagnosis.evidence.EvidenceObservations;
 import dev.quorate.diagnosis.evidence.LocalRecords;
 import dev.quorate.diagnosis.evidence.ServingEvidence;
@@ -15,6 +18,7 @@ import dev.quorate.diagnosis.result.Observation;
 import dev.quorate.diagnosis.vet.DryRunCheck;
 import dev.quorate.diagnosis.vet.Vetting;
 import dev.quorate.kernel.finding.Finding;
+import dev.quorate.kernel.finding.Severity;
 import dev.quorate.session.health.ProbeResult;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,18 +32,31 @@ public final class DiagnosisRules {
     private DiagnosisRules() {}
 
     public static Assessment assess(ClusterEvidence evidence) {
-        return assess(evidence, List.of());
-    }
-
-    /** @param blockers what the checks of {@code doctor} have found in a cluster that is healthy without them */
-    public static Assessment assess(ClusterEvidence evidence, List<Finding> blockers) {
-        return of(new Problems(Detectors.run(evidence, blockers)), evidence);
-    }
-
-    /** @param why the checks of {@code doctor} have failed, on a cluster that is healthy without them */
-    public static Assessment unverified(ClusterEvidence evidence, String why) {
-        return of(new Problems(Detectors.runUnverified(evidence)), evidence)
-                .observing(List.of(Observation.unknown(Observation.Subject.BLOCKERS, "", why)));
+        Assessment found = of(new Problems(Detectors.run(evidence, List.of())), evidence);
+        if (evidence.depth().level() != Depth.Level.REPAIR || !found.diagnosis().healthy()) {
+            return found;
+        }
+        if (evidence.readings().members().isEmpty()) {
+            return evidence.subject().unknown().isEmpty()
+                    ? found
+                    : found.observing(
+                            Stream.of(Observation.Subject.READ, Observation.Subject.WATCH, Observation.Subject.BLOCKERS)
+                                    .map(subject -> Observation.skipped(
+                                            subject, "", "Quorate has no client connection to the cluster"))
+                                    .toList());
+        }
+        if (evidence.readings().members().stream()
+                .anyMatch(each -> each.state().votes() && each.memberList().isEmpty())) {
+            return of(new Problems(Detectors.runUnverified(evidence)), evidence)
+                    .observing(List.of(Observation.unknown(
+                            Observation.Subject.BLOCKERS, "", "not all members reported their member list")));
+        }
+        List<Finding> blockers = DoctorChecks.urgent(new ExaminedCluster(evidence));
+        return of(new Problems(Detectors.run(evidence, blockers)), evidence)
+                .observing(List.of(Observation.of(
+                        Observation.Subject.BLOCKERS,
+                        "",
+                        blockers.stream().noneMatch(each -> each.severity() == Severity.BLOCKER))));
     }
 
     static Assessment of(Problems problems, ClusterEvidence evidence) {

@@ -162,6 +162,11 @@ public record ClusterState(
         return votes().present() || decides.orElse(false);
     }
 
+    /** Whether every member answers and knows a leader. */
+    public boolean allServe() {
+        return members.stream().allMatch(MemberState::healthy);
+    }
+
     /** Whether enough voters answer for a quorum, but too few of them know a leader. */
     public boolean electing() {
         long answering = members.stream()

@@ -221,7 +221,7 @@ class FindingCommandsTest {
                         _ -> Optional.empty(),
                         _ -> Optional.empty(),
                         (_, _) -> Map.of(),
-                        _ -> List::of),
+                        (_, _) -> Optional.empty()),
                 line);
     }
 }

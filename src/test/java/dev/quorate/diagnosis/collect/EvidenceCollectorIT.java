@@ -6,8 +6,7 @@ import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.grpc.GrpcClients;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellCommand;
-import dev.quorate.base.failure.ExitCode;
-import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.time.WorkingClock;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.evidence.UnknownCluster;
@@ -15,6 +14,7 @@ import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.diagnosis.result.Diagnosis;
 import dev.quorate.diagnosis.rules.Assessment;
 import dev.quorate.diagnosis.rules.DiagnosisRules;
+import dev.quorate.feature.SharedServices;
 import dev.quorate.kernel.command.DryRunResult;
 import dev.quorate.kernel.command.DryRuns;
 import dev.quorate.session.EndpointQuery;
@@ -36,7 +36,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -117,7 +116,7 @@ class EvidenceCollectorIT {
                     Auditors.in(home),
                     null,
                     afterStart,
-                    _ -> List::of);
+                    null);
 
             try (EtcdClient client = other.connect()) {
                 assertThat(assessments.of(assessed(other, client)).condition()).isEqualTo(ClusterCondition.HEALTHY);
@@ -175,11 +174,19 @@ class EvidenceCollectorIT {
 
     private static EvidenceCollector collector(Path directory) {
         StateDirectory stateDirectory = new StateDirectory(directory);
+        var shared = new SharedServices(
+                Map.of("QUORATE_HOME", directory.toString()),
+                new WorkingClock(Clock.systemUTC()),
+                new GrpcClients(),
+                null,
+                null);
         return new EvidenceCollector(
                 LocalCluster.hosts(stateDirectory),
                 new SizeLog(stateDirectory, Clock.systemUTC()),
                 _ -> Optional.empty(),
                 (_, _) -> Optional.empty(),
+                new ReadingsProbe.Sources(
+                        shared.sessions(), shared::operations, shared.backups(), (_, _) -> Optional.empty()),
                 Clock.systemUTC(),
                 Clock.systemUTC());
     }
@@ -192,35 +199,6 @@ class EvidenceCollectorIT {
     private static void loseData(String member) throws Exception {
         Path data = cluster.host(member).root().resolve("var/lib/etcd/member");
         Files.move(data, directory.resolve(member + "-lost"));
-    }
-
-    @Test
-    void aSearchForBlockersThatKeepsFailingIsNotHealthy(@TempDir Path home) throws Exception {
-        try (LocalCluster other = LocalCluster.of(home, 1)) {
-            other.up();
-            var failures = new AtomicInteger(3);
-            var state = new StateDirectory(home);
-            var assessments = new Assessments(
-                    collector(home),
-                    new EndpointRecords(state, null, _ -> Optional.empty()),
-                    new AuditFile(state.audit()),
-                    Auditors.in(home),
-                    null,
-                    (_, _) -> Map.of(),
-                    _ -> () -> {
-                        if (failures.getAndDecrement() > 0) {
-                            throw OperatorException.of(ExitCode.ERROR, "no member list");
-                        }
-                        return List.of();
-                    });
-
-            try (EtcdClient client = other.connect()) {
-                assertThat(assessments.of(assessed(other, client)).condition()).isEqualTo(ClusterCondition.UNVERIFIED);
-                assertThat(assessments.of(assessed(other, client)).condition())
-                        .as("after one failure")
-                        .isEqualTo(ClusterCondition.HEALTHY);
-            }
-        }
     }
 
     @Test

@@ -44,6 +44,6 @@ class RemedyTest {
     private static Optional<String> remedy(List<String> notes) {
         var event = AuditEvent.of(AuditEvent.Kind.CHANGE, "cluster restart", notes);
         var entry = new AuditEntry(Instant.EPOCH, "ann", "prod", event, 1, Duration.ZERO);
-        return new FailedRepair(entry, FailedRepair.Outcome.FAILED, _ -> Optional.empty()).remedy();
+        return new FailedRepair(entry, FailedRepair.Outcome.FAILED, List.of()).remedy();
     }
 }

@@ -21,7 +21,7 @@ import dev.quorate.cluster.records.RevisionRecord;
 import dev.quorate.diagnosis.evidence.ClientEvidence;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.ClusterHistory;
-import dev.quorate.diagnosis.evidence.CollectionMode;
+import dev.quorate.diagnosis.evidence.Depth;
 import dev.quorate.diagnosis.evidence.EndpointEvidence;
 import dev.quorate.diagnosis.evidence.EndpointEvidence.Identity;
 import dev.quorate.diagnosis.evidence.EvidenceSubject;
@@ -367,7 +367,7 @@ public final class BrokenCluster {
                 new SiteEvidence(history, recovery, kubernetes, peers, runs, Loss.V2.UNAFFECTED, Map.of()),
                 new PastData(seen, highest, snapshot),
                 LocalRecords.NONE,
-                new CollectionMode(true, waited));
+                new Depth(Depth.Level.REPAIR, Duration.ZERO, waited));
     }
 
     public Assessment assessment() {

@@ -193,7 +193,7 @@ class CausesTest {
                         SiteEvidence.withoutHosts(closed),
                         serving.past(),
                         serving.records(),
-                        serving.inquiry()))
+                        serving.depth()))
                 .diagnosis();
 
         assertThat(found.condition()).isEqualTo(ClusterCondition.CLIENT_PORT_CLOSED);

@@ -12,7 +12,7 @@ import dev.quorate.cluster.advice.Advice;
 import dev.quorate.cluster.records.Replacement;
 import dev.quorate.diagnosis.evidence.ClientEvidence;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
-import dev.quorate.diagnosis.evidence.CollectionMode;
+import dev.quorate.diagnosis.evidence.Depth;
 import dev.quorate.diagnosis.evidence.EvidenceSubject;
 import dev.quorate.diagnosis.evidence.LocalRecords;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
@@ -209,6 +209,6 @@ class EndpointAdviceTest {
                 SiteEvidence.withoutHosts(PeerNetwork.NONE),
                 new PastData(List.of(), Optional.empty(), Optional.empty()),
                 LocalRecords.NONE,
-                new CollectionMode(true, Duration.ofSeconds(5)));
+                new Depth(Depth.Level.REPAIR, Duration.ZERO, Duration.ofSeconds(5)));
     }
 }

@@ -14,6 +14,7 @@ import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.evidence.MemberFindings;
 import dev.quorate.diagnosis.evidence.RunEvidence;
 import dev.quorate.diagnosis.evidence.UnknownCluster;
+import dev.quorate.diagnosis.reading.Readings;
 import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.diagnosis.result.Diagnosis;
 import dev.quorate.diagnosis.result.Observation;
@@ -193,8 +194,9 @@ class FoundClusterTest {
                         all.site(),
                         all.past(),
                         all.records(),
-                        all.inquiry(),
-                        new SettingComparison(List.of(settings), Map.of())))
+                        all.depth(),
+                        new SettingComparison(List.of(settings), Map.of()),
+                        Readings.NONE))
                 .diagnosis();
     }
 }

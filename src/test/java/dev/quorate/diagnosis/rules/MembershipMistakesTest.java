@@ -76,7 +76,7 @@ class MembershipMistakesTest {
 
     private static Diagnosis diagnose(ClusterEvidence all, EvidenceSubject subject, List<MemberEvidence> members) {
         return DiagnosisRules.assess(new ClusterEvidence(
-                        subject, all.client(), members, all.site(), all.past(), all.records(), all.inquiry()))
+                        subject, all.client(), members, all.site(), all.past(), all.records(), all.depth()))
                 .diagnosis();
     }
 }

@@ -66,7 +66,7 @@ class OnlyCopyAdviceTest {
                 Map.of("etcd1", DAMAGED));
 
         Assessment found = DiagnosisRules.assess(new ClusterEvidence(
-                all.subject(), all.client(), all.members(), damaged, all.past(), all.records(), all.inquiry()));
+                all.subject(), all.client(), all.members(), damaged, all.past(), all.records(), all.depth()));
 
         assertThat(found.condition()).isEqualTo(ClusterCondition.CORRUPT);
         assertThat(found.diagnosis().advice()).extracting(Advice::action).containsExactly(Action.STOP_DAMAGED);

@@ -120,8 +120,9 @@ class SecondAttemptTest {
     @Test
     void forgetsAFailureAfterAnotherChangeOrAWhile() {
         failToStart("permission denied");
-        assertThat(FailedRepair.in(log, stopped.evidence(), NOW, parser)).hasSize(1);
-        assertThat(FailedRepair.in(log, stopped.evidence(), NOW.plus(Duration.ofHours(1)), parser))
+        assertThat(FailedRepair.in(log, stopped.evidence(), NOW, parser, List.of()))
+                .hasSize(1);
+        assertThat(FailedRepair.in(log, stopped.evidence(), NOW.plus(Duration.ofHours(1)), parser, List.of()))
                 .isEmpty();
 
         record(AuditEvent.of(Kind.DONE, "recover certificates", List.of()), 0);
@@ -218,7 +219,16 @@ class SecondAttemptTest {
 
     private Assessment after(BrokenCluster cluster) {
         ClusterEvidence evidence = cluster.evidence();
-        return DiagnosisRules.assess(evidence.with(
-                new LocalRecords(NOW, List.of(), FailedRepair.in(log, evidence, NOW, parser), false, false)));
+        return DiagnosisRules.assess(evidence.with(new LocalRecords(
+                NOW,
+                List.of(),
+                FailedRepair.in(
+                        log,
+                        evidence,
+                        NOW,
+                        parser,
+                        DiagnosisRules.assess(evidence).commands()),
+                false,
+                false)));
     }
 }

@@ -4,22 +4,30 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.adapter.etcd.MemberList;
+import dev.quorate.adapter.etcd.Readiness;
 import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.RecentErrors;
 import dev.quorate.cluster.node.RecurringFaults;
 import dev.quorate.cluster.node.RunReports;
 import dev.quorate.cluster.node.SampleFacts;
+import dev.quorate.diagnosis.check.SampleReadings;
+import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.PeerLink;
 import dev.quorate.diagnosis.evidence.RunEvidence;
+import dev.quorate.diagnosis.reading.MemberReadings;
+import dev.quorate.diagnosis.reading.Readings;
 import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.diagnosis.result.Diagnosis;
 import dev.quorate.diagnosis.result.Observation;
 import dev.quorate.diagnosis.settings.ObservedSettings;
 import dev.quorate.diagnosis.settings.SettingComparison;
-import dev.quorate.kernel.finding.Finding;
 import dev.quorate.model.nodeconfig.SettingEntry;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.session.health.Metrics;
+import dev.quorate.session.health.MetricsPeriod;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -68,12 +76,34 @@ class ServingFaultsTest {
 
     @Test
     void showsAWarningOfDoctorWithoutChangingTheCondition() {
-        Diagnosis found = DiagnosisRules.assess(
-                        cluster.evidence(), List.of(Finding.warning("many elections", "check the network")))
-                .diagnosis();
+        Diagnosis found = reading(Optional.of(new MemberList(
+                SampleReadings.header(1),
+                cluster.evidence().state().orElseThrow().listed())));
 
         assertThat(found.healthy()).isTrue();
-        assertThat(found.reasons()).containsExactly("many elections; check the network");
+        assertThat(found.reasons())
+                .singleElement()
+                .asString()
+                .startsWith("etcd1: the leader changed about 5 times in 15 minutes; check the");
+    }
+
+    @Test
+    void isNotHealthyIfAMemberDoesNotReportItsMemberList() {
+        assertThat(reading(Optional.empty()).condition()).isEqualTo(ClusterCondition.UNVERIFIED);
+    }
+
+    private Diagnosis reading(Optional<MemberList> list) {
+        ClusterEvidence evidence = cluster.evidence();
+        var period = new MetricsPeriod(
+                Metrics.NONE, Metrics.parse("etcd_server_leader_changes_seen_total 5"), Duration.ofSeconds(1));
+        List<MemberReadings> members = evidence.state().orElseThrow().members().stream()
+                .map(member -> new MemberReadings(member, Optional.of(period), Optional.empty(), list, Readiness.READY))
+                .toList();
+        return DiagnosisRules.assess(evidence.with(
+                        evidence.depth(),
+                        new Readings(
+                                members, Readings.Store.NONE, Readings.Backups.NONE, Readings.Hosts.NONE, List.of())))
+                .diagnosis();
     }
 
     @Test

@@ -20,6 +20,7 @@ import dev.quorate.diagnosis.evidence.ServingEvidence;
 import dev.quorate.diagnosis.evidence.UnknownCluster;
 import dev.quorate.diagnosis.load.LoadEvidence;
 import dev.quorate.diagnosis.load.PathTrial;
+import dev.quorate.diagnosis.reading.Readings;
 import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.diagnosis.result.Diagnosis;
 import dev.quorate.diagnosis.result.Observation;
@@ -113,8 +114,9 @@ class SettingAdviceTest {
                         base.site(),
                         base.past(),
                         base.records(),
-                        base.inquiry(),
-                        settings))
+                        base.depth(),
+                        settings,
+                        Readings.NONE))
                 .diagnosis();
     }
 
@@ -316,7 +318,7 @@ class SettingAdviceTest {
                         known.site(),
                         known.past(),
                         known.records(),
-                        known.inquiry()))
+                        known.depth()))
                 .diagnosis();
     }
 

@@ -244,7 +244,7 @@ class StartRulesTest {
                 listed.site(),
                 listed.past(),
                 listed.records(),
-                listed.inquiry());
+                listed.depth());
 
         assertThat(DiagnosisRules.assess(evidence).diagnosis().advice())
                 .extracting(Advice::action)

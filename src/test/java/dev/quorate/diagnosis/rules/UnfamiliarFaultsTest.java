@@ -20,6 +20,7 @@ import dev.quorate.diagnosis.evidence.RunEvidence;
 import dev.quorate.diagnosis.load.RefusedRequests;
 import dev.quorate.diagnosis.load.SampleTraffic;
 import dev.quorate.diagnosis.load.Traffic;
+import dev.quorate.diagnosis.reading.Readings;
 import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.diagnosis.result.Diagnosis;
 import dev.quorate.diagnosis.result.Observation;
@@ -167,8 +168,9 @@ class UnfamiliarFaultsTest {
                 all.site(),
                 all.past(),
                 all.records(),
-                all.inquiry(),
-                new SettingComparison(List.of(settings), Map.of()));
+                all.depth(),
+                new SettingComparison(List.of(settings), Map.of()),
+                Readings.NONE);
 
         assertThat(DiagnosisRules.assess(evidence).diagnosis().healthy()).isEqualTo(healthy);
     }

@@ -45,7 +45,7 @@ class UnstartedMembersTest {
                         all.site(),
                         all.past(),
                         all.records(),
-                        all.inquiry()))
+                        all.depth()))
                 .diagnosis();
 
         assertThat(found.condition()).isEqualTo(ClusterCondition.DEGRADED);
@@ -75,7 +75,7 @@ class UnstartedMembersTest {
                         all.site(),
                         all.past(),
                         all.records(),
-                        all.inquiry()))
+                        all.depth()))
                 .diagnosis();
 
         assertThat(found.advice())

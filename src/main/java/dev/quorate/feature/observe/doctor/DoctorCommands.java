@@ -1,27 +1,34 @@
 package dev.quorate.feature.observe.doctor;
 
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.cluster.node.UsableHints;
+import dev.quorate.cluster.hosts.HostReply;
+import dev.quorate.diagnosis.check.CheckOutcome;
+import dev.quorate.diagnosis.check.ExaminedCluster;
+import dev.quorate.diagnosis.collect.AssessmentSource;
+import dev.quorate.diagnosis.evidence.Depth;
+import dev.quorate.diagnosis.load.SyncTimes;
+import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.diagnosis.rules.Assessment;
-import dev.quorate.feature.observe.doctor.check.CheckOutcome;
-import dev.quorate.feature.observe.doctor.check.DiskMeasurement;
-import dev.quorate.feature.observe.doctor.check.DoctorChecks;
-import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
+import dev.quorate.feature.SharedServices;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.ValueTypes;
 import dev.quorate.kernel.output.OutputFormat;
+import dev.quorate.session.Session;
+import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.passphrase.SudoFlags;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 /** The command {@code doctor}. */
-public record DoctorCommands(FirstDiagnosis diagnosis, Examination examination) implements CommandGroup {
+public record DoctorCommands(SharedServices shared, AssessmentSource assessments) implements CommandGroup {
 
     private static final Flag<Boolean> NO_HOSTS = Flag.bool("no-hosts", "skip the checks that require SSH");
 
@@ -59,13 +66,37 @@ public record DoctorCommands(FirstDiagnosis diagnosis, Examination examination) 
 
     private void examine(Invocation invocation) throws InterruptedException {
         requireHostsToMeasure(invocation);
-        Assessment diagnosed = diagnosis.of(!invocation.get(NO_HOSTS));
+        shared.connections().client(); // asks for the password, or fails if there is nothing to connect with
+        Assessment diagnosed = assessments.diagnose(Depth.of(
+                invocation.get(NO_HOSTS) ? Depth.Level.MEMBERS : Depth.Level.EVERYTHING,
+                invocation.get(PERIOD),
+                timeouts()));
         if (invocation.format() == OutputFormat.PROMETHEUS) {
             invocation.print(view(invocation, diagnosed));
             return;
         }
-        diagnosis.requireAnswer(diagnosed);
+        requireAnswer(diagnosed);
         show(invocation, view(invocation, diagnosed), diagnosed);
+    }
+
+    private void requireAnswer(Assessment found) throws InterruptedException {
+        if (new ExaminedCluster(found.evidence()).answers()) {
+            return;
+        }
+        if (found.condition() == ClusterCondition.LOCKED_OUT) {
+            ClusterProbe.require(shared.connections().client(), timeouts()); // fails with etcd's own words
+        }
+        String load = found.evidence().client().load().causes().stream()
+                .map(cause -> "\n  " + cause.text())
+                .collect(Collectors.joining());
+        throw OperatorException.of(
+                ExitCode.BAD_CONNECTION,
+                "no endpoint responded; " + found.condition().text() + load,
+                RuleFindings.steps(found.diagnosis()));
+    }
+
+    private EtcdSettings.Timeouts timeouts() {
+        return shared.sessions().current().etcd().timeouts();
     }
 
     private static void show(Invocation invocation, DoctorView full, Assessment diagnosed) {
@@ -85,7 +116,12 @@ public record DoctorCommands(FirstDiagnosis diagnosis, Examination examination) 
 
     private void requireHostsToMeasure(Invocation invocation) {
         if (invocation.get(MEASURE_DISK)
-                && (invocation.get(NO_HOSTS) || !examination.hosts().knowsHosts())) {
+                && (invocation.get(NO_HOSTS)
+                        || shared.sessions()
+                                .current()
+                                .cluster()
+                                .filter(shared.clusterChoice().files()::has)
+                                .isEmpty())) {
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS,
                     "--measure-disk needs access to the hosts",
@@ -94,16 +130,26 @@ public record DoctorCommands(FirstDiagnosis diagnosis, Examination examination) 
     }
 
     private DoctorView view(Invocation invocation, Assessment diagnosed) throws InterruptedException {
-        ExaminedCluster cluster = examination.of(diagnosed, invocation.get(PERIOD), !invocation.get(NO_HOSTS));
-        UsableHints hints = examination.hosts().choice().hints();
         // Last, so that its writes do not appear in the members' metrics.
         List<CheckOutcome> measured = invocation.get(MEASURE_DISK)
-                ? List.of(DiskMeasurement.outcome(examination.hosts().measureDisks()))
+                ? List.of(DiskMeasurement.outcome(HostReply.fromAll(
+                        shared.clusterHosts(),
+                        shared.clusterChoice().current(),
+                        layout -> SyncTimes.of(layout.node()))))
                 : List.of();
-        List<CheckOutcome> outcomes = Stream.concat(DoctorChecks.run(diagnosed, cluster).stream(), measured.stream())
-                .map(each -> each.with(hints))
-                .toList();
-        DoctorReport report = new DoctorReport(diagnosed.diagnosis(), outcomes, Set.copyOf(invocation.get(MUTE)));
-        return new DoctorView(report, new DoctorMetrics(examination.clusterName(), cluster, report));
+        DoctorReport report =
+                DoctorReport.of(diagnosed, measured, shared.clusterChoice().hints(), Set.copyOf(invocation.get(MUTE)));
+        return new DoctorView(
+                report, new DoctorMetrics(clusterName(), new ExaminedCluster(diagnosed.evidence()), report));
+    }
+
+    /** The name of the cluster in use or, if it has none, its endpoints. */
+    private String clusterName() {
+        Session session = shared.sessions().current();
+        return session.cluster()
+                .orElseGet(() -> session.etcd().endpoints().stream()
+                        .map(Endpoint::authority)
+                        .sorted()
+                        .collect(Collectors.joining(",")));
     }
 }

@@ -1,9 +1,9 @@
 package dev.quorate.feature.observe.doctor;
 
-import dev.quorate.feature.observe.doctor.check.CheckOutcome;
-import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
-import dev.quorate.feature.observe.doctor.reading.KnownBackup;
-import dev.quorate.feature.observe.doctor.reading.KnownCertificate;
+import dev.quorate.diagnosis.check.CheckOutcome;
+import dev.quorate.diagnosis.check.ExaminedCluster;
+import dev.quorate.diagnosis.check.KnownBackup;
+import dev.quorate.diagnosis.reading.KnownCertificate;
 import dev.quorate.kernel.finding.Finding;
 import dev.quorate.kernel.output.LineSink;
 import java.nio.charset.StandardCharsets;

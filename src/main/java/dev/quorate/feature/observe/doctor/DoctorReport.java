@@ -1,7 +1,11 @@
 package dev.quorate.feature.observe.doctor;
 
+import dev.quorate.cluster.node.UsableHints;
+import dev.quorate.diagnosis.check.CheckOutcome;
+import dev.quorate.diagnosis.check.DoctorChecks;
+import dev.quorate.diagnosis.check.ExaminedCluster;
 import dev.quorate.diagnosis.result.Diagnosis;
-import dev.quorate.feature.observe.doctor.check.CheckOutcome;
+import dev.quorate.diagnosis.rules.Assessment;
 import dev.quorate.kernel.finding.Finding;
 import java.util.Comparator;
 import java.util.List;
@@ -18,6 +22,23 @@ record DoctorReport(Diagnosis diagnosis, List<CheckOutcome> outcomes, Set<String
 
     /** A finding with the ID of the condition or check that it comes from. */
     record Entry(String id, Finding finding) {}
+
+    /** @param measured what {@code --measure-disk} has found */
+    static DoctorReport of(Assessment assessment, List<CheckOutcome> measured, UsableHints hints, Set<String> muted) {
+        var cluster = new ExaminedCluster(assessment.evidence());
+        return new DoctorReport(
+                assessment.diagnosis(),
+                Stream.of(
+                                new RuleFindings(assessment, cluster).outcomes(),
+                                new LoadFindings(assessment.evidence().client().load(), assessment.diagnosis())
+                                        .outcomes(),
+                                DoctorChecks.run(cluster),
+                                measured)
+                        .flatMap(List::stream)
+                        .map(each -> each.with(hints))
+                        .toList(),
+                muted);
+    }
 
     /** The findings that are not muted, the most severe first. */
     List<Entry> shown() {

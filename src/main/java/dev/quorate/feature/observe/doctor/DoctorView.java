@@ -1,7 +1,7 @@
 package dev.quorate.feature.observe.doctor;
 
-import dev.quorate.feature.observe.doctor.check.CheckGap;
-import dev.quorate.feature.observe.doctor.check.CheckOutcome;
+import dev.quorate.diagnosis.check.CheckGap;
+import dev.quorate.diagnosis.check.CheckOutcome;
 import dev.quorate.kernel.finding.Finding;
 import dev.quorate.kernel.finding.FindingsView;
 import dev.quorate.kernel.output.LineSink;

@@ -1,7 +1,7 @@
 package dev.quorate.feature.observe.doctor;
 
+import dev.quorate.diagnosis.check.DoctorChecks;
 import dev.quorate.diagnosis.result.ClusterCondition;
-import dev.quorate.feature.observe.doctor.check.DoctorChecks;
 import dev.quorate.kernel.command.BadValueException;
 import dev.quorate.kernel.command.CompletionKind;
 import dev.quorate.kernel.command.ValueType;
@@ -16,7 +16,7 @@ final class FindingIds {
                     Arrays.stream(ClusterCondition.values())
                             .filter(condition -> condition != ClusterCondition.HEALTHY)
                             .map(ClusterCondition::id),
-                    DoctorChecks.ids().stream())
+                    Stream.concat(LoadFindings.IDS.stream(), DoctorChecks.ids().stream()))
             .distinct()
             .toList();
 

@@ -6,6 +6,7 @@ import dev.quorate.adapter.etcd.EtcdSettings.Timeouts;
 import dev.quorate.base.concurrent.Pending;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
+import dev.quorate.diagnosis.reading.Readings;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.session.EndpointQuery;
 import dev.quorate.session.OwnCertificate;
@@ -112,7 +113,7 @@ public record ClusterStatus(SharedServices shared, BiFunction<String, Long, Know
                             cluster.map(name -> backups.apply(name, state.clusterId()))
                                     .orElse(KnownBackups.NONE)
                                     .with(shared.backups().progress(state.clusterId(), shared.clock())),
-                            shared.diagnosis().of(state, quotas, asked));
+                            shared.diagnosis().of(state, quotas, asked, Readings.Backups.NONE));
                 }
             }
         };

@@ -147,10 +147,11 @@ final class AssessedClusters {
                 || !session.layers().base().equals(sessions.standing().layers().base());
     }
 
-    /** Works on the cluster that the session is connected to. */
-    <T> T inUse(Work<T> work) throws InterruptedException {
-        boolean hasFile =
-                sessions.current().cluster().filter(choice.files()::has).isPresent() && !choice.hasOtherEndpoints();
+    /** @param withHosts false to leave the cluster file unread, so that its errors do not matter */
+    <T> T inUse(boolean withHosts, Work<T> work) throws InterruptedException {
+        boolean hasFile = withHosts
+                && sessions.current().cluster().filter(choice.files()::has).isPresent()
+                && !choice.hasOtherEndpoints();
         return connected(hasFile ? Optional.of(choice.current()) : Optional.empty(), () -> unknown(false), work);
     }
 

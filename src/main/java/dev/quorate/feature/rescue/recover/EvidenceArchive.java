@@ -94,6 +94,7 @@ record EvidenceArchive(ClusterHosts hosts, Clock clock, Clock working) {
         archive.add("version.txt", MemberDiagnostics.text(ProgramVersion.description()));
         archive.add("assessment.txt", written(view, OutputFormat.TABLE));
         archive.add("assessment.json", written(view, OutputFormat.JSON));
+        archive.add("evidence.json", written(new EvidenceView(assessment.evidence()), OutputFormat.JSON));
         for (Map.Entry<String, Answer<MemberDiagnostics>> member : diagnostics.entrySet()) {
             Answer<MemberDiagnostics> answer = member.getValue();
             MemberDiagnostics found = answer.value().orElseGet(() -> MemberDiagnostics.missing(answer.problem()));
@@ -146,9 +147,9 @@ record EvidenceArchive(ClusterHosts hosts, Clock clock, Clock working) {
         static MemberDiagnostics missing(String problem) {
             return new MemberDiagnostics(Map.of("no-answer.txt", text(problem)));
         }
+    }
 
-        private static byte[] text(String lines) {
-            return (lines + "\n").getBytes(StandardCharsets.UTF_8);
-        }
+    private static byte[] text(String lines) {
+        return (lines + "\n").getBytes(StandardCharsets.UTF_8);
     }
 }

@@ -5,9 +5,10 @@ import dev.quorate.backup.snapshot.SnapshotDirectory;
 import dev.quorate.change.recovery.RecoveryProgress;
 import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.diagnosis.collect.Assessments;
-import dev.quorate.diagnosis.collect.BlockerSearch;
 import dev.quorate.diagnosis.collect.EndpointRecords;
 import dev.quorate.diagnosis.collect.EvidenceCollector;
+import dev.quorate.diagnosis.collect.ReadingsProbe;
+import dev.quorate.diagnosis.evidence.Depth;
 import dev.quorate.diagnosis.rules.Assessment;
 import dev.quorate.feature.Feature;
 import dev.quorate.feature.SharedServices;
@@ -20,6 +21,7 @@ import dev.quorate.session.audit.AuditFile;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -28,6 +30,7 @@ import java.util.function.Supplier;
  *
  * @param snapshots finds the newest snapshot of a cluster
  * @param contextSnapshots finds the newest snapshot of a context that has no cluster file
+ * @param backups finds the newest snapshot of the cluster with a name and an ID
  */
 public record RecoverFeature(
         SharedServices shared,
@@ -35,7 +38,7 @@ public record RecoverFeature(
         Function<String, Optional<LastSnapshot>> contextSnapshots,
         CommandParser parser,
         DryRuns dryRuns,
-        BlockerSearch blockers)
+        BiFunction<String, Long, Optional<LastSnapshot>> backups)
         implements Feature {
 
     @Override
@@ -54,9 +57,10 @@ public record RecoverFeature(
                 () -> Runbook.all().stream().map(Runbook::name).toList());
     }
 
-    /** The diagnosis that {@code recover} makes of the cluster that the session is connected to. */
-    public Assessment diagnose() throws InterruptedException {
-        return new AssessedClusters(shared).inUse(assessments()::asRoutine);
+    /** The diagnosis of the cluster that the session is connected to. */
+    public Assessment diagnose(Depth depth) throws InterruptedException {
+        return new AssessedClusters(shared)
+                .inUse(depth.hosts(), cluster -> assessments().asRoutine(cluster, depth));
     }
 
     private Assessments assessments() {
@@ -68,7 +72,7 @@ public record RecoverFeature(
                 shared.auditor(),
                 parser,
                 dryRuns,
-                blockers);
+                shared.diagnosis());
     }
 
     private EvidenceArchive archive() {
@@ -81,6 +85,7 @@ public record RecoverFeature(
                 shared.sizes(),
                 snapshots,
                 (cluster, answering) -> RecoveryProgress.unfinished(cluster, answering, shared.clock()),
+                new ReadingsProbe.Sources(shared.sessions(), shared::operations, shared.backups(), backups),
                 shared.clock(),
                 shared.working());
     }

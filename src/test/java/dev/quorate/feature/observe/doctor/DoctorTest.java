@@ -1,10 +1,10 @@
 package dev.quorate.feature.observe.doctor;
 
-import static dev.quorate.feature.observe.doctor.SampleReadings.header;
-import static dev.quorate.feature.observe.doctor.SampleReadings.member;
-import static dev.quorate.feature.observe.doctor.SampleReadings.readings;
-import static dev.quorate.feature.observe.doctor.SampleReadings.silent;
-import static dev.quorate.feature.observe.doctor.SampleReadings.status;
+import static dev.quorate.diagnosis.check.SampleReadings.header;
+import static dev.quorate.diagnosis.check.SampleReadings.member;
+import static dev.quorate.diagnosis.check.SampleReadings.readings;
+import static dev.quorate.diagnosis.check.SampleReadings.silent;
+import static dev.quorate.diagnosis.check.SampleReadings.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.etcd.Endpoint;
@@ -16,16 +16,20 @@ import dev.quorate.backup.schedule.ScheduleStatus;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.cluster.hosts.HostReply;
+import dev.quorate.cluster.node.UsableHints;
+import dev.quorate.diagnosis.check.CheckOutcome;
+import dev.quorate.diagnosis.check.SampleReadings;
+import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.HostEvidence;
+import dev.quorate.diagnosis.evidence.MemberEvidence;
+import dev.quorate.diagnosis.evidence.PastData;
 import dev.quorate.diagnosis.evidence.StrayFiles;
+import dev.quorate.diagnosis.reading.KnownCertificate;
+import dev.quorate.diagnosis.reading.MemberReadings;
+import dev.quorate.diagnosis.reading.Readings;
 import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.diagnosis.result.Diagnosis;
-import dev.quorate.feature.observe.doctor.check.CheckOutcome;
-import dev.quorate.feature.observe.doctor.reading.DataReadings;
-import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
-import dev.quorate.feature.observe.doctor.reading.HostReading;
-import dev.quorate.feature.observe.doctor.reading.HostReadings;
-import dev.quorate.feature.observe.doctor.reading.MemberReadings;
+import dev.quorate.diagnosis.rules.DiagnosisRules;
 import dev.quorate.kernel.finding.Finding;
 import dev.quorate.kernel.finding.Severity;
 import dev.quorate.session.health.ClusterState;
@@ -37,8 +41,7 @@ import dev.quorate.session.health.MetricsPeriod;
 import dev.quorate.session.health.RevisionGap;
 import dev.quorate.session.health.SizeLog;
 import dev.quorate.session.health.UncomparedMember;
-import dev.quorate.testing.etcd.MadeCertificate;
-import java.security.cert.CertificateException;
+import dev.quorate.session.health.V2Keys;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -48,7 +51,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -64,8 +66,12 @@ class DoctorTest {
             .map(number -> readings(number, status(CLUSTER, 1000)))
             .toList());
 
-    private DataReadings data = withHashes(new MemberHashes(100, Map.of(), RevisionGap.NONE, List.of()));
-    private HostReadings hosts = HostReadings.NONE;
+    private MemberHashes hashes = new MemberHashes(100, Map.of(), RevisionGap.NONE, List.of());
+    private Optional<LeaseCount> leases = Optional.empty();
+    private Optional<Instant> lastSnapshot = Optional.of(NOW.minusSeconds(60));
+    private List<SizeLog.Entry> sizes = List.of();
+    private List<HostReply<Readings.HostFiles>> hosts = List.of();
+    private Optional<HostEvidence> firstHost = Optional.empty();
 
     @Test
     void findsNothingWrongWithAHealthyCluster() {
@@ -197,18 +203,15 @@ class DoctorTest {
         "25, blocker etcd1: the server certificate expires in 1 day",
         "49, blocker etcd1: the server certificate expires in 2 days",
     })
-    void warnsOfACertificateThatExpiresSoon(int hours, String finding) throws CertificateException {
-        Duration end = Duration.between(Instant.now(), NOW.plus(Duration.ofHours(hours)));
-        MadeCertificate certificate = MadeCertificate.named("etcd1")
-                .valid(end.minusDays(90), end.plusMinutes(1))
-                .make();
+    void warnsOfACertificateThatExpiresSoon(int hours, String finding) {
+        var certificate = new KnownCertificate("etcd1", Optional.empty(), "1", NOW.plus(Duration.ofHours(hours)));
         MemberReadings first = members.getFirst();
         members.set(
                 0,
                 new MemberReadings(
                         first.state(),
                         first.metrics(),
-                        Optional.of(new JcaX509CertificateConverter().getCertificate(certificate.certificate())),
+                        Optional.of(certificate),
                         first.memberList(),
                         first.readiness()));
 
@@ -239,15 +242,13 @@ class DoctorTest {
 
     @Test
     void findsDifferentDataUnusedLeasesAndAnOldSnapshot() {
-        Map<Endpoint, Integer> hashes = members.stream()
+        Map<Endpoint, Integer> reported = members.stream()
                 .collect(Collectors.toMap(
                         member -> member.state().endpoint().orElseThrow(),
                         member -> member.name().equals("etcd2") ? 1 : 2));
-        data = new DataReadings(
-                new MemberHashes(9, hashes, RevisionGap.NONE, List.of()),
-                Optional.of(new LeaseCount(4000, 50, 48)),
-                List.of(),
-                Optional.of(NOW.minus(Duration.ofDays(3))));
+        hashes = new MemberHashes(9, reported, RevisionGap.NONE, List.of());
+        leases = Optional.of(new LeaseCount(4000, 50, 48));
+        lastSnapshot = Optional.of(NOW.minus(Duration.ofDays(3)));
 
         assertThat(findings())
                 .containsExactly(
@@ -266,11 +267,7 @@ class DoctorTest {
                         "etcd_server_quota_backend_bytes 1e9\netcd_mvcc_db_total_size_in_use_in_bytes 1e7"));
         assertThat(findings()).singleElement().asString().contains("the database will be full in 16 minutes");
 
-        data = new DataReadings(
-                data.hashes(),
-                data.leases(),
-                List.of(new SizeLog.Entry(NOW.minusSeconds(3600), 1, 20_000, 15_000)),
-                data.lastSnapshot());
+        sizes = List.of(new SizeLog.Entry(NOW.minusSeconds(3600), 1, 20_000, 15_000));
 
         assertThat(findings()).isEmpty();
     }
@@ -280,18 +277,14 @@ class DoctorTest {
         members.set(2, silent(3));
         var schedule = new ScheduleStatus(
                 Duration.ofHours(1), "/backups", "", true, 3, Optional.of(Duration.ofHours(5)), "ok", false);
-        var host = new HostReading(
-                Optional.of(new HostEvidence(
-                        ServiceStatus.State.RUNNING,
-                        20_000_000L,
-                        Duration.ofSeconds(-90),
-                        new StrayFiles(Map.of("/data/core", 90_000_000L), Optional.empty()),
-                        List.of())),
-                List.of(),
-                Map.of(),
-                Optional.of(schedule),
-                List.of());
-        hosts = new HostReadings(List.of(new HostReply<>("etcd1", Optional.of(host), Optional.empty())), List.of());
+        firstHost = Optional.of(new HostEvidence(
+                ServiceStatus.State.RUNNING,
+                20_000_000L,
+                Duration.ofSeconds(-90),
+                new StrayFiles(Map.of("/data/core", 90_000_000L), Optional.empty()),
+                List.of()));
+        var host = new Readings.HostFiles(List.of(), Optional.of(schedule), List.of());
+        hosts = List.of(new HostReply<>("etcd1", Optional.of(host), Optional.empty()));
 
         assertThat(findings())
                 .filteredOn(finding -> finding.contains("etcd1"))
@@ -333,7 +326,7 @@ class DoctorTest {
 
     @Test
     void warnsIfNoBackupIsKnown() {
-        data = new DataReadings(data.hashes(), data.leases(), List.of(), Optional.empty());
+        lastSnapshot = Optional.empty();
 
         assertThat(findings()).containsExactly("warning no snapshot or continuous backup of this cluster was found");
     }
@@ -341,7 +334,7 @@ class DoctorTest {
     @Test
     void warnsOfAMemberWhoseHashTimedOut() {
         var late = new UncomparedMember("etcd3", UncomparedMember.Reason.TIMED_OUT, "no hash within 10s");
-        data = withHashes(new MemberHashes(100, Map.of(), RevisionGap.NONE, List.of(late)));
+        hashes = new MemberHashes(100, Map.of(), RevisionGap.NONE, List.of(late));
 
         assertThat(findings())
                 .containsExactly("warning " + ClusterCondition.UNVERIFIED.text()
@@ -360,12 +353,8 @@ class DoctorTest {
         assertThat(unknown()).contains("raft-lag");
 
         var failure = Failure.of(ExitCode.BAD_CONNECTION, "no route to host");
-        hosts = new HostReadings(List.of(new HostReply<>("etcd1", Optional.empty(), Optional.of(failure))), List.of());
+        hosts = List.of(new HostReply<>("etcd1", Optional.empty(), Optional.of(failure)));
         assertThat(unknown()).contains("host-clock", "drift", "force-new-cluster-flag");
-    }
-
-    private static DataReadings withHashes(MemberHashes hashes) {
-        return new DataReadings(hashes, Optional.empty(), List.of(), Optional.of(NOW.minusSeconds(60)));
     }
 
     private List<String> unknown() {
@@ -378,7 +367,28 @@ class DoctorTest {
     private List<CheckOutcome> outcomes(Optional<Boolean> decides) {
         ClusterState state = new ClusterState(
                 CLUSTER, members.stream().map(MemberReadings::state).toList(), decides);
-        return SampleReadings.outcomes(new ExaminedCluster(state, members, Optional.of(true), NOW, data, hosts));
+        var readings = new Readings(
+                members,
+                new Readings.Store(Optional.of(true), leases, V2Keys.NONE, Readings.Store.NONE.applications()),
+                new Readings.Backups(lastSnapshot, List.of()),
+                new Readings.Hosts(hosts, List.of(), Map.of()),
+                List.of());
+        ClusterEvidence seen = SampleReadings.evidence(state, hashes, readings, NOW);
+        List<MemberEvidence> withHost = new ArrayList<>(seen.members());
+        withHost.set(
+                0, new MemberEvidence("etcd1", withHost.getFirst().state(), true, firstHost, "", Optional.empty()));
+        var evidence = new ClusterEvidence(
+                seen.subject(),
+                seen.client(),
+                withHost,
+                seen.site(),
+                new PastData(sizes, Optional.empty(), Optional.empty()),
+                seen.records(),
+                seen.depth(),
+                seen.settings(),
+                readings);
+        return DoctorReport.of(DiagnosisRules.assess(evidence), List.of(), UsableHints.ALL, Set.of())
+                .outcomes();
     }
 
     private List<Finding> examined(Optional<Boolean> decides) {

@@ -5,14 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.cluster.hosts.HostReply;
+import dev.quorate.cluster.node.UsableHints;
+import dev.quorate.diagnosis.check.CheckGap;
+import dev.quorate.diagnosis.check.CheckOutcome;
+import dev.quorate.diagnosis.check.ExaminedCluster;
+import dev.quorate.diagnosis.check.SampleReadings;
+import dev.quorate.diagnosis.reading.KnownCertificate;
+import dev.quorate.diagnosis.reading.Readings;
 import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.diagnosis.result.Diagnosis;
-import dev.quorate.feature.observe.doctor.check.CheckGap;
-import dev.quorate.feature.observe.doctor.check.CheckOutcome;
-import dev.quorate.feature.observe.doctor.reading.DataReadings;
-import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
-import dev.quorate.feature.observe.doctor.reading.HostReading;
-import dev.quorate.feature.observe.doctor.reading.HostReadings;
+import dev.quorate.diagnosis.rules.DiagnosisRules;
 import dev.quorate.kernel.finding.Finding;
 import dev.quorate.kernel.finding.Location;
 import dev.quorate.kernel.output.OutputFormat;
@@ -22,15 +24,13 @@ import dev.quorate.kernel.output.ViewWriter;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberHashes;
 import dev.quorate.testing.Tools;
-import dev.quorate.testing.etcd.MadeCertificate;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.security.cert.CertificateException;
-import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -38,7 +38,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -124,7 +123,16 @@ class MonitoringTest {
 
     @Test
     void anUnreachableClusterHasUnknownChecksAndStillItsBackupsAndCertificates() throws Exception {
-        String metrics = written(view("prod", SampleReadings.outcomes(unreachable())), OutputFormat.PROMETHEUS);
+        String metrics = written(
+                view(
+                        "prod",
+                        DoctorReport.of(
+                                        DiagnosisRules.assess(unreachable().evidence()),
+                                        List.of(),
+                                        UsableHints.ALL,
+                                        Set.of())
+                                .outcomes()),
+                OutputFormat.PROMETHEUS);
 
         assertThat(promtool(metrics, "check", "metrics")).isEqualTo(new Run(0, ""));
         assertThat(metrics)
@@ -218,28 +226,17 @@ class MonitoringTest {
     }
 
     private static ExaminedCluster unreachable() {
-        var host = new HostReading(
-                Optional.empty(),
-                List.of(),
-                Map.of(Path.of("/etc/etcd/ca.crt"), certificate()),
-                Optional.empty(),
-                List.of());
-        return new ExaminedCluster(
+        var certificate = new KnownCertificate(
+                "etcd1", Optional.of(Path.of("/etc/etcd/ca.crt")), "1", NOW.plus(Duration.ofDays(365)));
+        var host = new Readings.HostFiles(List.of(certificate), Optional.empty(), List.of());
+        var hosts = new Readings.Hosts(
+                List.of(new HostReply<>("etcd1", Optional.of(host), Optional.empty())), List.of(), Map.of());
+        var backups = new Readings.Backups(Optional.of(NOW.minusSeconds(90)), List.of());
+        return new ExaminedCluster(SampleReadings.evidence(
                 new ClusterState(0, List.of(), Optional.empty()),
-                List.of(),
-                Optional.empty(),
-                NOW,
-                new DataReadings(MemberHashes.NONE, Optional.empty(), List.of(), Optional.of(NOW.minusSeconds(90))),
-                new HostReadings(List.of(new HostReply<>("etcd1", Optional.of(host), Optional.empty())), List.of()));
-    }
-
-    private static X509Certificate certificate() {
-        try {
-            return new JcaX509CertificateConverter()
-                    .getCertificate(MadeCertificate.named("ca").make().certificate());
-        } catch (CertificateException e) {
-            throw new AssertionError(e);
-        }
+                MemberHashes.NONE,
+                SampleReadings.of(Readings.Store.NONE, backups, hosts),
+                NOW));
     }
 
     private static Finding blocker(String message) {

@@ -2,9 +2,9 @@ package dev.quorate.feature.observe.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.diagnosis.check.CheckOutcome;
 import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.diagnosis.result.Diagnosis;
-import dev.quorate.feature.observe.doctor.check.CheckOutcome;
 import dev.quorate.kernel.finding.Finding;
 import dev.quorate.kernel.finding.Location;
 import java.util.List;

@@ -44,7 +44,7 @@ class EvidenceArchiveTest {
         archive.save(cluster, new BrokenCluster().serving().stopped(2, 9).off().assessment(), file);
 
         assertThat(Shell.run(directory, List.of("tar", "-tzf", file.toString())))
-                .isEqualTo("version.txt\nassessment.txt\nassessment.json\n");
+                .isEqualTo("version.txt\nassessment.txt\nassessment.json\nevidence.json\n");
         assertThat(Shell.run(directory, List.of("tar", "-xOzf", file.toString(), "version.txt")))
                 .isEqualTo("quorate development (commit unknown)\n");
         assertThat(Shell.run(directory, List.of("tar", "-xOzf", file.toString(), "assessment.txt")))

@@ -1,7 +1,0 @@
-package dev.quorate.feature.observe.doctor.check;
-
-import dev.quorate.feature.observe.doctor.reading.ExaminedCluster;
-import dev.quorate.kernel.finding.Check;
-
-/** A check of {@code doctor}. It makes no requests, and is listed in {@link DoctorChecks}. */
-interface DoctorCheck extends Check<ExaminedCluster> {}

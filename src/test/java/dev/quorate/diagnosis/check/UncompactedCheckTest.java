@@ -1,0 +1,29 @@
+package dev.quorate.diagnosis.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.session.health.Metrics;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class UncompactedCheckTest {
+
+    @ParameterizedTest
+    @CsvSource({"-1, 2e8, true", "50, 2e8, false", "-1, 2e6, false"})
+    void reportsOnlyALargeDatabaseThatWasNeverCompacted(String compacted, String size, boolean reported) {
+        Metrics metrics = Metrics.parse(
+                "etcd_debugging_mvcc_compact_revision " + compacted + "\netcd_mvcc_db_total_size_in_bytes " + size);
+
+        assertThat(UncompactedCheck.keepsAll(metrics)).isEqualTo(reported);
+    }
+
+    @Test
+    void aSmallQuotaMakesASmallDatabaseLarge() {
+        assertThat(
+                        UncompactedCheck.keepsAll(
+                                Metrics.parse(
+                                        "etcd_debugging_mvcc_compact_revision -1\netcd_mvcc_db_total_size_in_bytes 2e7\netcd_server_quota_backend_bytes 4e7")))
+                .isTrue();
+    }
+}
