@@ -3,8 +3,10 @@ package dev.quorate.session;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.kernel.output.Quoting;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The flags with which an advised line reaches the same cluster as the current one. Each has a space before it. */
 public final class ConnectionFlags {
@@ -19,6 +21,25 @@ public final class ConnectionFlags {
             return flag("context", line.cluster());
         }
         return line.etcd().endpoints().equals(sessions.standing().etcd().endpoints()) ? "" : of(line.etcd());
+    }
+
+    /** The login and the TLS options that only the current line has. A password is never among them, so it is asked for again. */
+    public static List<String> ofLine(Sessions sessions) {
+        SettingValues line = sessions.current().layers().line();
+        return Stream.of(
+                        flag("user", line.find(SettingName.USER).map(login -> login.replaceFirst("(?s):.*", ""))),
+                        flag("password-file", line.find(SettingName.PASSWORD_FILE)),
+                        flag("cacert", line.find(SettingName.CACERT)),
+                        flag("cert", line.find(SettingName.CERT)),
+                        flag("key", line.find(SettingName.KEY)),
+                        line.find(SettingName.INSECURE_SKIP_TLS_VERIFY)
+                                .map(" --insecure-skip-tls-verify="::concat)
+                                .orElse(""),
+                        line.find(SettingName.INSECURE_TRANSPORT)
+                                .map(" --insecure-transport="::concat)
+                                .orElse(""))
+                .filter(flag -> !flag.isEmpty())
+                .toList();
     }
 
     /** For the endpoints and the certificate files of {@code settings}. */

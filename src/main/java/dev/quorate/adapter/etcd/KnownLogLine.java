@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A line of etcd's log that matters to an operator.
@@ -43,6 +44,14 @@ public record KnownLogLine(
 
     private static final String FILE = "log-lines.txt";
     private static final List<KnownLogLine> ALL = read();
+    private static final Set<String> INITIAL_CLUSTER = Set.of(
+            "member count is unequal",
+            "error validating peerURLs",
+            "in the initial cluster configuration",
+            "but missing from --initial",
+            "has duplicate url",
+            "member exists with identical ID",
+            "discovery or bootstrap flags are set");
 
     /** All known lines, the most serious first, from the resource file that lists them. */
     public static List<KnownLogLine> all() {
@@ -77,6 +86,15 @@ public record KnownLogLine(
 
     public boolean reportsFullDisk() {
         return text.equals("no space left on device");
+    }
+
+    /** Whether etcd has exited because of the members that its settings list. */
+    public boolean isAboutInitialCluster() {
+        return INITIAL_CLUSTER.contains(text);
+    }
+
+    public boolean isAboutSettings() {
+        return kind == Kind.SETTING || isAboutInitialCluster();
     }
 
     public boolean reportsUsedPort() {

@@ -57,6 +57,10 @@ public enum Action {
             + " specify endpoints that are reachable from this machine"),
     START_HOSTS("start the hosts of {members}, then run recover again; {loss}{0}"),
     START_ETCD("start etcd for {members}, if that is still possible"),
+    MOUNT_DISK(
+            "stop etcd on {members}, mount the disk that should have its data, start etcd, and run recover again; what etcd has written without that disk remains in the directory below the mount point. If the disk is permanently lost, remove its line from /etc/fstab instead"),
+    RESTART_ETCD(
+            "restart etcd on {members}, which ends the hang unless its disk or its files are the cause; then run recover again; {loss}"),
     MOUNT_LOG(
             "check whether the disk with the write-ahead log of {members} is mounted; if not, mount it, then run cluster up{scope}; {loss}"),
     FREE_DISK_SPACE("free some disk space on the hosts of {members}, then run cluster up{scope}; {loss}"),
@@ -84,6 +88,7 @@ public enum Action {
     FIX_EXIT(
             "fix the error in the log of {members}, quoted above; etcd has exited {0} times, so another start alone will not help{1}"),
     ENABLE_COMMAND("before '{0}' can run: {1}; then run recover again"),
+    /** The second argument is the ID of the check. */
     FIX_BLOCKERS("{0}; then run doctor{context}"),
     FIND_CAUSE("Quorate cannot explain this{0}; read etcd's log {1}, and the kernel's log on the host"),
     REDUCE_DATA(

@@ -57,7 +57,9 @@ public record Advice(
             return true;
         }
         if (isManual() || other.isManual()) {
-            return action == other.action && members.equals(other.members);
+            return action == other.action
+                    && members.equals(other.members)
+                    && (action != Action.FIX_BLOCKERS || arguments.getLast().equals(other.arguments.getLast()));
         }
         return new AdviceText(this).filledCommand().equals(new AdviceText(other).filledCommand());
     }
@@ -111,7 +113,7 @@ public record Advice(
         if (!needsAdoption()) {
             return Optional.empty();
         }
-        var adopted = new AdviceTarget(target.scope(), target.context(), Optional.empty(), true);
+        var adopted = new AdviceTarget(target.scope(), target.context(), Optional.empty(), true, target.options());
         return Optional.of(new Advice(action, members, arguments, adopted, loss, preconditions));
     }
 

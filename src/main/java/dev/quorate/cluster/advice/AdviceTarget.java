@@ -2,6 +2,7 @@ package dev.quorate.cluster.advice;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * How commands refer to the cluster that advice is about. Each text is empty, or begins with a space.
@@ -10,11 +11,20 @@ import java.util.Optional;
  * @param context for all other commands
  * @param adoption the arguments of {@code cluster adopt}; empty if the cluster has a cluster file
  * @param connected false if only SSH reaches the cluster, so that every command needs the cluster file first
+ * @param options what else has reached the cluster, such as {@code --user root}; every command gets those that it lacks
  */
-public record AdviceTarget(String scope, String context, Optional<String> adoption, boolean connected) {
+public record AdviceTarget(
+        String scope, String context, Optional<String> adoption, boolean connected, List<String> options) {
     /** A cluster that commands reach with {@code flags}. */
     public static AdviceTarget of(String flags) {
-        return new AdviceTarget(flags, flags, Optional.empty(), true);
+        return new AdviceTarget(flags, flags, Optional.empty(), true, List.of());
+    }
+
+    /** The {@link #options} that {@code command} does not have yet. */
+    String optionsBesides(String command) {
+        return options.stream()
+                .filter(option -> !(command + " ").contains(" " + option.strip().split("[ =]")[0] + " "))
+                .collect(Collectors.joining());
     }
 
     /** Advice about the members {@code names}, or about the whole cluster if there are none. */

@@ -35,17 +35,23 @@ public record AdviceText(Advice advice) {
 
     String command() {
         return advice.needsAdoption()
-                ? "cluster adopt" + advice.target().adoption().orElseThrow()
+                ? withOptions("cluster adopt" + advice.target().adoption().orElseThrow(), "")
                 : ownCommand();
+    }
+
+    /** @param flags stay last, because they may end with {@code --} and an argument */
+    private String withOptions(String words, String flags) {
+        return words + advice.target().optionsBesides(words + flags) + flags;
     }
 
     /** The command of the action, even if the cluster must be adopted first. */
     public String ownCommand() {
         return advice.action()
                 .command()
-                .map(command -> fill(command.words(), advice.members())
-                        + advice.target().text(command.scope())
-                        + fill(command.flags(), advice.members()))
+                .map(command -> withOptions(
+                        fill(command.words(), advice.members())
+                                + advice.target().text(command.scope()),
+                        fill(command.flags(), advice.members())))
                 .orElse("");
     }
 
@@ -106,8 +112,8 @@ public record AdviceText(Advice advice) {
             case "members" -> members.stream().map(ProperName::of).collect(Collectors.joining(", "));
             case "member" -> Quoting.of(members.getFirst());
             case "hosts" -> Quoting.of(String.join(",", members));
-            case "scope" -> target.scope();
-            case "context" -> target.context();
+            case "scope" -> withOptions(target.scope(), "");
+            case "context" -> withOptions(target.context(), "");
             case "loss" -> advice.loss().text(value("members", advice.members()));
             default -> argument(Integer.parseInt(placeholder));
         };

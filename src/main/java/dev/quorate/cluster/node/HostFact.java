@@ -79,6 +79,10 @@ public record HostFact(Kind kind, String id, List<String> details) {
         READY,
         /** Its host has a data directory with more data than it uses. */
         OTHER_DATA,
+        /** Its process uses another data directory than the cluster file has. */
+        OTHER_DIRECTORY,
+        /** Why a member that was added has not joined. */
+        JOINER,
         /** Its volume is younger than its cluster. */
         NEW_VOLUME,
         /** Its runtime keeps the password of root. */

@@ -36,9 +36,11 @@ public record RecentErrors(List<Repeated> errors, int sameExits, RecurringFaults
 
     private static final int OFTEN = 3;
 
+    private static final String READY = "ready to serve client requests";
+
     /** After such a line, the earlier errors of a member that serves may have been repaired. */
     private static final Pattern RECOVERED = Pattern.compile(
-            "^Started |ready to serve client requests|established (a )?TCP streaming|elected leader|finished defragmenting");
+            "^Started |" + READY + "|established (a )?TCP streaming|elected leader|finished defragmenting");
 
     private static final Pattern ABOUT_PEER = Pattern.compile("peer|probe|cluster ID|DNSNames");
 
@@ -78,7 +80,8 @@ public record RecentErrors(List<Repeated> errors, int sameExits, RecurringFaults
     }
 
     private static List<Repeated> besides(Optional<String> fatal, List<String> run) {
-        return grouped(run.stream()
+        // What preceded a good start has not kept the member from serving.
+        return grouped(run.reversed().stream().takeWhile(line -> !line.contains(READY)).toList().reversed().stream()
                 .map(LogLine::of)
                 .filter(line -> !line.text().contains(PLAIN_CLIENT))
                 .filter(line -> fatal.filter(
@@ -125,6 +128,16 @@ public record RecentErrors(List<Repeated> errors, int sameExits, RecurringFaults
                                 && !line.text().contains(" space"))
                 .map(LogLine::text)
                 .toList());
+    }
+
+    /** Without the errors that were last logged before {@code time}. */
+    public RecentErrors after(Instant time) {
+        return new RecentErrors(
+                errors.stream()
+                        .filter(each -> each.line().time().filter(time::isAfter).isEmpty())
+                        .toList(),
+                sameExits,
+                recurring);
     }
 
     /** The errors that say more than that another side is gone. */
@@ -174,7 +187,14 @@ public record RecentErrors(List<Repeated> errors, int sameExits, RecurringFaults
                         .map(KnownLogLine::text)
                         .orElse(shape),
                 each,
-                (first, other) -> new Repeated(first.line(), first.times() + other.times())));
+                (first, other) -> new Repeated(
+                        other.line()
+                                        .time()
+                                        .flatMap(time -> first.line().time().filter(time::isAfter))
+                                        .isPresent()
+                                ? other.line()
+                                : first.line(),
+                        first.times() + other.times())));
         return causes.values().stream()
                 .sorted(Comparator.comparing((Repeated each) ->
                                 KnownLogLine.in(each.line().text()).isPresent())

@@ -28,6 +28,8 @@ public record RevisionRecord(Path file, Instant time, long revision, boolean exa
         NONE,
         /** It was seen with a lower revision in between. */
         FELL,
+        /** The same, while the disk with its data was not mounted. */
+        HIDDEN,
         OTHER_ID,
         LOWER_TERM
     }

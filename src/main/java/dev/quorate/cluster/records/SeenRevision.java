@@ -20,6 +20,9 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -33,20 +36,22 @@ import java.util.stream.Stream;
 public record SeenRevision(ClusterDirectory cluster) {
 
     private static final String PREFIX = "seen-";
-    private static final String FELL = " fell";
+    private static final Map<String, Break> MARKS =
+            Map.of("", Break.NONE, " fell", Break.FELL, " hidden", Break.HIDDEN);
 
     /** Earlier releases wrote only the revision. */
-    private static final Pattern LINE = Pattern.compile("(\\d{1,19})(?: (\\d{1,19})(" + FELL + ")?)?");
+    private static final Pattern LINE = Pattern.compile("(\\d{1,19})(?: (\\d{1,19})( fell| hidden)?)?");
 
-    /** @param fell whether a lower revision was seen since */
-    private record Entry(Path file, Instant time, long revision, long term, boolean fell) {
+    /** @param mark whether a lower revision was seen since */
+    private record Entry(Path file, Instant time, long revision, long term, Break mark) {
 
         RevisionRecord record(Break found) {
             return new RevisionRecord(file, time, revision, true, found);
         }
 
-        String line(boolean hasFallen) {
-            return revision + " " + term + (hasFallen ? FELL : "") + "\n";
+        String line(Break found) {
+            return revision + " " + term
+                    + (found == Break.NONE ? "" : " " + found.name().toLowerCase(Locale.ROOT)) + "\n";
         }
     }
 
@@ -60,6 +65,11 @@ public record SeenRevision(ClusterDirectory cluster) {
                 .filter(seen -> seen.time().isBefore(asked))
                 .map(seen -> seen.record(breakAfter(seen, header)))
                 .filter(seen -> seen.revision() > header.revision() || seen.broken() != Break.NONE);
+    }
+
+    /** Whether the cluster has ever been seen with a leader. */
+    public boolean exists() {
+        return files().findAny().isPresent();
     }
 
     /** The revision on record for the cluster with this ID. */
@@ -107,10 +117,17 @@ public record SeenRevision(ClusterDirectory cluster) {
 
     /** Records that the leader had less than {@code earlier}, so that new writes cannot hide the loss. */
     public void markFallen(RevisionRecord earlier) {
-        Optional<Entry> seen = in(earlier.file()).filter(entry -> earlier.exact() && !entry.fell());
+        if (in(earlier.file()).filter(entry -> entry.mark() == Break.NONE).isPresent()) {
+            mark(earlier, Break.FELL);
+        }
+    }
+
+    /** Replaces what is on record about a loss since {@code earlier}. */
+    public void mark(RevisionRecord earlier, Break found) {
+        Optional<Entry> seen = in(earlier.file()).filter(_ -> earlier.exact());
         try {
             if (seen.isPresent()) {
-                AtomicFile.write(earlier.file(), seen.get().line(true));
+                AtomicFile.write(earlier.file(), seen.get().line(found));
                 Files.setLastModifiedTime(
                         earlier.file(), FileTime.from(seen.get().time()));
             }
@@ -121,8 +138,8 @@ public record SeenRevision(ClusterDirectory cluster) {
 
     /** Only for a cluster that was built or adopted here; elsewhere, the operator restores it with other tools. */
     private Break breakAfter(Entry seen, ResponseHeader header) {
-        if (seen.fell()) {
-            return Break.FELL;
+        if (seen.mark() != Break.NONE) {
+            return seen.mark();
         }
         if (RevisionRecord.of(cluster).isEmpty()) {
             return Break.NONE;
@@ -146,16 +163,19 @@ public record SeenRevision(ClusterDirectory cluster) {
 
     /** Empty for a context without a cluster file, which may have been pointed at another cluster since. */
     private Optional<Entry> underLastId() {
-        File[] files = cluster.revision()
-                .resolveSibling("")
-                .toFile()
-                .listFiles((_, name) -> name.matches(PREFIX + "[0-9a-f]+"));
+
         return RevisionRecord.of(cluster)
-                .flatMap(data -> Stream.ofNullable(files)
-                        .flatMap(Stream::of)
-                        .flatMap(file -> in(file.toPath()).stream())
+                .flatMap(data -> files().flatMap(file -> in(file.toPath()).stream())
                         .filter(seen -> !seen.time().isBefore(data.time()))
                         .max(Comparator.comparing(Entry::time)));
+    }
+
+    private Stream<File> files() {
+        return Stream.ofNullable(cluster.revision()
+                        .resolveSibling("")
+                        .toFile()
+                        .listFiles((_, name) -> name.matches(PREFIX + "[0-9a-f]+")))
+                .flatMap(Stream::of);
     }
 
     private Optional<Entry> read(long clusterId) {
@@ -173,7 +193,7 @@ public record SeenRevision(ClusterDirectory cluster) {
                             Files.getLastModifiedTime(file).toInstant(),
                             Long.parseLong(line.group(1)),
                             line.group(2) == null ? 0 : Long.parseLong(line.group(2)),
-                            line.group(3) != null))
+                            MARKS.getOrDefault(Objects.requireNonNullElse(line.group(3), ""), Break.NONE)))
                     : Optional.empty();
         } catch (IOException | NumberFormatException _) {
             return Optional.empty();

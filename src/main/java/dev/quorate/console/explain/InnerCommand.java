@@ -95,6 +95,6 @@ record InnerCommand(ParsedCommand parsed, Binder binder, SharedServices shared) 
 
     private <T> T loggedIn(Callable<T> query) throws Exception {
         ParsedCommand resolved = SecretReferences.in(shared.environment()).resolved(parsed);
-        return shared.sessions().under(new InnerCommand(resolved, binder, shared).session(), query);
+        return shared.sessions().under(new InnerCommand(resolved, binder, shared).session(), query::call);
     }
 }

@@ -2,6 +2,7 @@ package dev.quorate.console.line;
 
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.kernel.command.CommandParser;
+import dev.quorate.session.SettingName;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +25,9 @@ public record BindingParser(Binder binder) implements CommandParser {
     private static Command command(ParsedCommand parsed) {
         Map<String, List<String>> flags = new TreeMap<>();
         parsed.flagWords().forEach((flag, words) -> flags.put(flag.name(), words));
+        if (parsed.settings().has(SettingName.USER)) {
+            flags.put(SettingName.USER.word(), List.of()); // without its value, which can have a password
+        }
         return new Command(
                 parsed.command().words(),
                 parsed.positionals().stream().map(Word::text).toList(),

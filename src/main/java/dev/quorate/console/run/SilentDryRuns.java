@@ -18,12 +18,14 @@ import dev.quorate.session.Session;
 import dev.quorate.session.SessionResolver;
 import dev.quorate.session.Sessions;
 import dev.quorate.session.SettingName;
+import dev.quorate.session.SettingValues;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
@@ -77,7 +79,7 @@ public record SilentDryRuns(Binder binder, SessionResolver resolver, Sessions se
         }
         Session session = resolver.overlay(
                 current,
-                parsed.settings()
+                withoutOwnLogin(parsed.settings(), current)
                         .with(SettingName.DRY_RUN, "true")
                         .with(SettingName.YES, "true")
                         .with(SettingName.WRITE_OUT, "simple"));
@@ -100,6 +102,22 @@ public record SilentDryRuns(Binder binder, SessionResolver resolver, Sessions se
             DryRunResult planned = combined(invocation.dryRunResults());
             return planned.obstacles().isEmpty() ? ofFailure(e.failure()) : planned;
         }
+    }
+
+    /** An advised command repeats the user of the current line, which has the password already. */
+    private static SettingValues withoutOwnLogin(SettingValues settings, Session current) {
+        Optional<String> user = settings.find(SettingName.USER);
+        return user.isPresent()
+                        && current.layers()
+                                .line()
+                                .find(SettingName.USER)
+                                .filter(own -> (own + ":").startsWith(user.get() + ":"))
+                                .isPresent()
+                ? settings.overlaidBy(current.layers()
+                        .line()
+                        .only(SettingName.Part.CONNECTION)
+                        .without(SettingName.ENDPOINTS))
+                : settings;
     }
 
     /** A command without a plan has not objected. */

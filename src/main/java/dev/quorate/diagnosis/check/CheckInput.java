@@ -5,7 +5,10 @@ import dev.quorate.adapter.etcd.Readiness;
 import dev.quorate.base.failure.Refusal;
 import dev.quorate.cluster.node.HostFact;
 import dev.quorate.diagnosis.evidence.HostEvidence;
+import dev.quorate.diagnosis.load.LoadEvidence;
+import dev.quorate.diagnosis.load.PathTrial;
 import dev.quorate.diagnosis.reading.MemberReadings;
+import dev.quorate.diagnosis.result.Observation;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -35,6 +38,10 @@ public enum CheckInput {
     DATA_FILES,
     HOST_FILES,
     SETTINGS,
+    /** The attempts of each host to connect to the others. */
+    PEERS,
+    LOAD,
+    PATHS,
     /** The snapshot schedules, which matter only if no recent backup is known without them. */
     SCHEDULES;
 
@@ -89,7 +96,22 @@ public enum CheckInput {
             case FREE_SPACE -> hosts(cluster, HostEvidence::knowsFree, "free disk space cannot be read");
             case HOST_FILES -> hostFiles(cluster);
             case SETTINGS -> settings(cluster);
-            case SCHEDULES -> BackupAgeCheck.hasRecentBackup(cluster) ? List.of() : HOST.gaps(cluster);
+            case PEERS ->
+                HOST.gaps(cluster).isEmpty()
+                        ? unchecked(
+                                cluster
+                                        .evidence()
+                                        .site()
+                                        .peers()
+                                        .observations(cluster.evidence().answering())
+                                        .stream())
+                        : HOST.gaps(cluster);
+            case LOAD -> requests(cluster, cluster.evidence().client().load().unchecked().stream());
+            case PATHS ->
+                requests(
+                        cluster,
+                        cluster.evidence().client().load().paths().stream().map(PathTrial::observation));
+            case SCHEDULES -> BackupChecks.hasRecentBackup(cluster) ? List.of() : HOST.gaps(cluster);
         };
     }
 
@@ -121,6 +143,23 @@ public enum CheckInput {
                                 reply.member(), reply.failure().orElseThrow().what(), true)
                         : CheckGap.unknown(
                                 reply.member(), reply.value().isEmpty() ? "host cannot be inspected" : otherwise))
+                .toList();
+    }
+
+    private static List<CheckGap> requests(ExaminedCluster cluster, Stream<Observation> observations) {
+        return cluster.evidence().client().load().equals(LoadEvidence.NONE)
+                ? List.of(CheckGap.skipped("requests are tried only if there is a quorum"))
+                : unchecked(observations);
+    }
+
+    private static List<CheckGap> unchecked(Stream<Observation> observations) {
+        return observations
+                .filter(each -> !each.known())
+                .map(each -> new CheckGap(
+                        each.member(),
+                        each.subject().text() + ": " + each.reason(),
+                        each.answer() == Observation.Answer.SKIPPED))
+                .distinct()
                 .toList();
     }
 
@@ -174,7 +213,7 @@ public enum CheckInput {
 
     private static List<CheckGap> requestMetrics(ExaminedCluster cluster) {
         List<CheckGap> gaps = METRICS.gaps(cluster);
-        return gaps.isEmpty() && !cluster.members().stream().allMatch(SlowRequestsCheck::isMeasured)
+        return gaps.isEmpty() && !cluster.members().stream().allMatch(MetricChecks::isMeasured)
                 ? List.of(CheckGap.skipped("etcd is not running with --metrics=extensive"))
                 : gaps;
     }

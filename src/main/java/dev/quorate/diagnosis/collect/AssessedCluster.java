@@ -5,6 +5,7 @@ import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.records.SeenRevision;
 import dev.quorate.diagnosis.evidence.EvidenceSubject;
 import dev.quorate.diagnosis.evidence.UnknownCluster;
 import java.util.Optional;
@@ -42,11 +43,18 @@ public record AssessedCluster(
     }
 
     EvidenceSubject subject() {
-        EvidenceSubject.Known extent = known.map(cluster -> unknown.isEmpty() && cluster.isNew()
-                        ? EvidenceSubject.Known.CLUSTER_FILE
-                        : EvidenceSubject.Known.HOSTS)
-                .orElse(EvidenceSubject.Known.ENDPOINTS);
+        EvidenceSubject.Known extent = known.map(this::extent).orElse(EvidenceSubject.Known.ENDPOINTS);
         return new EvidenceSubject(name, scope, extent, unknown);
+    }
+
+    private EvidenceSubject.Known extent(KnownCluster cluster) {
+        if (unknown.isEmpty() && cluster.isNew()) {
+            return EvidenceSubject.Known.CLUSTER_FILE;
+        }
+        boolean neverSeen = unknown.isEmpty()
+                && cluster.clusterDirectory().isAdopted()
+                && !new SeenRevision(cluster.clusterDirectory()).exists();
+        return neverSeen ? EvidenceSubject.Known.NEVER_SEEN : EvidenceSubject.Known.HOSTS;
     }
 
     public AssessedCluster through(EtcdClient connected, EtcdSettings itsSettings) {

@@ -12,6 +12,7 @@ import dev.quorate.diagnosis.rules.DiagnosisRules;
 import dev.quorate.kernel.command.CommandParser;
 import dev.quorate.kernel.command.DryRunResult;
 import dev.quorate.kernel.command.DryRuns;
+import dev.quorate.session.audit.AuditEntry;
 import dev.quorate.session.audit.AuditFile;
 import dev.quorate.session.audit.Auditor;
 import java.time.Duration;
@@ -88,19 +89,20 @@ public record Assessments(
             throws InterruptedException {
         ClusterEvidence evidence = endpoints.addTo(cluster, collector.of(cluster, depth), snapshot);
         Assessment found = DiagnosisRules.assess(evidence);
-        if (!found.diagnosis().healthy() || !found.diagnosis().steps().isEmpty()) {
-            // The audit log is large, so it is read only if there is something to repair.
-            Duration connecting = cluster.known()
-                    .map(known -> MemberRuntime.of(known.spec()).site().connectTimeout())
-                    .orElse(MemberRuntime.SSH_TIMEOUT);
-            found = tried(
-                    found,
-                    FailedRepair.in(
-                            log.last(LOG_BYTES), evidence, evidence.records().now(), parser, found.commands()),
-                    DRY_RUN_TIMEOUT.plus(connecting));
+        if (found.diagnosis().healthy() && !found.diagnosis().concernsClients()) {
+            return found; // the audit log is large, so it is read only if there is something to explain
         }
-
-        return found;
+        List<AuditEntry> entries = log.last(LOG_BYTES);
+        ClusterEvidence dated =
+                evidence.with(evidence.records().afterPlan(FailedRepair.lastPlan(entries, evidence.cluster())));
+        found = DiagnosisRules.assess(dated);
+        Duration connecting = cluster.known()
+                .map(known -> MemberRuntime.of(known.spec()).site().connectTimeout())
+                .orElse(MemberRuntime.SSH_TIMEOUT);
+        return tried(
+                found,
+                FailedRepair.in(entries, dated, dated.records().now(), parser, found.commands()),
+                DRY_RUN_TIMEOUT.plus(connecting));
     }
 
     /** Assesses again with the dry runs of the advice. If that brings up other commands, these are tried too. */

@@ -20,6 +20,7 @@ import dev.quorate.session.health.MemberState;
 import dev.quorate.session.health.ProbeResult;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,6 +43,19 @@ public record EndpointDiagnosis(RecordWarnings records) {
         return assess(evidence(result, ServingEvidence.of(MemberHashes.NONE, quotas), asked)
                         .with(Depth.ENDPOINTS, Readings.of(backups)))
                 .diagnosis();
+    }
+
+    /** Ends the remembered findings that are older than the processes of all members. */
+    public void noteStarts(ClusterState state, Map<Endpoint, Duration> uptimes) {
+        if (uptimes.size() == state.members().size()) {
+            Instant now = records.clock().instant();
+            records.cluster()
+                    .ifPresent(directory -> SeenDiagnosis.endBefore(
+                            directory,
+                            state,
+                            now.minus(Collections.max(uptimes.values())).minusSeconds(1),
+                            now));
+        }
     }
 
     /** For the evidence of all that the members say. It gets the records that {@code status} reads. */
@@ -84,6 +98,8 @@ public record EndpointDiagnosis(RecordWarnings records) {
         Optional<RevisionRecord> highest = state.flatMap(ClusterState::leader)
                 .flatMap(MemberState::status)
                 .flatMap(leader -> records.highestRevision(leader.header(), asked));
-        return ClusterEvidence.ofEndpoints(result, ConnectionFlags.of(records.sessions()), serving, highest, local);
+        ClusterEvidence evidence =
+                ClusterEvidence.ofEndpoints(result, ConnectionFlags.of(records.sessions()), serving, highest, local);
+        return evidence.with(evidence.subject().with(ConnectionFlags.ofLine(records.sessions())));
     }
 }

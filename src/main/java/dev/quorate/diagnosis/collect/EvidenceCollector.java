@@ -14,11 +14,13 @@ import dev.quorate.backup.snapshot.LastSnapshot;
 import dev.quorate.base.concurrent.Pending;
 import dev.quorate.change.recovery.UnfinishedRecovery;
 import dev.quorate.change.recovery.V2Loss;
+import dev.quorate.change.step.member.MemberOnHost;
 import dev.quorate.cluster.data.MemberData;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.hosts.ClusterHosts;
 import dev.quorate.cluster.hosts.ClusterHosts.Hosts;
+import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.records.RevisionRecord;
@@ -41,6 +43,7 @@ import dev.quorate.diagnosis.settings.SettingComparison;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.format.store.Integrity;
 import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.session.ConnectionFlags;
 import dev.quorate.session.EndpointQuery;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberState;
@@ -73,6 +76,7 @@ public record EvidenceCollector(
         Function<ClusterSpec, Optional<LastSnapshot>> snapshots,
         UnfinishedRecovery.Source recoveries,
         ReadingsProbe.Sources sources,
+        JoinerProbe joiners,
         Clock clock,
         Clock working) {
 
@@ -95,7 +99,11 @@ public record EvidenceCollector(
             Collected found = assessed.known().isEmpty()
                     ? ofEndpoints(assessed, depth, readings)
                     : ofHosts(assessed, depth, readings);
-            return found.evidence().with(depth, readings.finish(found.endpoints()));
+            ClusterEvidence evidence = found.evidence().with(depth, readings.finish(found.endpoints()));
+            return assessed.known().isEmpty()
+                    ? evidence
+                    : evidence.with(evidence.site()
+                            .with(joiners.of(evidence, assessed.known().get().spec())));
         }
     }
 
@@ -167,7 +175,9 @@ public record EvidenceCollector(
                 .toList();
         try (var load = Pending.of(true, () -> endpoints.load(assessed, answering, compared, clock));
                 var closer = HostAnswers.ask(
-                        broken, working, layout -> findings(assessed, layout, answer(found, layout), answering))) {
+                        broken,
+                        working,
+                        layout -> findings(assessed, layout, answer(found, layout), answering, endpoints))) {
             Map<String, Answer<MemberFindings>> findings = closer.within(TIMEOUT);
             var list = new MemberMatching(endpoints, layouts);
             List<MemberEvidence> members = layouts.stream()
@@ -185,11 +195,27 @@ public record EvidenceCollector(
         }
     }
 
+    /** What a member answers comes from the directory that its process uses, whatever the cluster file says. */
     private MemberFindings findings(
-            AssessedCluster assessed, NodeLayout layout, Answer<HostEvidence> host, List<NodeLayout> peers)
+            AssessedCluster assessed,
+            NodeLayout layout,
+            Answer<HostEvidence> host,
+            List<NodeLayout> peers,
+            EndpointAnswers endpoints)
             throws InterruptedException {
-        var found = MemberFindings.of(
-                layout, host.value().orElseThrow().service(), assessed.known().orElseThrow(), peers, clock);
+        boolean answers =
+                endpoints.member(layout.name()).flatMap(MemberState::status).isPresent();
+        Optional<HostFact> moved = answers ? new MemberOnHost(layout).movedData() : Optional.empty();
+        NodeLayout actual = moved.map(
+                        fact -> layout.withDataDirectory(Path.of(fact.details().getFirst())))
+                .orElse(layout);
+        MemberFindings found = MemberFindings.of(
+                        actual,
+                        host.value().orElseThrow().service(),
+                        assessed.known().orElseThrow(),
+                        peers,
+                        clock)
+                .with(moved);
         return assessed.unknown()
                 .flatMap(cluster -> cluster.whyAssumed(layout.member()))
                 .map(found::assumed)
@@ -201,7 +227,9 @@ public record EvidenceCollector(
             List<MemberEvidence> members, ClusterDirectory clusterDirectory, List<NodeLayout> answering)
             throws InterruptedException {
         Map<String, DataDirectory> data = new HashMap<>();
-        members.forEach(member -> member.data().ifPresent(found -> data.put(member.name(), found)));
+        members.stream()
+                .filter(member -> !member.has(HostFact.Kind.OTHER_DIRECTORY))
+                .forEach(member -> member.data().ifPresent(found -> data.put(member.name(), found)));
         List<SalvageSource> files = answering.stream()
                 .filter(layout -> data.containsKey(layout.member().name()))
                 .map(layout -> SalvageSource.of(
@@ -353,7 +381,13 @@ public record EvidenceCollector(
                 clusterId.map(sizes::of).orElse(List.of()), highest, snapshot(assessed, endpoints, members, highest));
 
         return new ClusterEvidence(
-                assessed.subject(), client, members, found, past, records(assessed, endpoints), Depth.ENDPOINTS);
+                assessed.subject().with(ConnectionFlags.ofLine(sources.sessions())),
+                client,
+                members,
+                found,
+                past,
+                records(assessed, endpoints),
+                Depth.ENDPOINTS);
     }
 
     /** Searching verifies whole snapshots, so it is done only if data may be lost. */

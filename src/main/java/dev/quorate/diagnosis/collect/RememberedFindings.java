@@ -1,6 +1,7 @@
 package dev.quorate.diagnosis.collect;
 
 import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.records.RevisionRecord;
 import dev.quorate.cluster.records.SeenRevision;
 import dev.quorate.diagnosis.evidence.EvidenceObservations;
 import dev.quorate.diagnosis.result.Cause;
@@ -17,6 +18,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Records what {@code status} and the prompt cannot find out by themselves. */
 public record RememberedFindings(Assessment assessment, ClusterDirectory clusterDirectory) {
@@ -46,6 +48,18 @@ public record RememberedFindings(Assessment assessment, ClusterDirectory cluster
         if (assessment.diagnosis().conditions().contains(ClusterCondition.SPLIT)) {
             return;
         }
+        Optional<RevisionRecord> earlier = assessment.evidence().past().highest();
+        if (assessment.diagnosis().conditions().contains(ClusterCondition.DISK_MISSING)) {
+            earlier.filter(record -> record.broken() != RevisionRecord.Break.NONE
+                            || assessment.evidence().fallenFrom().isPresent())
+                    .ifPresent(record -> seen.mark(record, RevisionRecord.Break.HIDDEN));
+            return;
+        }
+        if (assessment.evidence().examined() && assessment.evidence().quorum()) {
+            // The disk is back: either the data is too, or it is lost after all.
+            earlier.filter(record -> record.broken() == RevisionRecord.Break.HIDDEN)
+                    .ifPresent(record -> seen.mark(record, RevisionRecord.Break.NONE));
+        }
         if (assessment.diagnosis().conditions().contains(ClusterCondition.OLDER_DATA)) {
             assessment.evidence().fallenFrom().ifPresent(seen::markFallen);
             return;
@@ -64,10 +78,10 @@ public record RememberedFindings(Assessment assessment, ClusterDirectory cluster
     /** @param shown what the endpoints alone show */
     private Map<ClusterCondition, Severity> hidden(Diagnosis shown) {
         Map<ClusterCondition, Severity> hidden = new LinkedHashMap<>();
-        if (assessment.diagnosis().severity().compareTo(shown.severity()) > 0) {
-            hidden.put(
-                    assessment.diagnosis().condition(), assessment.diagnosis().severity());
-        }
+        assessment.findings().stream()
+                .filter(finding -> finding.condition() == assessment.condition()
+                        && finding.severity().compareTo(shown.severity()) > 0)
+                .forEach(finding -> hidden.put(finding.condition(), finding.severity()));
         // In a split, the other findings mix the members of two clusters.
         if (assessment.diagnosis().condition() != ClusterCondition.SPLIT) {
             assessment.findings().stream()

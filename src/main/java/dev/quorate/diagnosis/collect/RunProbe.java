@@ -11,6 +11,7 @@ import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.RecentErrors;
 import dev.quorate.cluster.node.RunReports;
+import dev.quorate.cluster.node.StorageProblem;
 import dev.quorate.diagnosis.evidence.HostEvidence;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.evidence.RunEvidence;
@@ -75,6 +76,12 @@ record RunProbe(Clock clock, Clock working) {
         search(problems, reached, LOG_TIMEOUT, HostFact.Kind.UNKNOWN, RunProbe::ofAdoptedUnit);
         List<NodeLayout> probing = MemberRuntime.of(cluster).site().probingPeers(answering);
         addOtherData(problems, endpoints, members, probing);
+        search(
+                problems,
+                probing.stream().filter(layout -> !down.contains(layout)).toList(),
+                LOG_TIMEOUT,
+                HostFact.Kind.UNKNOWN,
+                RunProbe::missingDisks);
         if (down.isEmpty()
                 && logs.values().stream().anyMatch(log -> !log.errors().isEmpty())) {
             addHidden(problems, probing);
@@ -154,6 +161,14 @@ record RunProbe(Clock clock, Clock working) {
         try (var answers = HostAnswers.ask(members, working, search)) {
             answers.within(timeout).forEach((name, answer) -> add(problems, name, orUnknown(answer, unknown)));
         }
+    }
+
+    /** etcd starts without its disk, and creates an empty store in the directory below the mount point. */
+    private static List<HostFact> missingDisks(NodeLayout layout) throws InterruptedException {
+        return StorageProblem.of(layout.node()).stream()
+                .filter(StorageProblem::hidesData)
+                .map(StorageProblem::fact)
+                .toList();
     }
 
     private static List<HostFact> ofAdoptedUnit(NodeLayout layout) throws InterruptedException {

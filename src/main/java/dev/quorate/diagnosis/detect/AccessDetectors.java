@@ -63,13 +63,10 @@ final class AccessDetectors {
     }
 
     static Optional<Problem> certificatesExpired(ClusterEvidence evidence) {
-        return Problem.ifAny(ProblemKind.CERTIFICATES_EXPIRED, causes(evidence.allExpired()), AccessDetectors::renew);
-    }
-
-    static List<Cause> causes(List<ExpiredCertificate> expired) {
-        return expired.stream()
-                .map(each -> Cause.fact(Cause.Kind.CERTIFICATE_EXPIRED, each.text()))
-                .toList();
+        return Problem.ifAny(
+                ProblemKind.CERTIFICATES_EXPIRED,
+                ExpiredCertificate.causes(evidence.allExpired()),
+                AccessDetectors::renew);
     }
 
     static Optional<Problem> certificatesRejected(ClusterEvidence evidence) {

@@ -141,7 +141,7 @@ final class DataDetectors {
         }
         return evidence.past()
                 .highest()
-                .flatMap(earlier -> sign(earlier).map(sign -> {
+                .flatMap(earlier -> sign(earlier, evidence.examined()).map(sign -> {
                     String text = "the cluster had reached revision %d at %s, and %s"
                             .formatted(earlier.revision(), AdviceText.time(earlier.time()), sign);
                     List<Cause> causes = List.of(Cause.fact(Cause.Kind.DATA_REPLACED, text));
@@ -171,10 +171,14 @@ final class DataDetectors {
                 .map(MemberEvidence::name);
     }
 
-    private static Optional<String> sign(RevisionRecord earlier) {
+    /** @param examined whether the hosts were checked, so that a disk that is still missing has its own problem */
+    private static Optional<String> sign(RevisionRecord earlier, boolean examined) {
         return switch (earlier.broken()) {
             case NONE -> Optional.empty();
-            case FELL -> Optional.of("was later seen at a lower revision; new writes have raised the revision since");
+            case FELL ->
+                Optional.of(
+                        "was later seen at a lower revision; Quorate cannot tell whether that data has come back since, or new writes have raised the revision");
+            case HIDDEN -> examined ? Optional.empty() : Optional.of("was later seen running without its disk");
             case OTHER_ID -> Optional.of("has another cluster ID now, as after a restore or a start without data");
             case LOWER_TERM -> Optional.of("has a lower raft term now, as after a restore or a start without data");
         };

@@ -1,9 +1,47 @@
 package dev.quorate.diagnosis.detect;
 
-import dev.quorate.cluster.advice.Action;
+import static dev.quorate.diagnosis.check.CheckInput.CLOCK;
+import static dev.quorate.diagnosis.check.CheckInput.DATA_FILES;
+import static dev.quorate.diagnosis.check.CheckInput.FREE_SPACE;
+import static dev.quorate.diagnosis.check.CheckInput.HASHES;
+import static dev.quorate.diagnosis.check.CheckInput.HOST;
+import static dev.quorate.diagnosis.check.CheckInput.HOST_FILES;
+import static dev.quorate.diagnosis.check.CheckInput.KEYS;
+import static dev.quorate.diagnosis.check.CheckInput.LEASES;
+import static dev.quorate.diagnosis.check.CheckInput.LOAD;
+import static dev.quorate.diagnosis.check.CheckInput.LOGS;
+import static dev.quorate.diagnosis.check.CheckInput.MEMBERS;
+import static dev.quorate.diagnosis.check.CheckInput.METRICS;
+import static dev.quorate.diagnosis.check.CheckInput.OWN_MEMBER_LIST;
+import static dev.quorate.diagnosis.check.CheckInput.PATHS;
+import static dev.quorate.diagnosis.check.CheckInput.PEERS;
+import static dev.quorate.diagnosis.check.CheckInput.QUOTA;
+import static dev.quorate.diagnosis.check.CheckInput.READINESS;
+import static dev.quorate.diagnosis.check.CheckInput.REQUEST_METRICS;
+import static dev.quorate.diagnosis.check.CheckInput.SCHEDULES;
+import static dev.quorate.diagnosis.check.CheckInput.SERVED_CERTIFICATE;
+import static dev.quorate.diagnosis.check.CheckInput.SETTINGS;
+import static dev.quorate.diagnosis.check.CheckInput.STATUS;
+import static dev.quorate.diagnosis.check.CheckInput.V2_KEYS;
+import static dev.quorate.diagnosis.detect.RoutineCheck.Weight.BLOCKS;
+import static dev.quorate.diagnosis.detect.RoutineCheck.Weight.LASTS;
+import static dev.quorate.diagnosis.detect.RoutineCheck.Weight.NOTICED;
+import static dev.quorate.diagnosis.detect.RoutineCheck.Weight.SHOWN;
+
+import dev.quorate.diagnosis.check.BackupChecks;
+import dev.quorate.diagnosis.check.CheckInput;
+import dev.quorate.diagnosis.check.CheckOutcome;
+import dev.quorate.diagnosis.check.ClientChecks;
+import dev.quorate.diagnosis.check.DatabaseChecks;
+import dev.quorate.diagnosis.check.ExaminedCluster;
+import dev.quorate.diagnosis.check.HostChecks;
+import dev.quorate.diagnosis.check.MemberChecks;
+import dev.quorate.diagnosis.check.MetricChecks;
+import dev.quorate.diagnosis.check.ReleaseChecks;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
-import dev.quorate.diagnosis.repair.Repair;
-import dev.quorate.kernel.finding.Finding;
+import dev.quorate.diagnosis.reading.MemberReadings;
+import dev.quorate.diagnosis.result.ClusterCondition;
+import dev.quorate.kernel.finding.Check;
 import dev.quorate.session.health.ClusterState;
 import java.util.List;
 import java.util.Optional;
@@ -11,12 +49,21 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** All detectors, in no particular order. */
+/**
+ * The table of everything that is checked. The detectors come first, in no particular order. The findings of one severity are shown in
+ * the order of the other rows: first those that cause others.
+ */
 public final class Detectors {
 
-    private interface Detector extends Function<ClusterEvidence, Stream<Problem>> {}
+    /** Whether the paths that clients use work. */
+    public static final String CLIENT_PATHS = "client-paths";
 
-    private static final List<Detector> ALL = List.of(
+    interface Row extends Function<ClusterEvidence, Result> {}
+
+    /** @param outcomes of the rows that have an ID, as far as the depth of the evidence covers them */
+    public record Result(List<Problem> problems, List<CheckOutcome> outcomes) {}
+
+    private static final List<Row> ALL = List.of(
             always(AccessDetectors::certificatesExpired),
             always(AccessDetectors::certificatesRejected),
             withQuorum(AccessDetectors::handshake),
@@ -28,6 +75,7 @@ public final class Detectors {
             withQuorum(DataDetectors::olderData),
             withQuorum(DataDetectors::replacedData),
             withoutQuorum(FirstStartDetector::neverFormed),
+            always(JoinDetector::added),
             always(KubernetesDetectors::apiServersStopped),
             always(KubernetesDetectors::certificatesExpired),
             always(KubernetesDetectors::kubeletsExpired),
@@ -41,7 +89,7 @@ public final class Detectors {
             always(LoadDetectors::stalledDisks),
             withQuorum(LoadDetectors::timeouts),
             withQuorum(LoadDetectors::transfer),
-            always(LogCauses::ongoing),
+            always(RiskDetectors::recurringErrors),
             withoutQuorum(LostDataDetectors::dataLost),
             withoutQuorum(LostDataDetectors::majorityBehind),
             withoutQuorum(LostDataDetectors::nothingAnswers),
@@ -66,9 +114,9 @@ public final class Detectors {
             withoutQuorum(QuorumDetectors::unanswered),
             always(RecordDetectors::foundEarlier),
             always(RecordDetectors::recoveryRecorded),
-            RecordDetectors::replacementOpen,
+            several(RecordDetectors::replacementOpen),
             always(RecordDetectors::snapshotGiven),
-            RecoveryDetectors::unfinished,
+            several(RecoveryDetectors::unfinished),
             always(RiskDetectors::clocks),
             always(RiskDetectors::crashes),
             withQuorum(RiskDetectors::incompleteLearner),
@@ -78,7 +126,8 @@ public final class Detectors {
             always(RiskDetectors::unverified),
             withQuorum(RunDetectors::newVolume),
             always(RunDetectors::otherData),
-            RunDetectors::reports,
+            several(RunDetectors::reports),
+            withQuorum(RunDetectors::missingDisks),
             withQuorum(ServingDetectors::available),
             withQuorum(ServingDetectors::cutOff),
             withQuorum(ServingDetectors::degraded),
@@ -114,36 +163,113 @@ public final class Detectors {
             always(UrlDetectors::localClientsOnly),
             withQuorum(UrlDetectors::mixedClientSchemes),
             withQuorum(UrlDetectors::mixedPeerSchemes),
-            always(UrlDetectors::peerUrls));
+            always(UrlDetectors::peerUrls),
+            condition(ClusterCondition.DEGRADED, "members", MEMBERS),
+            condition(ClusterCondition.CORRUPT, "data hashes", HASHES),
+            condition(ClusterCondition.NO_SPACE, "alarms", MEMBERS),
+            condition(ClusterCondition.MIXED_VERSIONS, "versions", STATUS),
+            condition(ClusterCondition.PEER_UNREACHABLE, "hosts", PEERS),
+            check("load", "metrics", SHOWN, MetricChecks::load, LOAD),
+            check(CLIENT_PATHS, "client requests", SHOWN, ClientChecks::gateways, PATHS),
+            check("quorum-margin", "members", SHOWN, MemberChecks::quorumMargin, MEMBERS),
+            check("cluster-id", "members", BLOCKS, MemberChecks::clusterId, STATUS),
+            check("member-list", "members", BLOCKS, MemberChecks::memberList, OWN_MEMBER_LIST),
+            check("unstarted-member", "members", SHOWN, MemberChecks::unstartedMember, MEMBERS),
+            check("wildcard-client-url", "members", SHOWN, MemberChecks::wildcardUrl, MEMBERS),
+            check("learner", "members", SHOWN, MemberChecks::learner, MEMBERS),
+            check("even-voters", "members", SHOWN, MemberChecks::evenVoters, MEMBERS),
+            check("not-ready", "members", NOTICED, each(MemberChecks::readiness), READINESS),
+            check("raft-lag", "members", NOTICED, MemberChecks::raftLag, STATUS),
+            check("settings", "settings", SHOWN, HostChecks::settings, SETTINGS),
+            check("quota", "database size", SHOWN, each(DatabaseChecks::quota), QUOTA),
+            check("database-growth", "database size", NOTICED, DatabaseChecks::databaseGrowth, QUOTA, METRICS),
+            check("fragmentation", "database size", NOTICED, each(DatabaseChecks::fragmentation), STATUS),
+            check("history", "database size", NOTICED, each(DatabaseChecks::uncompacted), METRICS),
+            check("no-backup", "backups", SHOWN, BackupChecks::missingBackup, SCHEDULES),
+            check("backup-age", "backups", SHOWN, BackupChecks::backupAge, SCHEDULES),
+            check("continuous-backup", "backups", LASTS, BackupChecks::continuousBackup),
+            check("v2-keys", "backups", SHOWN, BackupChecks::v2Keys, V2_KEYS),
+            check("snapshot-schedule", "hosts", SHOWN, BackupChecks::snapshotSchedule, HOST),
+            check("unused-leases", "leases", SHOWN, DatabaseChecks::unusedLeases, LEASES),
+            check(
+                    "certificate-expiry",
+                    "certificates",
+                    LASTS,
+                    ClientChecks::certificateExpiry,
+                    SERVED_CERTIFICATE,
+                    HOST),
+            check("refused-clients", "clients", SHOWN, ClientChecks::refusedClients, LOGS),
+            check("patroni-paused", "applications", SHOWN, ClientChecks::pausedPatroni, KEYS),
+            check("client-no-tls", "TLS", SHOWN, ClientChecks::clientTls, MEMBERS),
+            check("peer-no-tls", "TLS", SHOWN, ClientChecks::peerTls, MEMBERS),
+            check("known-bug", "versions", SHOWN, ReleaseChecks::advisory, STATUS),
+            check("downgrade", "versions", SHOWN, ReleaseChecks::downgrade, STATUS),
+            check("metrics-unreadable", "metrics", SHOWN, each(MetricChecks::missingMetrics), STATUS),
+            check("slow-fsync", "metrics", BLOCKS, each(MetricChecks::fsync), METRICS),
+            check("slow-commit", "metrics", SHOWN, each(MetricChecks::commit), METRICS),
+            check("slow-peer", "metrics", NOTICED, MetricChecks::peerLatency, METRICS),
+            check("slow-requests", "metrics", BLOCKS, each(MetricChecks::slowRequests), REQUEST_METRICS),
+            check("failed-proposals", "metrics", SHOWN, each(MetricChecks::failedProposals), METRICS),
+            check("failed-requests", "metrics", BLOCKS, each(MetricChecks::failedRequests), METRICS),
+            check("peer-send-failures", "metrics", SHOWN, MetricChecks::peerSend, METRICS),
+            check("leader-changes", "metrics", NOTICED, MetricChecks::leaderChanges, METRICS),
+            check("auth-revision", "metrics", NOTICED, MetricChecks::authRevision, METRICS),
+            check("open-files", "metrics", NOTICED, each(MetricChecks::openFiles), METRICS),
+            check("host-unreachable", "hosts", SHOWN, HostChecks::uncheckedHost, HOST),
+            check("disk-space", "hosts", SHOWN, HostChecks::diskSpace, FREE_SPACE, STATUS),
+            check("host-clock", "hosts", SHOWN, HostChecks::hostClock, CLOCK),
+            check("stray-files", "hosts", SHOWN, HostChecks::strayFiles, FREE_SPACE, DATA_FILES),
+            check("force-new-cluster-flag", "hosts", SHOWN, HostChecks::forceFlag, HOST),
+            check("container-volume", "hosts", SHOWN, HostChecks::volume, HOST),
+            check("empty-start", "hosts", SHOWN, HostChecks::emptyStart, HOST_FILES),
+            check("repair", "hosts", SHOWN, HostChecks::repair, HOST_FILES),
+            check("drift", "hosts", BLOCKS, HostChecks::drift, HOST_FILES));
 
     private Detectors() {}
 
-    /** @param blockers what the checks of {@code doctor} have found */
-    public static List<Problem> run(ClusterEvidence evidence, List<Finding> blockers) {
-        return Stream.concat(
-                        ALL.stream().flatMap(detector -> detector.apply(evidence)), RiskDetectors.ofDoctor(blockers))
+    public static Result run(ClusterEvidence evidence) {
+        List<Result> results = ALL.stream().map(row -> row.apply(evidence)).toList();
+        return new Result(
+                results.stream().flatMap(each -> each.problems().stream()).toList(),
+                results.stream().flatMap(each -> each.outcomes().stream()).toList());
+    }
+
+    public static List<String> ids() {
+        return ALL.stream()
+                .filter(RoutineCheck.class::isInstance)
+                .map(row -> ((RoutineCheck) row).id())
                 .toList();
     }
 
-    /** For a cluster on which the checks of {@code doctor} have failed. */
-    public static List<Problem> runUnverified(ClusterEvidence evidence) {
-        return Stream.concat(
-                        run(evidence, List.of()).stream(),
-                        Stream.of(Problem.of(
-                                ProblemKind.UNVERIFIED, Repair.of(Action.DIAGNOSE_SLOWLY, List.of(), "30s"))))
-                .toList();
+    private static Row check(
+            String id, String topic, RoutineCheck.Weight weight, Check<ExaminedCluster> check, CheckInput... inputs) {
+        return new RoutineCheck(id, topic, weight, check, List.of(inputs));
     }
 
-    private static Detector always(Function<ClusterEvidence, Optional<Problem>> detector) {
-        return evidence -> detector.apply(evidence).stream();
+    /** A condition of which the output says whether it was checked, even if it was not found. */
+    private static Row condition(ClusterCondition condition, String topic, CheckInput input) {
+        return check(condition.id(), topic, SHOWN, (_, _) -> {}, input);
     }
 
-    private static Detector withQuorum(BiFunction<ClusterEvidence, ClusterState, Optional<Problem>> detector) {
+    private static Check<ExaminedCluster> each(Check<MemberReadings> check) {
+        return (cluster, findings) ->
+                cluster.evidence().readings().members().forEach(member -> check.check(member, findings));
+    }
+
+    private static Row several(Function<ClusterEvidence, Stream<Problem>> detector) {
+        return evidence -> new Result(detector.apply(evidence).toList(), List.of());
+    }
+
+    private static Row always(Function<ClusterEvidence, Optional<Problem>> detector) {
+        return several(evidence -> detector.apply(evidence).stream());
+    }
+
+    private static Row withQuorum(BiFunction<ClusterEvidence, ClusterState, Optional<Problem>> detector) {
         return always(evidence ->
                 evidence.state().filter(ClusterState::quorum).flatMap(state -> detector.apply(evidence, state)));
     }
 
-    private static Detector withoutQuorum(Function<ClusterEvidence, Optional<Problem>> detector) {
+    private static Row withoutQuorum(Function<ClusterEvidence, Optional<Problem>> detector) {
         return always(evidence -> lacksQuorum(evidence) ? detector.apply(evidence) : Optional.empty());
     }
 

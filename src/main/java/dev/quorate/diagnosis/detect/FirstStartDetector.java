@@ -4,12 +4,13 @@ import dev.quorate.adapter.etcd.KnownLogLine;
 import dev.quorate.adapter.remote.ProcessExit;
 import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.RepairOptions;
+import dev.quorate.cluster.node.HostFact;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.MemberCondition;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.evidence.MemberFindings;
+import dev.quorate.diagnosis.evidence.UnformedCluster;
 import dev.quorate.diagnosis.result.Cause;
-import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.model.nodeconfig.Setting;
 import java.util.List;
 import java.util.Optional;
@@ -22,75 +23,45 @@ final class FirstStartDetector {
 
     /** A cluster that has lost all its data looks the same, so the restore remains as the alternative. */
     static Optional<Problem> neverFormed(ClusterEvidence evidence) {
-        if (!hasNoTrace(evidence)) {
-            return Optional.empty();
-        }
-        return remedy(evidence)
-                .map(remedy -> Problem.of(
+        return new UnformedCluster(evidence).isIncomplete()
+                ? Optional.of(Problem.of(
                         ProblemKind.NEVER_FORMED,
                         List.of(Cause.fact(
                                 Cause.Kind.UNSTARTED, "no member uses data of a cluster that has ever had a leader")),
                         repairs -> RepairOptions.of(repairs.step(
-                                        Action.REPAIR_CONNECTION, "if this cluster has never run, " + remedy))
-                                .or(LostDataDetectors.otherData(repairs))));
+                                        Action.REPAIR_CONNECTION, "if this cluster has never run, " + remedy(evidence)))
+                                .or(repairs.rebuild().otherData())))
+                : Optional.empty();
     }
 
-    /** Whether nothing here or on any host shows that the cluster has ever served. */
-    static boolean hasNoTrace(ClusterEvidence evidence) {
-        return evidence.subject().unknown().isPresent()
-                && evidence.past().snapshot().isEmpty()
-                && evidence.site().history().record().isEmpty()
-                && evidence.members().stream()
-                        .allMatch(member -> member.findings()
-                                .filter(FirstStartDetector::neverServed)
-                                .isPresent());
-    }
-
-    /** The entries that etcd writes at its first start have term 1. */
-    private static boolean neverServed(MemberFindings found) {
-        return found.lastBackup().isEmpty()
-                && found.data().stream()
-                        .allMatch(data -> data.startable() && data.lastTerm() <= 1 && data.revision() <= 1);
-    }
-
-    /** Empty if nobody has tried to start it, or if only something else, such as the network, can be in the way. */
-    private static Optional<String> remedy(ClusterEvidence evidence) {
-        long clusters = evidence.members().stream()
-                .flatMap(member -> member.data().stream())
-                .map(DataDirectory::clusterId)
-                .distinct()
-                .count();
-        List<MemberEvidence> empty = evidence.members(MemberCondition.EMPTY::equals);
-        List<String> blank = MemberEvidence.names(evidence.members().stream()
-                .filter(member ->
-                        member.data().filter(data -> data.lastIndex() == 0).isPresent())
-                .toList());
+    private static String remedy(ClusterEvidence evidence) {
+        long clusters = new UnformedCluster(evidence).clusters();
+        List<String> blank = new UnformedCluster(evidence).blank();
         if (!blank.isEmpty()) {
-            return Optional.of(
-                    "stop etcd on %s, move the data directory aside, and start it again: its log does not even list the members, so it will never hold an election"
-                            .formatted(String.join(", ", blank)));
+            return "stop etcd on %s, move the data directory aside, and start it again: its log does not even list the members, so it will never hold an election"
+                    .formatted(String.join(", ", blank));
         }
         if (clusters > 1) {
-            return Optional.of(
-                    "give all members the same initial-cluster and initial-cluster-token (they have different cluster IDs now). etcd reads these only without data, so stop all members, move their data directories aside, and start them at the same time");
+            return "give all members the same initial-cluster and initial-cluster-token (they have different cluster IDs now). etcd reads these only without data, so stop all members, move their data directories aside, and start them at the same time";
         }
-        List<String> errors =
-                empty.stream().flatMap(member -> errors(evidence, member)).toList();
+        List<String> errors = evidence.members(MemberCondition.EMPTY::equals).stream()
+                .flatMap(member -> errors(evidence, member))
+                .toList();
         if (!errors.isEmpty()) {
-            return Optional.of(correction(evidence, errors) + ", and start etcd on all hosts at the same time");
+            return correction(evidence, errors) + ", and start etcd on all hosts at the same time";
         }
-        return clusters == 0 || empty.isEmpty()
-                ? Optional.empty()
-                : Optional.of("also start etcd on %s, because no member becomes ready until a majority is running"
+        return clusters == 0
+                ? "start etcd on all hosts at the same time"
+                : "also start etcd on %s, because no member becomes ready until a majority is running"
                         .formatted(String.join(
                                 ", ",
                                 MemberEvidence.names(evidence.members(
-                                        each -> each == MemberCondition.EMPTY || each == MemberCondition.STOPPED)))));
+                                        each -> each == MemberCondition.EMPTY || each == MemberCondition.STOPPED))));
     }
 
     /** A member that waits for its discovery service or for DNS runs without data, and has no fatal error. */
     private static Stream<String> errors(ClusterEvidence evidence, MemberEvidence member) {
-        Stream<String> waiting = evidence.site().runs().log(member).stream()
+        Stream<String> waiting = evidence.log(member).stream()
                 .flatMap(log -> log.telling().stream())
                 .map(error -> error.line().text());
         return Stream.concat(
@@ -109,7 +80,7 @@ final class FirstStartDetector {
     }
 
     private static String correction(ClusterEvidence evidence, List<String> errors) {
-        if (!PeerDetectors.withoutAddress(evidence).isEmpty()) {
+        if (!evidence.having(HostFact.Kind.ADDRESS).isEmpty()) {
             return "put each host's own address or 0.0.0.0 in its listen URLs, and the address at which others reach it in its advertised URLs and in initial-cluster";
         }
         Optional<KnownLogLine> known = KnownLogLine.in(errors.getFirst())

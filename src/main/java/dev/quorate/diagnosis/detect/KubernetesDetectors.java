@@ -5,6 +5,7 @@ import dev.quorate.change.kubernetes.ApiServers;
 import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
+import dev.quorate.diagnosis.evidence.ExpiredCertificate;
 import dev.quorate.diagnosis.evidence.KubeadmNodes;
 import dev.quorate.diagnosis.evidence.MemberCondition;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
@@ -27,7 +28,7 @@ final class KubernetesDetectors {
     static Optional<Problem> certificatesExpired(ClusterEvidence evidence) {
         return Problem.ifAny(
                 ProblemKind.KUBEADM_EXPIRED,
-                AccessDetectors.causes(evidence.site().kubernetes().expired()),
+                ExpiredCertificate.causes(evidence.site().kubernetes().expired()),
                 Repair.of(Action.RENEW_WITH_KUBEADM, List.of()));
     }
 

@@ -2,7 +2,6 @@ package dev.quorate.diagnosis.detect;
 
 import dev.quorate.adapter.etcd.Alarm;
 import dev.quorate.adapter.etcd.KnownLogLine;
-import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.node.LogReason;
 import dev.quorate.cluster.node.RecentErrors;
 import dev.quorate.cluster.node.RecentErrors.Repeated;
@@ -10,13 +9,10 @@ import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.MemberCondition;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.evidence.MemberFindings;
-import dev.quorate.diagnosis.repair.Repair;
 import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.kernel.output.ByteSize;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -39,7 +35,7 @@ final class LogCauses {
         if (member.diskFull() && !causes.isEmpty()) {
             return causes; // every write that has failed is logged in other words
         }
-        Optional<RecentErrors> log = evidence.site().runs().log(member);
+        Optional<RecentErrors> log = evidence.log(member);
         MemberCondition condition = evidence.conditionOf(member);
         List<Repeated> errors = log.map(RecentErrors::telling).orElse(List.of()).stream()
                 .filter(error -> !isOver(evidence, error))
@@ -81,20 +77,8 @@ final class LogCauses {
                         .isPresent();
     }
 
-    /** The step for a known error that members which serve are still logging. */
-    static Optional<Problem> ongoing(ClusterEvidence evidence) {
-        Map<String, String> remedies = new LinkedHashMap<>();
-        for (MemberEvidence member : evidence.members()) {
-            ongoing(evidence, member).ifPresent(known -> remedies.put(member.name(), known.remedyFor(member.name())));
-        }
-        return Problem.when(
-                !remedies.isEmpty(), ProblemKind.ERROR_RECURS, Repair.each(Action.CHANGE_SETTING, remedies));
-    }
-
-    private static Optional<KnownLogLine> ongoing(ClusterEvidence evidence, MemberEvidence member) {
-        return evidence.site()
-                .runs()
-                .log(member)
+    static Optional<KnownLogLine> ongoing(ClusterEvidence evidence, MemberEvidence member) {
+        return evidence.log(member)
                 .flatMap(log -> log.ongoingCause(evidence.records().now()));
     }
 

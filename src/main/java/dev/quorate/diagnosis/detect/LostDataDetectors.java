@@ -153,20 +153,8 @@ final class LostDataDetectors {
         return Problem.when(
                         !evidence.members(MemberCondition::needsData).isEmpty(),
                         ProblemKind.DATA_LOST,
-                        LostDataDetectors::otherData)
+                        repairs -> repairs.rebuild().otherData())
                 .map(problem -> salvage ? problem.named(ClusterCondition.ALL_DAMAGED) : problem);
-    }
-
-    static RepairOptions otherData(Repairs repairs) {
-        RebuildAdvice rebuild = repairs.rebuild();
-        RepairOptions restore =
-                rebuild.restoreOr(rebuild.restoreOther("this machine has no snapshot, so copy one here first"));
-        return rebuild.startHosts()
-                .or(rebuild.fetchScheduled(false))
-                .or(
-                        repairs.evidence().past().snapshot().isPresent()
-                                ? restore.or(rebuild.salvage())
-                                : rebuild.salvage().or(restore));
     }
 
     /** Holds if nothing else explains the lack of a quorum. That is more often a problem of this machine than the loss of all hosts. */

@@ -3,13 +3,14 @@ package dev.quorate.diagnosis.detect;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.base.failure.Refusal;
+import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.node.HostFact;
+import dev.quorate.diagnosis.evidence.AddedMembers;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.HostEvidence;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.evidence.MemberFindings;
 import dev.quorate.diagnosis.evidence.StoredPeerUrls;
-import dev.quorate.diagnosis.repair.MemberAdvice;
 import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.diagnosis.result.Cause.Kind;
 import dev.quorate.format.datadir.DataDirectory;
@@ -39,8 +40,7 @@ final class MemberCauses {
         for (MemberEvidence member : evidence.members()) {
             causes.addAll(LogCauses.of(evidence, member));
             otherVersion(evidence, member).ifPresent(causes::add);
-            causes.addAll(
-                    of(member, evidence.hosts() && evidence.subject().unknown().isPresent()));
+            causes.addAll(of(evidence, member));
             evidence.runProblems(member).stream()
                     .filter(problem -> problem.kind() == HostFact.Kind.UNUSUAL
                             && evidence.site().runs().isAdopted())
@@ -54,8 +54,20 @@ final class MemberCauses {
         return causes;
     }
 
-    /** @param searched whether the hosts of all listed members were searched for etcd */
-    private static List<Cause> of(MemberEvidence member, boolean searched) {
+    /** What threatens the data of a member, whether or not a problem is about it. */
+    static List<Cause> ofFiles(ClusterEvidence evidence) {
+        return evidence.members().stream()
+                .flatMap(member -> evidence.runProblems(member).stream()
+                        .filter(fact ->
+                                fact.is(HostFact.Kind.MISSING_DISK, HostFact.Kind.AT_RISK, HostFact.Kind.OTHER_DATA))
+                        .map(fact -> Cause.fact(
+                                fact.is(HostFact.Kind.OTHER_DATA) ? Kind.STRAY_FILES : Kind.HOST_OBSTACLE,
+                                member.name(),
+                                fact.what())))
+                .toList();
+    }
+
+    private static List<Cause> of(ClusterEvidence evidence, MemberEvidence member) {
         String name = member.name();
         List<Cause> causes = new ArrayList<>();
         Optional<String> inRaft = member.state().flatMap(state -> state.raft().difference());
@@ -86,7 +98,7 @@ final class MemberCauses {
         member.state()
                 .map(MemberState::member)
                 .filter(listed -> !listed.started())
-                .ifPresent(listed -> causes.add(neverJoined(name, listed, searched)));
+                .ifPresent(listed -> causes.add(neverJoined(evidence, name, listed)));
         member.findings().ifPresent(found -> causes.addAll(of(name, found)));
         return causes;
     }
@@ -146,8 +158,15 @@ final class MemberCauses {
         return causes;
     }
 
-    private static Cause neverJoined(String name, Member listed, boolean searched) {
-        String inspect = searched ? "" : "; 'recover%s' inspects its host".formatted(MemberAdvice.hostsFlag(listed));
+    private static Cause neverJoined(ClusterEvidence evidence, String name, Member listed) {
+        boolean searched = (evidence.hosts() && evidence.subject().unknown().isPresent())
+                || new AddedMembers(evidence).factOf(listed).isPresent();
+        String inspect = searched
+                ? ""
+                : "; '%s' inspects its host"
+                        .formatted(evidence.target()
+                                .advise(Action.DIAGNOSE_OVER_SSH, List.of(), new AddedMembers(evidence).reachAll())
+                                .command());
         return Cause.fact(
                 Kind.UNSTARTED,
                 name,

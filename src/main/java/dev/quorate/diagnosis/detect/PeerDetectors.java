@@ -9,7 +9,6 @@ import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.MemberCondition;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.evidence.PeerLink;
-import dev.quorate.diagnosis.evidence.RunEvidence;
 import dev.quorate.diagnosis.repair.Repair;
 import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.session.health.ClusterState;
@@ -102,10 +101,8 @@ final class PeerDetectors {
     }
 
     /** A connection to an address that the host does not have says nothing about a firewall. */
-    static List<String> withoutAddress(ClusterEvidence evidence) {
-        return MemberEvidence.names(evidence.members().stream()
-                .filter(member -> member.has(HostFact.Kind.ADDRESS))
-                .toList());
+    private static List<String> withoutAddress(ClusterEvidence evidence) {
+        return evidence.having(HostFact.Kind.ADDRESS);
     }
 
     static Optional<Problem> closedClientPorts(ClusterEvidence evidence) {
@@ -122,7 +119,7 @@ final class PeerDetectors {
                 ProblemKind.CLIENT_PORT_CLOSED,
                 causes,
                 closed.values().stream().allMatch(LoopbackRule::isLocal)
-                        ? Repair.of(Action.CHANGE_SETTING, names, UrlDetectors.LISTEN_FOR_OTHERS)
+                        ? Repair.of(Action.CHANGE_SETTING, names, MemberAddresses.LISTEN_FOR_OTHERS)
                         : Repair.of(Action.OPEN_CLIENT_PORT, names));
     }
 
@@ -173,13 +170,13 @@ final class PeerDetectors {
     }
 
     private static boolean comesAndGoes(ClusterEvidence evidence, MemberEvidence member) {
-        RunEvidence runs = evidence.site().runs();
+
         String id = member.state().map(state -> state.member().hexId()).orElse("");
         List<RecentErrors> others = evidence.members().stream()
                 .filter(other -> !other.name().equals(member.name()))
-                .flatMap(other -> runs.log(other).stream())
+                .flatMap(other -> evidence.log(other).stream())
                 .toList();
-        boolean confirmed = runs.log(member)
+        boolean confirmed = evidence.log(member)
                 .map(RecentErrors::recurring)
                 .map(own -> own.returned().stream().anyMatch(peer -> Collections.frequency(own.returned(), peer) > 1))
                 .orElse(member.host().isEmpty());

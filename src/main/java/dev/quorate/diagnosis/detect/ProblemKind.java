@@ -110,7 +110,9 @@ public enum ProblemKind {
     /** Data that differs is worse than a database that is full. */
     FOUND_CORRUPT_EARLIER(EARLIER_FINDING, precedes(NO_SPACE)),
 
-    BLOCKERS(FOLLOW_UP, ClusterCondition.AT_RISK),
+    BLOCKERS(FOLLOW_UP, ClusterCondition.AT_RISK, onlyWith(AVAILABLE)),
+    LASTING_BLOCKERS(FOLLOW_UP, ClusterCondition.AT_RISK, explainedBy(CERTIFICATES_EXPIRED)),
+    NOTICEABLE(FOLLOW_UP, onlyWith(AVAILABLE)),
     RECOVERY_RECORDED(FOLLOW_UP),
     REPLACEMENT_TO_FINISH(FOLLOW_UP),
     PEER_GUESSES(FOLLOW_UP),
@@ -140,6 +142,7 @@ public enum ProblemKind {
             onlyWith(LEADERLESS, UNANSWERED, CUT_OFF, MEMBER_DOWN, WRITES_HANG),
             explainedBy(HOST_PREVENTS_START, RUNTIME_PREVENTS_START, FORCE_FLAG)),
     ADDED_WITH_OTHER_URL(PREFERRED, onlyWith(MEMBER_DOWN)),
+    JOINER_MISSING(PREFERRED, onlyWith(MEMBER_DOWN, QUORUM_LOST), explainedBy(ADDED_WITH_OTHER_URL)),
     LINK_UNSTABLE(PREFERRED, onlyWith(AVAILABLE, MEMBER_DOWN, CUT_OFF, LEADERLESS)),
     RECEIVES_DATABASE(PREFERRED, onlyWith(MEMBER_DOWN, CUT_OFF), explains(CONNECTIONS_STALLED)),
     QUOTA_TOO_SMALL(PREFERRED, onlyWith(AVAILABLE, NO_SPACE), explains(FILLING_UP)),
@@ -201,6 +204,7 @@ public enum ProblemKind {
             PREFERRED,
             onlyWith(AVAILABLE, OLDER_DATA, DATA_LOST, QUORUM_LOST, MEMBER_DOWN, NEVER_FORMED),
             explainedBy(OTHER_DIRECTORY)),
+    DISK_MISSING(PREFERRED, ClusterCondition.DISK_MISSING, explains(OLDER_DATA, REPLACED_DATA, UNUSED_DATA)),
     ERROR_RECURS(
             FOLLOW_UP,
             onlyWith(AVAILABLE),
@@ -211,6 +215,7 @@ public enum ProblemKind {
                     CLIENT_TLS_FAILED,
                     TOKENS_REJECTED,
                     BLOCKERS,
+                    LASTING_BLOCKERS,
                     RECOVERY_TO_CONTINUE,
                     RECOVERY_TO_FINISH)),
     UNVERIFIED(FAILED_CHECK, ClusterCondition.UNVERIFIED);
@@ -271,6 +276,11 @@ public enum ProblemKind {
 
     public ProblemRole role() {
         return role;
+    }
+
+    /** Whether it stands for the findings of a routine check, which {@code doctor} shows under their own IDs. */
+    public boolean isRoutine() {
+        return this == BLOCKERS || this == LASTING_BLOCKERS;
     }
 
     Optional<ClusterCondition> condition() {

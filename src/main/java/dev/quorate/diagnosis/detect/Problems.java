@@ -109,6 +109,13 @@ public final class Problems {
                     problem.role().timing() == Timing.AFTER && !problem.role().namesDiagnosis();
             causes.addAll(last ? causes.size() : 0, problem.causes());
         }
-        return NamedSettings.addTo(causes, evidence.settings());
+        // In a split, the other faults mix the members of two clusters.
+        reported.stream()
+                .filter(problem -> isFault(problem)
+                        && problem.role() != ProblemRole.NO_FAULT
+                        && !leading.condition().equals(Optional.of(ClusterCondition.SPLIT)))
+                .forEach(problem -> causes.addAll(problem.causes()));
+        causes.addAll(MemberCauses.ofFiles(evidence));
+        return Cause.factsFirst(NamedSettings.addTo(causes.stream().distinct().toList(), evidence.settings()));
     }
 }

@@ -13,8 +13,10 @@ import dev.quorate.diagnosis.evidence.EvidenceObservations;
 import dev.quorate.diagnosis.evidence.MemberCondition;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.repair.Repair;
+import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.diagnosis.result.Observation;
+import dev.quorate.model.nodeconfig.Setting;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -91,13 +93,13 @@ final class QuorumDetectors {
                                         .filter(member -> member.originalAmong(evidence.members())
                                                 .isEmpty())
                                         .count()
-                                - SettingDetectors.unconfigured(evidence).size()
+                                - unconfigured(evidence).size()
                         < evidence.votesAtBest().needed()) {
             return Optional.empty();
         }
         Repair logs = readLogs("shows the errors in the members' logs");
         Optional<String> connection = connectionHint(evidence);
-        Repair first = SettingDetectors.changedClientUrls(evidence)
+        Repair first = changedClientUrls(evidence)
                 .or(() -> connection)
                 .map(hint -> Repair.of(Action.REPAIR_CONNECTION, List.of(), hint))
                 .orElse(canWaitLonger(evidence) ? WAIT_LONGER : Repair.NONE);
@@ -163,7 +165,7 @@ final class QuorumDetectors {
         }
         return Optional.of(Problem.of(
                 ProblemKind.MISCONFIGURED,
-                SettingDetectors.unconfigured(evidence),
+                unconfigured(evidence),
                 repairs -> RepairOptions.of(repairs.step(Action.CONFIGURE_MEMBERS, names))
                         .or(repairs.step(Action.SHOW_DRIFT))));
     }
@@ -187,5 +189,42 @@ final class QuorumDetectors {
     /** Whether enough members have their data for a quorum. */
     private static boolean canStart(ClusterEvidence evidence) {
         return evidence.votesAtBest().present();
+    }
+
+    /** One cause for each member that runs without the address of its cluster file. More time would not make it answer. */
+    private static List<Cause> unconfigured(ClusterEvidence evidence) {
+        return evidence.members(MemberCondition.RUNS::equals).stream()
+                .filter(MemberEvidence::misconfigured)
+                .flatMap(member -> evidence.settings().of(member.name()).stream())
+                .filter(member -> member.effective(Setting.LISTEN_CLIENT_URLS.flag())
+                        .filter(member::isDefault)
+                        .isPresent())
+                .map(member -> MemberAddresses.onlyLocal(member.member(), Setting.LISTEN_CLIENT_URLS.flag()))
+                .toList();
+    }
+
+    /** What to do if all silent members listen elsewhere than the cluster file says. They may well be serving there. */
+    private static Optional<String> changedClientUrls(ClusterEvidence evidence) {
+        boolean changed = evidence.members(MemberCondition.RUNS::equals).stream()
+                .allMatch(member -> member.misconfigured()
+                        && new MemberAddresses(evidence)
+                                        .wanted(member)
+                                        .flatMap(wanted -> evidence.settings()
+                                                .of(member.name())
+                                                .map(found -> found.unlike(wanted)))
+                                        .orElse(List.of())
+                                        .stream()
+                                        .anyMatch(entry -> entry.setting().equals(Setting.LISTEN_CLIENT_URLS.flag())));
+        if (!changed || !evidence.site().runs().isAdopted()) {
+            return Optional.empty();
+        }
+        return evidence.site()
+                .runs()
+                .cluster()
+                .map(cluster ->
+                        "the hosts have other listen-client-urls than the cluster file. If the hosts are right, give the clients the new URLs, and run 'cluster adopt %s --force --hosts %s'; otherwise correct them, and restart one member at a time"
+                                .formatted(
+                                        cluster.name(),
+                                        cluster.members().getFirst().sshHost()));
     }
 }

@@ -15,8 +15,6 @@ import dev.quorate.diagnosis.repair.Repairs;
 import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.diagnosis.result.Observation;
-import dev.quorate.kernel.finding.Finding;
-import dev.quorate.kernel.finding.Location;
 import dev.quorate.kernel.finding.Severity;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberState;
@@ -28,8 +26,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Detectors for what has not stopped the cluster yet, and for checks that failed.  */
 final class RiskDetectors {
@@ -62,32 +58,15 @@ final class RiskDetectors {
                 Repair.of(Action.CORRECT_CLOCK, wrong));
     }
 
-    /** @param findings those of {@code doctor}; warnings are only reported, one for each remedy */
-    static Stream<Problem> ofDoctor(List<Finding> findings) {
-        List<Finding> blockers = findings.stream()
-                .filter(found -> found.severity() == Severity.BLOCKER)
-                .toList();
-        String remedies = blockers.stream().map(Finding::remedy).distinct().collect(Collectors.joining("; "));
-        Map<String, Cause> warnings = new LinkedHashMap<>();
-        findings.stream()
-                .filter(found -> !blockers.contains(found))
-                .forEach(found ->
-                        warnings.putIfAbsent(found.remedy(), cause(Cause.Kind.WARNING, found, "; " + found.remedy())));
-        return Stream.concat(
-                Problem.ifAny(
-                        ProblemKind.BLOCKERS,
-                        blockers.stream()
-                                .map(found -> cause(Cause.Kind.BLOCKER, found, ""))
-                                .toList(),
-                        Repair.of(Action.FIX_BLOCKERS, List.of(), remedies))
-                        .stream(),
-                Problem.ifAny(ProblemKind.WARNINGS, List.copyOf(warnings.values()), Repair.NONE).stream());
-    }
-
-    private static Cause cause(Cause.Kind kind, Finding found, String rest) {
-        return found.location() instanceof Location.Named(String member) && !member.isEmpty()
-                ? Cause.fact(kind, member, found.message() + rest)
-                : Cause.fact(kind, found.message() + rest);
+    /** The step for a known error that members which serve are still logging. */
+    static Optional<Problem> recurringErrors(ClusterEvidence evidence) {
+        Map<String, String> remedies = new LinkedHashMap<>();
+        for (MemberEvidence member : evidence.members()) {
+            LogCauses.ongoing(evidence, member)
+                    .ifPresent(known -> remedies.put(member.name(), known.remedyFor(member.name())));
+        }
+        return Problem.when(
+                !remedies.isEmpty(), ProblemKind.ERROR_RECURS, Repair.each(Action.CHANGE_SETTING, remedies));
     }
 
     /** What the host shows of a process that runs: it hangs, or it would not survive a restart. */
@@ -178,8 +157,6 @@ final class RiskDetectors {
                 .filter(member ->
                         member.findings().map(MemberFindings::reason).orElse("").isEmpty())
                 .flatMap(member -> evidence
-                        .site()
-                        .runs()
                         .log(member)
                         .map(RecentErrors::recurring)
                         .filter(RecurringFaults::keepsCrashing)

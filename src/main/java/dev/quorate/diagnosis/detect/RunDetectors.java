@@ -5,6 +5,7 @@ import dev.quorate.cluster.node.HostFact;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.MemberCondition;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
+import dev.quorate.diagnosis.evidence.UnformedCluster;
 import dev.quorate.diagnosis.repair.Repair;
 import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.diagnosis.result.ClusterCondition;
@@ -39,6 +40,20 @@ final class RunDetectors {
                 ? Problem.ifAny(ProblemKind.RUNTIME_REPORTS, causes, Repair.NONE).stream()
                 : Stream.of(Problem.of(
                         ProblemKind.RUNTIME_PREVENTS_START, causes, Repair.each(Action.REMOVE_OBSTACLE, remedies)));
+    }
+
+    /** A minority without its disks has got the data again from the others, so it is only reported. */
+    static Optional<Problem> missingDisks(ClusterEvidence evidence, ClusterState state) {
+        List<String> names = MemberEvidence.names(evidence.members().stream()
+                .filter(member -> evidence.site().runs().of(member).stream()
+                        .anyMatch(fact -> fact.is(HostFact.Kind.MISSING_DISK)))
+                .toList());
+        List<Cause> causes = MemberCauses.ofFiles(evidence).stream()
+                .filter(cause -> names.contains(cause.member()))
+                .toList();
+        return names.size() < state.votes().needed()
+                ? Optional.empty()
+                : Problem.ifAny(ProblemKind.DISK_MISSING, causes, Repair.of(Action.MOUNT_DISK, names));
     }
 
     /** An only member has nobody to compare its data with. Once clients or a restore have filled its store, a released volume is only named. */
@@ -126,7 +141,7 @@ final class RunDetectors {
             return Problem.ifAny(ProblemKind.UNUSED_DATA, causes, Repair.NONE);
         }
         return Problem.ifAny(ProblemKind.UNUSED_DATA, causes, Repair.each(Action.CHANGE_SETTING, remedies))
-                .map(problem -> FirstStartDetector.hasNoTrace(evidence)
+                .map(problem -> new UnformedCluster(evidence).hasNoTrace()
                         ? problem.named(ClusterCondition.MISCONFIGURED)
                         : problem);
     }

@@ -45,12 +45,27 @@ final class ServingDetectors {
         if (!state.writesHang()) {
             return Optional.empty();
         }
-        String why = ("probably the disk of %s hangs, or the member was started with a write-ahead log that is"
-                        + " older than its database; see runbook writes-hang")
-                .formatted(state.leader().map(MemberState::name).orElseThrow());
+        String leader = state.leader().map(MemberState::name).orElseThrow();
+        // A log that is older than its database would have made the member a damaged one.
+        boolean read = evidence.members().stream()
+                .anyMatch(member -> member.name().equals(leader)
+                        && member.data().filter(DataDirectory::startable).isPresent());
+        String why = "probably the disk of %s hangs%s; see runbook writes-hang"
+                .formatted(
+                        leader,
+                        read
+                                ? ""
+                                : ", or the member was started with a write-ahead log that is older than its database");
         return Optional.of(Problem.of(
                 ProblemKind.WRITES_HANG,
-                repairs -> RepairOptions.of(repairs.members().readLogs(List.of(), why))));
+                repairs -> RepairOptions.of(repairs.members().readLogs(List.of(), why))
+                        .or(repairs.step(Action.RESTART_ETCD, List.of(leader)))
+                        .or(
+                                read
+                                        ? List.of(repairs.rebuild()
+                                                .continueFrom(leader)
+                                                .onlyIf(Precondition.Kind.RESTART_FAILED))
+                                        : List.of())));
     }
 
     /** Defragmenting pauses one member after another, so members that are down come first. */

@@ -5,6 +5,7 @@ import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.node.Isolation;
 import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
+import dev.quorate.diagnosis.evidence.EndpointEvidence;
 import dev.quorate.diagnosis.evidence.MemberCondition;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.repair.Repair;
@@ -15,7 +16,6 @@ import dev.quorate.diagnosis.settings.PeerProxy;
 import dev.quorate.diagnosis.settings.SettingComparison;
 import dev.quorate.diagnosis.settings.SettingFinding;
 import dev.quorate.kernel.finding.Severity;
-import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.nodeconfig.SettingEntry;
 import dev.quorate.model.spec.ClusterSpec;
@@ -64,7 +64,9 @@ final class SettingDetectors {
     /** In a larger cluster, an outdated list is usual. */
     static Optional<Problem> neverGrown(ClusterEvidence evidence, ClusterState state) {
         if (evidence.members().size() > 1
-                || UrlDetectors.createdWithDefaults(evidence).isPresent()) {
+                || evidence.client().endpoints().stream()
+                        .flatMap(endpoint -> endpoint.cluster().stream())
+                        .anyMatch(EndpointEvidence.Identity::hasDefaultMembership)) {
             return Optional.empty();
         }
         String member = state.members().getFirst().name();
@@ -116,7 +118,8 @@ final class SettingDetectors {
             if (lost
                     || (member.data().isPresent()
                             && (member.diskFull() || !member.obstacles().isEmpty()))) {
-                wanted(evidence, member)
+                new MemberAddresses(evidence)
+                        .wanted(member)
                         .flatMap(wanted -> evidence.settings()
                                 .of(member.name())
                                 .flatMap(found -> found.unusedDirectory(wanted, member.misconfigured())))
@@ -138,7 +141,8 @@ final class SettingDetectors {
 
     /** The member may have its data where its own settings say, which a repair would not use. */
     private static Optional<String> movedData(ClusterEvidence evidence, MemberEvidence member) {
-        return wanted(evidence, member)
+        return new MemberAddresses(evidence)
+                .wanted(member)
                 .flatMap(wanted ->
                         evidence.settings().of(member.name()).flatMap(found -> found.unusedDirectory(wanted, false)))
                 .map(setting ->
@@ -146,20 +150,13 @@ final class SettingDetectors {
                                 .formatted(setting));
     }
 
-    static Optional<NodeSettings> wanted(ClusterEvidence evidence, MemberEvidence member) {
-        return evidence.site()
-                .runs()
-                .cluster()
-                .flatMap(cluster -> cluster.member(member.name())
-                        .flatMap(own -> MemberRuntime.of(cluster).isolation().settingsOfProcess(cluster, own)));
-    }
-
     /** {@code cluster up} restarts a silent member only if the others have a quorum, or if both its ports are closed to other hosts. */
     static Optional<Problem> onlyLocalhost(ClusterEvidence evidence) {
         List<Cause> causes = new ArrayList<>();
         Map<String, String> remedies = new LinkedHashMap<>();
         for (MemberEvidence member : evidence.members(Set.of(MemberCondition.RUNS, MemberCondition.UNSEEN)::contains)) {
-            Map<String, String> local = wanted(evidence, member)
+            Map<String, String> local = new MemberAddresses(evidence)
+                    .wanted(member)
                     .flatMap(_ -> evidence.site().runs().cluster())
                     .flatMap(cluster ->
                             evidence.settings().of(member.name()).map(found -> found.onlyAtLocalhost(cluster)))
@@ -168,7 +165,7 @@ final class SettingDetectors {
                     && evidence.conditionOf(member) == MemberCondition.RUNS
                     && (evidence.quorum() || local.size() > 1);
             if (!local.isEmpty() && !restarted) {
-                local.keySet().forEach(option -> causes.add(onlyLocal(member.name(), option)));
+                local.keySet().forEach(option -> causes.add(MemberAddresses.onlyLocal(member.name(), option)));
                 remedies.put(member.name(), listenRemedy(evidence, member.name(), local));
             }
         }
@@ -190,13 +187,6 @@ final class SettingDetectors {
                         .collect(Collectors.joining(" and ", "add ", ", advertise that URL, and restart etcd")));
     }
 
-    private static Cause onlyLocal(String member, String option) {
-        return Cause.fact(
-                Cause.Kind.SETTING,
-                member,
-                "etcd runs with only localhost in %s, so other hosts cannot connect".formatted(option));
-    }
-
     /** Quorate's own requests succeed, because it logs in again whenever a member rejects its token. */
     static Optional<Problem> tokens(ClusterEvidence evidence, ClusterState state) {
         boolean logins = evidence.client().load().hasLogins();
@@ -216,41 +206,6 @@ final class SettingDetectors {
         return finding.member().isEmpty()
                 ? Cause.fact(Cause.Kind.SETTING, finding.text())
                 : Cause.fact(Cause.Kind.SETTING, finding.member(), finding.text());
-    }
-
-    /** One cause for each member that runs without the address of its cluster file. More time would not make it answer. */
-    static List<Cause> unconfigured(ClusterEvidence evidence) {
-        return evidence.members(MemberCondition.RUNS::equals).stream()
-                .filter(MemberEvidence::misconfigured)
-                .flatMap(member -> evidence.settings().of(member.name()).stream())
-                .filter(member -> member.effective(Setting.LISTEN_CLIENT_URLS.flag())
-                        .filter(member::isDefault)
-                        .isPresent())
-                .map(member -> onlyLocal(member.member(), Setting.LISTEN_CLIENT_URLS.flag()))
-                .toList();
-    }
-
-    /** What to do if all silent members listen elsewhere than the cluster file says. They may well be serving there. */
-    static Optional<String> changedClientUrls(ClusterEvidence evidence) {
-        boolean changed = evidence.members(MemberCondition.RUNS::equals).stream()
-                .allMatch(member -> member.misconfigured()
-                        && wanted(evidence, member)
-                                .flatMap(wanted ->
-                                        evidence.settings().of(member.name()).map(found -> found.unlike(wanted)))
-                                .orElse(List.of())
-                                .stream()
-                                .anyMatch(entry -> entry.setting().equals(Setting.LISTEN_CLIENT_URLS.flag())));
-        if (!changed || !evidence.site().runs().isAdopted()) {
-            return Optional.empty();
-        }
-        return evidence.site()
-                .runs()
-                .cluster()
-                .map(cluster ->
-                        "the hosts have other listen-client-urls than the cluster file. If the hosts are right, give the clients the new URLs, and run 'cluster adopt %s --force --hosts %s'; otherwise correct them, and restart one member at a time"
-                                .formatted(
-                                        cluster.name(),
-                                        cluster.members().getFirst().sshHost()));
     }
 
     /** A proxy may work. It is blamed if a quorum of members runs, and one at either end of it takes no part. */

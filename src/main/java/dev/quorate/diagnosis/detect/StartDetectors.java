@@ -1,6 +1,7 @@
 package dev.quorate.diagnosis.detect;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.adapter.etcd.KnownLogLine;
 import dev.quorate.adapter.etcd.Quorum;
 import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
@@ -11,6 +12,7 @@ import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.HostEvidence;
 import dev.quorate.diagnosis.evidence.MemberCondition;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
+import dev.quorate.diagnosis.evidence.UnformedCluster;
 import dev.quorate.diagnosis.repair.Repair;
 import dev.quorate.diagnosis.repair.Repairs;
 import dev.quorate.diagnosis.result.Cause;
@@ -42,7 +44,8 @@ final class StartDetectors {
                 .filter(member -> member.votes()
                         && (member.rejectsSetting()
                                 || member.keepsFailing()
-                                || !obstacles(evidence, member).isEmpty()))
+                                || obstacles(evidence, member).stream()
+                                        .anyMatch(fact -> !fact.is(HostFact.Kind.OTHER_DIRECTORY))))
                 .count();
         return Problem.when(
                 best.present() && best.healthy() - blocked < best.needed(),
@@ -135,10 +138,11 @@ final class StartDetectors {
     /** A member that joins again gets a new initial-cluster, but keeps its other settings. */
     private static boolean keepsSetting(ClusterEvidence evidence, MemberEvidence member) {
         MemberCondition condition = evidence.conditionOf(member);
-        if (condition == MemberCondition.EMPTY) {
-            return evidence.quorum()
+        if (condition.needsData()) {
+            return !new UnformedCluster(evidence).isIncomplete()
+                    && evidence.created()
                     && member.known()
-                            .filter(line -> line.cause().contains(Setting.INITIAL_CLUSTER.flag()))
+                            .filter(KnownLogLine::isAboutInitialCluster)
                             .isEmpty();
         }
         return condition == MemberCondition.STOPPED || (condition == MemberCondition.RUNS && member.keepsFailing());
@@ -194,8 +198,7 @@ final class StartDetectors {
      */
     private static List<HostFact> obstacles(ClusterEvidence evidence, MemberEvidence member) {
         // The paths in settings that etcd has never accepted are not worth creating.
-        boolean neverAccepted = member.failedOnSetting()
-                && FirstStartDetector.neverFormed(evidence).isPresent();
+        boolean neverAccepted = member.failedOnSetting() && new UnformedCluster(evidence).isIncomplete();
         if (member.management().foreign() || !evidence.created() || neverAccepted) {
             return List.of();
         }
@@ -210,15 +213,14 @@ final class StartDetectors {
                     case OWN_CERTIFICATE, COPIED_DATA -> false;
                     case SERVER_CERTIFICATE ->
                         !renewed
-                                && UrlDetectors.ofAnother(evidence.settings(), member.name())
+                                && new MemberAddresses(evidence)
+                                        .ofAnother(member.name())
                                         .isEmpty()
                                 && SILENT.contains(evidence.conditionOf(member));
                     case OWNER, STORED_URL -> !rebuilt;
                     case PERMISSION -> !rebuilt || obstacle.command().isEmpty();
                     case USER -> !rebuilt || evidence.subject().unknown().isPresent();
-                    case ADDRESS ->
-                        member.data().isPresent()
-                                || FirstStartDetector.neverFormed(evidence).isEmpty();
+                    case ADDRESS -> member.data().isPresent() || !new UnformedCluster(evidence).isIncomplete();
                     case LOCK, PORT -> evidence.site().recovery().isEmpty();
                     default -> true;
                 })

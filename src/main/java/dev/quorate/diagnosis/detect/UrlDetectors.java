@@ -10,6 +10,7 @@ import dev.quorate.diagnosis.evidence.EndpointEvidence;
 import dev.quorate.diagnosis.evidence.MemberCondition;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.evidence.PeerLink;
+import dev.quorate.diagnosis.evidence.UnformedCluster;
 import dev.quorate.diagnosis.repair.Repair;
 import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.diagnosis.result.ClusterCondition;
@@ -32,9 +33,6 @@ final class UrlDetectors {
 
     private static final String ADVERTISE =
             "put an address that clients can reach in advertise-client-urls, and restart etcd";
-
-    static final String LISTEN_FOR_OTHERS =
-            "add the host's address to listen-client-urls and advertise-client-urls, and restart etcd";
 
     private UrlDetectors() {}
 
@@ -87,9 +85,7 @@ final class UrlDetectors {
                         .formatted(String.join(", ", secure), String.join(", ", plain))));
         List<String> distrusting = MemberEvidence.names(evidence.members().stream()
                 .filter(member -> plain.contains(member.name())
-                        && evidence.site()
-                                .runs()
-                                .log(member)
+                        && evidence.log(member)
                                 .filter(RecentErrors::rejectsAuthority)
                                 .isPresent())
                 .toList());
@@ -154,7 +150,7 @@ final class UrlDetectors {
             return "if that peer URL is wrong, run 'member update %s --peer-urls URL'; otherwise correct listen-peer-urls and restart etcd"
                     .formatted(member);
         }
-        return FirstStartDetector.hasNoTrace(evidence)
+        return new UnformedCluster(evidence).hasNoTrace()
                 ? "give listen-peer-urls, initial-advertise-peer-urls and initial-cluster the same peer address and port. etcd reads the last two only without data, so stop all members, move their data directories aside, and start them at the same time"
                 : "make listen-peer-urls match that peer URL, and restart etcd";
     }
@@ -213,14 +209,14 @@ final class UrlDetectors {
                 .flatMap(member -> member
                         .onlyLocalClientUrls()
                         .or(() -> notListening(evidence, member))
-                        .or(() -> ofAnother(evidence.settings(), member.name()))
+                        .or(() -> new MemberAddresses(evidence).ofAnother(member.name()))
                         .map(text -> Cause.fact(Cause.Kind.WILDCARD_URL, member.name(), text))
                         .stream())
                 .toList();
         boolean silences = causes.stream()
                 .map(Cause::member)
                 .anyMatch(name -> evidence.site().peers().closedClientUrls().containsKey(name)
-                        || ofAnother(evidence.settings(), name).isPresent());
+                        || new MemberAddresses(evidence).ofAnother(name).isPresent());
         if (silences) {
             return Optional.of(Problem.of(
                     ProblemKind.CLIENT_URL_WRONG,
@@ -237,26 +233,6 @@ final class UrlDetectors {
                                 cause.kind(), cause.member(), true, cause.text() + "; if a client fails, " + ADVERTISE))
                         .toList(),
                 Repair.NONE);
-    }
-
-    /** As after a configuration file was copied from host to host. */
-    static Optional<String> ofAnother(SettingComparison settings, String member) {
-        return settings.of(member)
-                .flatMap(own -> own.effective(Setting.ADVERTISE_CLIENT_URLS.flag())
-                        .map(SettingEntry::value)
-                        .filter(url -> !listensAt(own, url)))
-                .filter(url -> url.startsWith("http") && !LoopbackRule.isLocal(new Endpoint(url)))
-                .flatMap(url -> settings.members().stream()
-                        .filter(other -> listensAt(other, url))
-                        .findFirst()
-                        .map(other -> "it advertises %s to clients, which is where %s listens"
-                                .formatted(url, other.member())));
-    }
-
-    private static boolean listensAt(ObservedSettings member, String url) {
-        return member.effective(Setting.LISTEN_CLIENT_URLS.flag())
-                .filter(entry -> List.of(entry.value().split(",")).contains(url))
-                .isPresent();
     }
 
     /** A URL at which the member has answered is forwarded. */
@@ -307,7 +283,8 @@ final class UrlDetectors {
                 .map(found -> Cause.fact(
                         Cause.Kind.WARNING,
                         found.member(),
-                        "it accepts only clients on its own host; if others need it, " + LISTEN_FOR_OTHERS))
+                        "it accepts only clients on its own host; if others need it, "
+                                + MemberAddresses.LISTEN_FOR_OTHERS))
                 .toList();
         return Problem.ifAny(ProblemKind.LOCAL_CLIENTS_ONLY, causes, Repair.NONE);
     }
@@ -317,7 +294,7 @@ final class UrlDetectors {
         boolean handshake = evidence.client().failedHandshake().isPresent();
         List<Cause> causes = evidence.members(MemberCondition.RUNS::equals).stream()
                 .filter(member -> !member.misconfigured()
-                        && SettingDetectors.wanted(evidence, member).isPresent())
+                        && new MemberAddresses(evidence).wanted(member).isPresent())
                 .filter(member -> handshake || evidence.members().size() == 1)
                 .flatMap(member -> evidence.settings().of(member.name()).flatMap(UrlDetectors::otherPort).stream())
                 .toList();

@@ -11,6 +11,7 @@ import dev.quorate.cluster.data.Exclusion;
 import dev.quorate.cluster.data.KnownMembership;
 import dev.quorate.cluster.data.MemberCopy;
 import dev.quorate.cluster.node.HostFact;
+import dev.quorate.cluster.node.RecentErrors;
 import dev.quorate.cluster.records.RevisionRecord;
 import dev.quorate.diagnosis.load.LoadEvidence;
 import dev.quorate.diagnosis.reading.Readings;
@@ -18,6 +19,7 @@ import dev.quorate.diagnosis.settings.SettingComparison;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.ProbeResult;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -96,6 +98,14 @@ public record ClusterEvidence(
         return new ClusterEvidence(subject, client, members, site, past, records, depth, compared, readings);
     }
 
+    public ClusterEvidence with(SiteEvidence other) {
+        return new ClusterEvidence(subject, client, members, other, past, records, depth, settings, readings);
+    }
+
+    public ClusterEvidence with(EvidenceSubject other) {
+        return new ClusterEvidence(other, client, members, site, past, records, depth, settings, readings);
+    }
+
     public ClusterEvidence with(LoadEvidence load) {
         return new ClusterEvidence(subject, client.with(load), members, site, past, records, depth, settings, readings);
     }
@@ -133,7 +143,7 @@ public record ClusterEvidence(
     /** How advised commands refer to this cluster. */
     public AdviceTarget target() {
         if (!examined()) {
-            return AdviceTarget.of(subject.scope());
+            return new AdviceTarget(subject.scope(), subject.scope(), Optional.empty(), true, subject.options());
         }
         String context = subject.unknown()
                 .map(UnknownCluster::connection)
@@ -142,7 +152,8 @@ public record ClusterEvidence(
                 subject.scope(),
                 context,
                 subject.unknown().map(found -> " " + found.name() + found.reach()),
-                subject.unknown().isEmpty() || !hosts());
+                subject.unknown().isEmpty() || !hosts(),
+                subject.options());
     }
 
     /** The names of the members that are in {@code condition}. */
@@ -271,6 +282,22 @@ public record ClusterEvidence(
                         settings.of(member.name()).stream().flatMap(found -> found.faults().stream()),
                         site.runs().of(member).stream())
                 .toList();
+    }
+
+    /** The members that one of these keeps from starting. */
+    public List<String> having(HostFact.Kind kind) {
+        return MemberEvidence.names(
+                members.stream().filter(member -> member.has(kind)).toList());
+    }
+
+    /** The errors in its log, without those that have not recurred since the last plan: that plan has caused or repaired them. */
+    public Optional<RecentErrors> log(MemberEvidence member) {
+        Duration ahead = member.host().map(HostEvidence::ahead).orElse(Duration.ZERO);
+        return site.runs()
+                .log(member)
+                .map(log -> records.lastPlan()
+                        .map(end -> log.after(end.plus(ahead)))
+                        .orElse(log));
     }
 
     /** The changes that may be why it does not serve. None if its host shows the reason, or if it only waits for other members. */

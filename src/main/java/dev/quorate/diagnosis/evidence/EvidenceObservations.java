@@ -4,6 +4,7 @@ import dev.quorate.base.failure.Failure;
 import dev.quorate.cluster.node.HostFact;
 import dev.quorate.diagnosis.load.PathTrial;
 import dev.quorate.diagnosis.load.Traffic;
+import dev.quorate.diagnosis.reading.MemberReadings;
 import dev.quorate.diagnosis.result.Observation;
 import dev.quorate.diagnosis.result.Observation.Answer;
 import dev.quorate.diagnosis.result.Observation.Subject;
@@ -26,6 +27,8 @@ import java.util.stream.Stream;
 /** Says for each thing that a diagnosis checks whether it is in order, is not, or is unknown. */
 public record EvidenceObservations(ClusterEvidence evidence) {
     private static final String ENDPOINTS_ONLY = "only the endpoints were queried; run recover for a full check";
+
+    private static final String OVER_SSH = "the members were asked only from their own hosts";
 
     public List<Observation> all() {
         List<Observation> all = new ArrayList<>(hashes());
@@ -96,9 +99,15 @@ public record EvidenceObservations(ClusterEvidence evidence) {
 
     private Observation uncompared(UncomparedMember member) {
         if (member.reason() == UncomparedMember.Reason.NOT_ASKED) {
-            String reason = evidence.quorum() || (evidence.state().isEmpty() && !evidence.tooFewRun())
+            String absent = evidence.state().isEmpty() && !evidence.tooFewRun()
                     ? "Quorate has no client connection to the cluster"
                     : "there is no quorum";
+            String asked = evidence.state()
+                            .filter(state -> state.votes().voters() == 1)
+                            .isPresent()
+                    ? "the cluster has only one voting member"
+                    : OVER_SSH;
+            String reason = evidence.quorum() ? asked : absent;
             return Observation.skipped(Subject.DATA_HASHES, "", evidence.examined() ? reason : ENDPOINTS_ONLY);
         }
         boolean impossible = member.reason() == UncomparedMember.Reason.LEARNER
@@ -161,14 +170,14 @@ public record EvidenceObservations(ClusterEvidence evidence) {
 
     /** The logs count as checked only if all could be read. No verdict depends on them. */
     private List<Observation> logs() {
-        RunEvidence runs = evidence.site().runs();
-        boolean all =
-                evidence.members().stream().allMatch(member -> runs.log(member).isPresent());
+        boolean all = evidence.members().stream()
+                .allMatch(member -> evidence.log(member).isPresent());
         return all
                 ? List.of(Observation.of(
                         Subject.LOG,
                         "",
-                        runs.logs().values().stream()
+                        evidence.members().stream()
+                                .flatMap(member -> evidence.log(member).stream())
                                 .allMatch(log -> log.errors().isEmpty())))
                 : List.of();
     }
@@ -214,6 +223,7 @@ public record EvidenceObservations(ClusterEvidence evidence) {
         }
         state.members().forEach(member -> all.add(diskSpeed(member.name())));
         all.add(evidence.client().serving().deletion().coverage());
+        all.addAll(routineChecks());
         if (evidence.loginRefusal().isEmpty()) {
             evidence.client().load().paths().stream()
                     .map(PathTrial::observation)
@@ -221,6 +231,24 @@ public record EvidenceObservations(ClusterEvidence evidence) {
                     .forEach(all::add);
         }
         return all;
+    }
+
+    /** Only a cluster without their blockers is called healthy, and only then are the passed checks listed. */
+    private List<Observation> routineChecks() {
+        List<MemberReadings> members = evidence.readings().members();
+        if (members.isEmpty()) {
+            return Stream.of(Subject.READ, Subject.WATCH, Subject.BLOCKERS)
+                    .filter(_ -> evidence.subject().unknown().isPresent())
+                    .map(subject -> Observation.skipped(subject, "", OVER_SSH))
+                    .toList();
+        }
+        boolean complete = members.stream()
+                .allMatch(
+                        member -> !member.state().votes() || member.memberList().isPresent());
+        return List.of(
+                complete
+                        ? Observation.of(Subject.BLOCKERS, "", true)
+                        : Observation.unknown(Subject.BLOCKERS, "", "not all members reported their member list"));
     }
 
     private Observation quota(MemberState member) {

@@ -1,5 +1,6 @@
 package dev.quorate.diagnosis.evidence;
 
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -8,8 +9,18 @@ import java.util.Optional;
  * @param name its name, or its first endpoint
  * @param scope what commands need to mean this cluster, with a space before it; empty if they mean it anyway
  * @param unknown empty if it has a cluster file
+ * @param options see {@link dev.quorate.session.ConnectionFlags#ofLine}
  */
-public record EvidenceSubject(String name, String scope, Known known, Optional<UnknownCluster> unknown) {
+public record EvidenceSubject(
+        String name, String scope, Known known, Optional<UnknownCluster> unknown, List<String> options) {
+
+    public EvidenceSubject(String name, String scope, Known known, Optional<UnknownCluster> unknown) {
+        this(name, scope, known, unknown, List.of());
+    }
+
+    public EvidenceSubject with(List<String> given) {
+        return new EvidenceSubject(name, scope, known, unknown, given);
+    }
 
     /** How much this machine knows of a cluster. */
     public enum Known {
@@ -17,6 +28,8 @@ public record EvidenceSubject(String name, String scope, Known known, Optional<U
         ENDPOINTS,
         /** Its hosts, but not that it has ever run on them. */
         CLUSTER_FILE,
+        /** Its hosts, from an adoption. Nothing on this machine shows that it has ever served. */
+        NEVER_SEEN,
         /** Its hosts, and that it has run on them. */
         HOSTS
     }

@@ -2,6 +2,7 @@ package dev.quorate.diagnosis.evidence;
 
 import dev.quorate.adapter.x509.Certificate;
 import dev.quorate.adapter.x509.CertificateChain;
+import dev.quorate.diagnosis.result.Cause;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -24,6 +25,12 @@ public record ExpiredCertificate(String where, String name, Instant since) {
 
     private static ExpiredCertificate of(Certificate certificate, String where, String name) {
         return new ExpiredCertificate(where, name, certificate.validity().notAfter());
+    }
+
+    public static List<Cause> causes(List<ExpiredCertificate> expired) {
+        return expired.stream()
+                .map(each -> Cause.fact(Cause.Kind.CERTIFICATE_EXPIRED, each.text()))
+                .toList();
     }
 
     public String text() {

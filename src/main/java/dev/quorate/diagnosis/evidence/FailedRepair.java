@@ -4,7 +4,6 @@ import dev.quorate.adapter.etcd.KnownLogLine;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Refusal;
 import dev.quorate.change.recovery.UnfinishedRecovery;
-import dev.quorate.cluster.node.HostFact;
 import dev.quorate.kernel.command.CommandParser;
 import dev.quorate.kernel.plan.Obstacles;
 import dev.quorate.session.audit.AuditEntry;
@@ -43,7 +42,7 @@ public record FailedRepair(AuditEntry run, Outcome outcome, List<String> advised
     private static final Duration RECENT = Duration.ofMinutes(30);
 
     /** Flags that change the repair. Others, such as {@code --yes}, do not make it another command. */
-    private static final Set<String> DECISIVE = Set.of("from", "without", "host", "hosts", "in-place", "rev");
+    private static final Set<String> DECISIVE = Set.of("from", "without", "host", "hosts", "in-place", "rev", "user");
 
     /**
      * The commands whose last run has failed, if nothing has changed the cluster since. The newest comes first.
@@ -79,6 +78,15 @@ public record FailedRepair(AuditEntry run, Outcome outcome, List<String> advised
         }
         lastSuccess(own, fingerprint(evidence), same).ifPresent(failures::add);
         return failures;
+    }
+
+    /** When a plan was last completed on {@code cluster}. */
+    public static Optional<Instant> lastPlan(List<AuditEntry> log, String cluster) {
+        return log.reversed().stream()
+                .filter(entry ->
+                        entry.cluster().equals(cluster) && entry.event().kind() == Kind.DONE)
+                .findFirst()
+                .map(entry -> entry.time().plus(entry.took()));
     }
 
     private static Optional<FailedRepair> lastSuccess(
@@ -135,7 +143,9 @@ public record FailedRepair(AuditEntry run, Outcome outcome, List<String> advised
                     member.host().map(HostEvidence::clockWrong),
                     member.known().map(KnownLogLine::text),
                     member.findings().map(found -> found.installation().canRun()),
-                    member.obstacles().stream().map(HostFact::what).toList(),
+                    member.obstacles().stream()
+                            .map(fact -> List.of(fact.kind(), fact.id(), fact.details()))
+                            .toList(),
                     member.findings()
                             .map(found -> found.certificates().rejected().size())));
         }
@@ -178,9 +188,7 @@ public record FailedRepair(AuditEntry run, Outcome outcome, List<String> advised
 
     /** The steps of its failure that fix the cause, without those that only repeat the command or run the diagnosis. */
     public Optional<String> remedy() {
-        return AuditNote.STEPS.in(run.event()).isPresent()
-                ? AuditNote.REMEDY.in(run.event())
-                : AuditNote.HINT.in(run.event()).flatMap(hint -> Remedy.in(hint, run.cluster()));
+        return AuditNote.REMEDY.in(run.event());
     }
 
     /** Whether its checks refused it, as they would in a dry run. */

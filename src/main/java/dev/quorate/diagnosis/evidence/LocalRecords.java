@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param recoveryOpen whether a recovery was begun and is not complete
  * @param replacements those of members without hosts that were begun and are not complete
  * @param snapshot what a cluster without a cluster file can be restored from
+ * @param lastPlan when a plan was last completed on the cluster
  */
 public record LocalRecords(
         Instant now,
@@ -28,7 +29,8 @@ public record LocalRecords(
         boolean retired,
         boolean recoveryOpen,
         List<Replacement> replacements,
-        Optional<RestorableSnapshot> snapshot) {
+        Optional<RestorableSnapshot> snapshot,
+        Optional<Instant> lastPlan) {
     public static final LocalRecords NONE = new LocalRecords(Instant.EPOCH, List.of(), List.of(), false, false);
 
     public LocalRecords(
@@ -37,15 +39,19 @@ public record LocalRecords(
             List<FailedRepair> failures,
             boolean retired,
             boolean recoveryOpen) {
-        this(now, remembered, failures, Map.of(), retired, recoveryOpen, List.of(), Optional.empty());
+        this(now, remembered, failures, Map.of(), retired, recoveryOpen, List.of(), Optional.empty(), Optional.empty());
     }
 
     public LocalRecords with(List<Replacement> open, Optional<RestorableSnapshot> source) {
-        return new LocalRecords(now, remembered, failures, dryRuns, retired, recoveryOpen, open, source);
+        return new LocalRecords(now, remembered, failures, dryRuns, retired, recoveryOpen, open, source, lastPlan);
     }
 
     public LocalRecords with(List<FailedRepair> failed, Map<String, DryRunResult> tried) {
         return new LocalRecords(
-                now, remembered, failed, Map.copyOf(tried), retired, recoveryOpen, replacements, snapshot);
+                now, remembered, failed, Map.copyOf(tried), retired, recoveryOpen, replacements, snapshot, lastPlan);
+    }
+
+    public LocalRecords afterPlan(Optional<Instant> end) {
+        return new LocalRecords(now, remembered, failures, dryRuns, retired, recoveryOpen, replacements, snapshot, end);
     }
 }

@@ -18,9 +18,9 @@ import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
 import java.time.Clock;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What the files of a member that does not serve say.
@@ -39,8 +39,6 @@ public record MemberFindings(
         Optional<Instant> lastBackup,
         ExternalManagement management) {
 
-    private static final String CONFIGURATION = "etcd's configuration";
-
     public MemberFindings {
         differences = List.copyOf(differences);
     }
@@ -50,7 +48,15 @@ public record MemberFindings(
             throws InterruptedException {
         Node node = layout.node();
         Optional<DataDirectory> data = MemberData.of(node);
-        List<String> differences = cluster.isNew() ? List.of() : differences(layout);
+        SettingsEdits edits = layout.runtime().settings();
+        Optional<String> edited = cluster.isNew()
+                ? Optional.empty()
+                : difference("etcd's configuration", edits.writeConfiguration(layout, "", EditScope.EVERYTHING));
+        Optional<String> defined = cluster.isNew()
+                ? Optional.empty()
+                : difference(edits.definitionName(), edits.writeService(layout, EditScope.EVERYTHING));
+        List<String> differences =
+                Stream.concat(edited.stream(), defined.stream()).toList();
         // A cluster that was just found on its hosts has no record of who has joined.
         boolean configured = differences.isEmpty()
                 && (data.isPresent() ? node.joined() || cluster.isNew() : cluster.isNew() && service == State.DEAD);
@@ -59,8 +65,7 @@ public record MemberFindings(
                 && !cluster.changesTls()
                 && !cluster.hasNewAddresses()
                 && !installation.has(HostFact.Kind.COPIED_DATA)) {
-            installation = installation.with(
-                    data.flatMap(found -> StoredPeerUrls.of(node, found, differences.contains(CONFIGURATION))));
+            installation = installation.with(data.flatMap(found -> StoredPeerUrls.of(node, found, edited.isPresent())));
         }
         // A member that fails at every start has a process for a moment.
         boolean failed = service == State.DEAD || installation.lastExit().isPresent();
@@ -107,22 +112,17 @@ public record MemberFindings(
                 Optional.of(other), reason, differences, certificates, installation, lastBackup, management);
     }
 
+    public MemberFindings with(Optional<HostFact> obstacle) {
+        return new MemberFindings(
+                data, reason, differences, certificates, installation.with(obstacle), lastBackup, management);
+    }
+
     /** For a member whose settings could not be read. Other rules cover a host without a trace of etcd, and other owners. */
     public MemberFindings assumed(Failure why) {
         return (data.isEmpty() && installation.lastExit().isEmpty()) || !management.equals(ExternalManagement.OWN)
                 ? this
                 : new MemberFindings(
                         data, reason, differences, certificates, installation.assumed(why), lastBackup, management);
-    }
-
-    private static List<String> differences(NodeLayout layout) throws InterruptedException {
-        List<String> differences = new ArrayList<>();
-        SettingsEdits edits = layout.runtime().settings();
-        difference(CONFIGURATION, edits.writeConfiguration(layout, "", EditScope.EVERYTHING))
-                .ifPresent(differences::add);
-        difference(edits.definitionName(), edits.writeService(layout, EditScope.EVERYTHING))
-                .ifPresent(differences::add);
-        return differences;
     }
 
     /** With the reason if it is not in the text of the file, as for a unit that is disabled. */

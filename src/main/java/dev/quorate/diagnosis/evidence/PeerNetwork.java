@@ -81,7 +81,7 @@ public record PeerNetwork(List<PeerLink> links, Map<String, Endpoint> closedClie
     }
 
     /** For each host that made attempts: whether it reaches all other members. */
-    List<Observation> observations(List<String> answering) {
+    public List<Observation> observations(List<String> answering) {
         return links.stream()
                 .filter(PeerLink::fromMember)
                 .map(PeerLink::from)

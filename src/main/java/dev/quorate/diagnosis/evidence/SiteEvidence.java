@@ -2,7 +2,11 @@ package dev.quorate.diagnosis.evidence;
 
 import dev.quorate.change.recovery.UnfinishedRecovery;
 import dev.quorate.cluster.advice.Loss;
+import dev.quorate.cluster.node.HostFact;
+import dev.quorate.cluster.node.RunReports;
 import dev.quorate.format.store.Integrity;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -30,5 +34,19 @@ public record SiteEvidence(
                 RunEvidence.NONE,
                 Loss.V2.UNAFFECTED,
                 Map.of());
+    }
+
+    /** With more facts, about members that had none. */
+    public SiteEvidence with(Map<String, List<HostFact>> more) {
+        Map<String, List<HostFact>> all = new HashMap<>(runs.reports().problems());
+        all.putAll(more);
+        return new SiteEvidence(
+                history,
+                recovery,
+                kubernetes,
+                peers,
+                new RunEvidence(new RunReports(all, runs.reports().discards()), runs.cluster(), runs.logs()),
+                v2,
+                served);
     }
 }

@@ -29,6 +29,10 @@ public record Planner(Problems problems, Repairs repairs) {
         return repairs.ordered(options.or(new ManualProcedures(repairs, problems.condition()).besides(options)));
     }
 
+    public Substitutes substitutes() {
+        return new Substitutes(this);
+    }
+
     public RepairOptions withPrerequisites(RepairOptions options) {
         return new Prerequisites(repairs).addTo(options);
     }

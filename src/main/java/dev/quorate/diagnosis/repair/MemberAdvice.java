@@ -1,8 +1,6 @@
 package dev.quorate.diagnosis.repair;
 
-import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.KnownLogLine;
-import dev.quorate.adapter.etcd.Member;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.change.step.member.OwnWrites;
 import dev.quorate.cluster.advice.Action;
@@ -13,12 +11,11 @@ import dev.quorate.cluster.advice.RepairOptions;
 import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.MachineAdvice;
 import dev.quorate.cluster.node.MemberOwner;
+import dev.quorate.diagnosis.evidence.AddedMembers;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.KubeadmNodes;
 import dev.quorate.diagnosis.evidence.MemberCondition;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
-import dev.quorate.diagnosis.evidence.UnknownCluster;
-import dev.quorate.kernel.output.Quoting;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.Role;
 import java.util.ArrayList;
@@ -107,32 +104,23 @@ public record MemberAdvice(Repairs repairs, ClusterEvidence evidence) {
     private Advice silent(MemberEvidence member) {
         boolean unstarted = isUnstarted(member);
         if (unstarted && takesPart(member)) {
-            String flags =
-                    evidence.subject().unknown().map(UnknownCluster::flags).orElse("");
-            return repairs.step(
-                    Action.DIAGNOSE_OVER_SSH,
-                    hostsFlag(member.state().orElseThrow().member()) + flags);
+            return repairs.step(Action.DIAGNOSE_OVER_SSH, new AddedMembers(evidence).reachAll());
         }
         if (!unstarted && !evidence.hosts()) {
             return checkHosts();
         }
         List<String> name = List.of(member.name());
+        // If its host was inspected, another step says how to let it join, and a plain start would not do.
+        boolean inspected = member.state()
+                .flatMap(state -> new AddedMembers(evidence).factOf(state.member()))
+                .isPresent();
         return repairs.step(
                         Action.REMOVE_MEMBER,
                         name,
                         unstarted
                                 ? "removes the member, which was added but never joined"
                                 : "removes the member from the cluster")
-                .onlyIf(Precondition.Kind.MEMBER_GONE, name);
-    }
-
-    /** The flag with which {@code recover} inspects the host in the peer URL of {@code member}. */
-    public static String hostsFlag(Member member) {
-        return " --hosts "
-                + Quoting.of(member.peerUrls().stream()
-                        .map(url -> new Endpoint(url).host())
-                        .distinct()
-                        .collect(Collectors.joining(",")));
+                .onlyIf(inspected ? Precondition.Kind.MEMBER_UNWANTED : Precondition.Kind.MEMBER_GONE, name);
     }
 
     /** For a cluster whose hosts were not checked. */

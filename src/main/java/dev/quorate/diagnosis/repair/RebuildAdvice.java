@@ -64,6 +64,17 @@ public record RebuildAdvice(Repairs repairs, ClusterEvidence evidence) {
                 .orElse(RepairOptions.NONE);
     }
 
+    /** The options if no member has usable data. */
+    public RepairOptions otherData() {
+        RepairOptions restore = restoreOr(restoreOther("this machine has no snapshot, so copy one here first"));
+        return startHosts()
+                .or(fetchScheduled(false))
+                .or(
+                        evidence.past().snapshot().isPresent()
+                                ? restore.or(salvage())
+                                : salvage().or(restore));
+    }
+
     /** The restore of the snapshot, or else {@code other}. */
     public RepairOptions restoreOr(Advice other) {
         return evidence.past().snapshot().isPresent() ? restore() : RepairOptions.of(other);

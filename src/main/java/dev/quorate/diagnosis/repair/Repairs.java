@@ -60,6 +60,11 @@ public record Repairs(ClusterEvidence evidence, Repair ofQuorum) {
 
     /** The steps that let the failed checks succeed. */
     public List<Advice> checkAgain() {
+        if (new EvidenceObservations(evidence)
+                .unchecked().stream()
+                        .anyMatch(each -> each.subject() == Observation.Subject.BLOCKERS && each.preventsHealthy())) {
+            return List.of(step(Action.DIAGNOSE_SLOWLY, "30s"));
+        }
         List<PathTrial> failed = evidence.client().load().paths().stream()
                 .filter(path -> path.observation().preventsHealthy())
                 .toList();

@@ -99,6 +99,23 @@ public record Cause(Kind kind, String member, boolean observed, String text) {
         return new Cause(kind, member, false, member + ": probably " + text);
     }
 
+    /** Moves each guess about a member behind the last fact about that member. */
+    public static List<Cause> factsFirst(List<Cause> causes) {
+        List<Cause> ordered = new ArrayList<>();
+        List<Cause> waiting = new ArrayList<>();
+        for (int index = 0; index < causes.size(); index++) {
+            (causes.get(index).observed ? ordered : waiting).add(causes.get(index));
+            List<Cause> rest = causes.subList(index + 1, causes.size());
+            List<Cause> due = waiting.stream()
+                    .filter(guess -> guess.member.isEmpty()
+                            || rest.stream().noneMatch(later -> later.observed && later.member.equals(guess.member)))
+                    .toList();
+            ordered.addAll(due);
+            waiting.removeAll(due);
+        }
+        return ordered;
+    }
+
     /** The texts, with one line for all members of which the same is said. */
     public static List<String> merged(List<Cause> causes) {
         Map<String, List<String>> members = new LinkedHashMap<>();

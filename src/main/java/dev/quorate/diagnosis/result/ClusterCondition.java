@@ -223,6 +223,14 @@ public enum ClusterCondition {
             "DATA-REPLACED",
             Outage.NONE,
             null),
+    DISK_MISSING(
+            "disk-missing",
+            BLOCKER,
+            "the cluster is available, but is running without the disk that should have its data",
+            "",
+            "DISK-MISSING",
+            Outage.NONE,
+            Subject.HOST_FILES),
     SPLIT(
             "split",
             BLOCKER,
@@ -266,7 +274,7 @@ public enum ClusterCondition {
     ALMOST_FULL(
             "almost-full",
             BLOCKER,
-            "the cluster is available, but a database has almost reached its quota",
+            "the cluster is available, but a database is close to its quota or above it",
             "no-space",
             "ALMOST-FULL",
             Outage.NONE,

@@ -38,7 +38,7 @@ public record Observation(Subject subject, String member, Answer answer, String 
         QUOTA("database quota", false),
         DELETIONS("recent mass deletions", false),
         MEMBERS("members", false),
-        BLOCKERS("certificates, backups and latencies", false),
+        BLOCKERS("certificates, backups and latencies", true),
         ADVICE("whether the advice can be followed", false);
 
         private final String text;

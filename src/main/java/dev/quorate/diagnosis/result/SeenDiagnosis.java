@@ -47,6 +47,17 @@ public record SeenDiagnosis(Instant checked, ClusterCondition condition, Severit
                         .toList());
     }
 
+    /** Forgets what was found before {@code start}, except that the members' data differs. */
+    public static void endBefore(ClusterDirectory clusterDirectory, ClusterState state, Instant start, Instant now) {
+        List<SeenDiagnosis> all = of(clusterDirectory, state, now);
+        List<SeenDiagnosis> kept = all.stream()
+                .filter(seen -> seen.condition == ClusterCondition.CORRUPT || seen.checked.isAfter(start))
+                .toList();
+        if (kept.size() < all.size()) {
+            replace(clusterDirectory, kept);
+        }
+    }
+
     /** Makes {@code findings} the only ones on record. */
     public static void replace(ClusterDirectory clusterDirectory, List<SeenDiagnosis> findings) {
         try {
@@ -71,7 +82,7 @@ public record SeenDiagnosis(Instant checked, ClusterCondition condition, Severit
         try {
             return Files.readAllLines(file(clusterDirectory)).stream()
                     .flatMap(line -> parse(line).stream())
-                    .filter(seen -> seen.holds(state, now))
+                    .filter(seen -> seen.holds(state, now) && !seen.isContradicted(clusterDirectory, state))
                     .filter(seen -> RevisionRecord.of(clusterDirectory).stream()
                             .noneMatch(data -> data.time().isAfter(seen.checked)))
                     .toList();
@@ -88,6 +99,13 @@ public record SeenDiagnosis(Instant checked, ClusterCondition condition, Severit
         return members.equals(members(state, condition))
                 && !checked.isAfter(now)
                 && checked.plus(MAX_DURATION).isAfter(now);
+    }
+
+    /** If all listed members serve, the one that was down was only in the cluster file, which has changed since. */
+    private boolean isContradicted(ClusterDirectory clusterDirectory, ClusterState state) {
+        return (condition == ClusterCondition.DEGRADED || condition == ClusterCondition.DAMAGED_MEMBER)
+                && state.allServe()
+                && clusterDirectory.file().toFile().lastModified() > checked.toEpochMilli();
     }
 
     private static List<String> ids(String members) {

@@ -2,6 +2,7 @@ package dev.quorate.diagnosis.rules;
 
 import dev.quorate.cluster.advice.Advice;
 import dev.quorate.cluster.advice.Option;
+import dev.quorate.diagnosis.check.CheckOutcome;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.ClusterSides;
 import dev.quorate.diagnosis.evidence.EvidenceObservations;
@@ -24,10 +25,10 @@ import java.util.stream.Stream;
  * The result of {@link DiagnosisRules}.
  *
  * @param findings each condition that was found, with its causes but without advice; the most urgent comes first
- * @param observed the results of checks that are not part of the evidence
+ * @param outcomes those of the checks that have an ID
  */
 public record Assessment(
-        ClusterEvidence evidence, Diagnosis diagnosis, List<Diagnosis> findings, List<Observation> observed) {
+        ClusterEvidence evidence, Diagnosis diagnosis, List<Diagnosis> findings, List<CheckOutcome> outcomes) {
     public static final String EMPTY = "the store is empty: no key has ever been written to it through the v3 API";
 
     public ClusterCondition condition() {
@@ -66,35 +67,21 @@ public record Assessment(
     public boolean mayBeOutdated() {
         boolean needless = evidence.records().dryRuns().containsValue(DryRunResult.NO_CHANGE)
                 && diagnosis.causes().stream().anyMatch(cause -> cause.kind() == Cause.Kind.REPAIR_REFUSED);
+        boolean incomplete = diagnosis.unchecked().stream()
+                .anyMatch(each -> each.subject() == Observation.Subject.BLOCKERS && each.preventsHealthy());
         return needless
+                || incomplete
                 || (condition() == ClusterCondition.UNANSWERED
                         && evidence.members(MemberCondition.RUNS::equals).stream()
                                 .anyMatch(MemberEvidence::keepsFailing));
     }
 
-    /** The same assessment, with the results of further checks. */
-    public Assessment observing(List<Observation> more) {
-        List<Observation> unchecked = Stream.concat(
-                        diagnosis.unchecked().stream(), more.stream().filter(each -> !each.known()))
-                .toList();
-        return new Assessment(
-                evidence,
-                new Diagnosis(
-                        diagnosis.condition(),
-                        diagnosis.severity(),
-                        diagnosis.causes(),
-                        diagnosis.options(),
-                        unchecked,
-                        diagnosis.conditions()),
-                findings,
-                Stream.concat(observed.stream(), more.stream()).toList());
-    }
-
     /** What "healthy" covers: the checks that have passed. */
     public List<String> passed() {
-        List<Observation> all = new ArrayList<>(new EvidenceObservations(evidence).all());
-        all.addAll(observed);
-        return Stream.concat(Stream.of("quorum", "alarms"), Observation.passed(all).stream())
+
+        return Stream.concat(
+                        Stream.of("quorum", "alarms"),
+                        Observation.passed(new EvidenceObservations(evidence).all()).stream())
                 .toList();
     }
 

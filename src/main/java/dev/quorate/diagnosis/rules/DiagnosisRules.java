@@ -1,25 +1,22 @@
 package dev.quorate.diagnosis.rules;
 
 import dev.quorate.cluster.advice.RepairOptions;
-import dev.quorate.diagnosis.check.DoctorChecks;
-import dev.quorate.diagnosis.check.ExaminedCluster;
+import dev.quorate.diagnosis.check.CheckOutcome;
 import dev.quorate.diagnosis.detect.Detectors;
 import dev.quorate.diagnosis.detect.Problem;
 import dev.quorate.diagnosis.detect.Problems;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
-import dev.quorate.diagnosis.evidence.Depth;
 import dev.quorate.diagnosis.evidence.EvidenceObservations;
 import dev.quorate.diagnosis.evidence.LocalRecords;
 import dev.quorate.diagnosis.evidence.ServingEvidence;
 import dev.quorate.diagnosis.plan.Planner;
 import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.diagnosis.result.Diagnosis;
-import dev.quorate.diagnosis.result.Observation;
 import dev.quorate.diagnosis.vet.DryRunCheck;
 import dev.quorate.diagnosis.vet.Vetting;
-import dev.quorate.kernel.finding.Finding;
 import dev.quorate.kernel.finding.Severity;
 import dev.quorate.session.health.ProbeResult;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,50 +29,14 @@ public final class DiagnosisRules {
     private DiagnosisRules() {}
 
     public static Assessment assess(ClusterEvidence evidence) {
-        Assessment found = of(new Problems(Detectors.run(evidence, List.of())), evidence);
-        if (evidence.depth().level() != Depth.Level.REPAIR || !found.diagnosis().healthy()) {
-            return found;
-        }
-        if (evidence.readings().members().isEmpty()) {
-            return evidence.subject().unknown().isEmpty()
-                    ? found
-                    : found.observing(
-                            Stream.of(Observation.Subject.READ, Observation.Subject.WATCH, Observation.Subject.BLOCKERS)
-                                    .map(subject -> Observation.skipped(
-                                            subject, "", "Quorate has no client connection to the cluster"))
-                                    .toList());
-        }
-        if (evidence.readings().members().stream()
-                .anyMatch(each -> each.state().votes() && each.memberList().isEmpty())) {
-            return of(new Problems(Detectors.runUnverified(evidence)), evidence)
-                    .observing(List.of(Observation.unknown(
-                            Observation.Subject.BLOCKERS, "", "not all members reported their member list")));
-        }
-        List<Finding> blockers = DoctorChecks.urgent(new ExaminedCluster(evidence));
-        return of(new Problems(Detectors.run(evidence, blockers)), evidence)
-                .observing(List.of(Observation.of(
-                        Observation.Subject.BLOCKERS,
-                        "",
-                        blockers.stream().noneMatch(each -> each.severity() == Severity.BLOCKER))));
+        Detectors.Result detected = Detectors.run(evidence);
+        return of(new Problems(detected.problems()), evidence, detected.outcomes());
     }
 
-    static Assessment of(Problems problems, ClusterEvidence evidence) {
+    static Assessment of(Problems problems, ClusterEvidence evidence, List<CheckOutcome> outcomes) {
         var planner = Planner.of(problems, evidence);
         Vetting.Result vetted = new Vetting(planner).of(planner.options());
 
-        Map<ClusterCondition, Diagnosis> findings = new LinkedHashMap<>();
-        for (Problem problem : problems.reported()) {
-            problem.condition()
-                    .ifPresent(condition -> findings.putIfAbsent(
-                            condition,
-                            new Diagnosis(
-                                    condition,
-                                    problem.severity(),
-                                    problem.causes(),
-                                    RepairOptions.NONE,
-                                    List.of(),
-                                    List.of(condition))));
-        }
         var diagnosis = new Diagnosis(
                 problems.condition(),
                 problems.severity(),
@@ -87,8 +48,38 @@ public final class DiagnosisRules {
                                 new EvidenceObservations(evidence).unchecked().stream(),
                                 DryRunCheck.unchecked(evidence).stream())
                         .toList(),
-                List.copyOf(findings.keySet()));
-        return new Assessment(evidence, diagnosis, List.copyOf(findings.values()), List.of());
+                problems.reported().stream()
+                        .flatMap(problem -> problem.condition().stream())
+                        .distinct()
+                        .toList());
+        return new Assessment(evidence, diagnosis, findings(problems), outcomes);
+    }
+
+    /** The main condition has the severity of the worst problem, unless another condition accounts for that. */
+    private static List<Diagnosis> findings(Problems problems) {
+        List<Problem> own = problems.reported().stream()
+                .filter(problem -> !problem.kind().isRoutine())
+                .toList();
+        Severity worst = own.stream()
+                .map(Problem::severity)
+                .max(Comparator.naturalOrder())
+                .orElse(Severity.NOTE);
+        boolean explained =
+                own.stream().anyMatch(problem -> problem.condition().isPresent() && problem.severity() == worst);
+        Map<ClusterCondition, Diagnosis> findings = new LinkedHashMap<>();
+        for (Problem problem : own) {
+            problem.condition()
+                    .ifPresent(condition -> findings.putIfAbsent(
+                            condition,
+                            new Diagnosis(
+                                    condition,
+                                    condition == problems.condition() && !explained ? worst : problem.severity(),
+                                    problem.causes(),
+                                    RepairOptions.NONE,
+                                    List.of(),
+                                    List.of(condition))));
+        }
+        return List.copyOf(findings.values());
     }
 
     /** The diagnosis of {@code result} alone, without any record. */

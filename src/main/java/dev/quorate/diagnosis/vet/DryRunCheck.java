@@ -6,7 +6,7 @@ import dev.quorate.cluster.advice.Option;
 import dev.quorate.cluster.advice.RepairOptions;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.MemberCondition;
-import dev.quorate.diagnosis.repair.Repairs;
+import dev.quorate.diagnosis.plan.Planner;
 import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.diagnosis.result.Observation;
 import dev.quorate.kernel.command.DryRunResult;
@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
  *
  * @param causes gets the reason for each withdrawal
  */
-public record DryRunCheck(Repairs repairs, List<Cause> causes) {
+public record DryRunCheck(Planner planner, List<Cause> causes) {
 
     RepairOptions of(RepairOptions options) {
         RepairOptions left = RepairOptions.NONE;
@@ -31,9 +31,9 @@ public record DryRunCheck(Repairs repairs, List<Cause> causes) {
             List<Advice> usable = usable(option);
             // An alternative that can lose data must not become the first advice.
             boolean unexplained = usable.isEmpty() && left.all().isEmpty();
-            left = left.or(unexplained ? List.of(Vetting.withoutEffect(repairs, option.first())) : usable);
+            left = left.or(unexplained ? List.of(planner.substitutes().withoutEffect(option.first())) : usable);
         }
-        return repairs.ordered(left);
+        return planner.repairs().ordered(left);
     }
 
     /** The dry runs that say nothing. Their commands are still recommended. */
@@ -78,7 +78,7 @@ public record DryRunCheck(Repairs repairs, List<Cause> causes) {
     }
 
     private List<Advice> usable(Option option) {
-        ClusterEvidence evidence = repairs.evidence();
+        ClusterEvidence evidence = planner.repairs().evidence();
         Advice first = option.first();
         if (!isWithdrawn(evidence, first)) {
             return option.steps();
@@ -93,10 +93,7 @@ public record DryRunCheck(Repairs repairs, List<Cause> causes) {
                         : "'%s' cannot run now: %s".formatted(first.command(), reasons(obstacles))));
         String remedy = remedies(obstacles);
         if (!remedy.isEmpty()) {
-            // With the loss and the preconditions of the command, it keeps its place among the options.
-            return List.of(repairs.step(Action.ENABLE_COMMAND, first.members(), first.command(), remedy)
-                    .losing(first.loss())
-                    .onlyIfAlso(first));
+            return List.of(planner.substitutes().enabling(first, remedy));
         }
         List<Advice> rest = new ArrayList<>(option.rest());
         if (rest.isEmpty() || !rest.getFirst().canBeTried()) {

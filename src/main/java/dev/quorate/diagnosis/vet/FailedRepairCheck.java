@@ -1,20 +1,13 @@
 package dev.quorate.diagnosis.vet;
 
-import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.base.time.DurationText;
 import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
 import dev.quorate.cluster.advice.Option;
-import dev.quorate.cluster.advice.Precondition;
 import dev.quorate.cluster.advice.RepairOptions;
-import dev.quorate.cluster.node.LogReason;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.FailedRepair;
-import dev.quorate.diagnosis.evidence.MemberCondition;
-import dev.quorate.diagnosis.evidence.MemberEvidence;
-import dev.quorate.diagnosis.evidence.MemberFindings;
 import dev.quorate.diagnosis.plan.Planner;
-import dev.quorate.diagnosis.repair.Repairs;
 import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.diagnosis.result.ClusterCondition;
 import java.util.List;
@@ -38,7 +31,9 @@ record FailedRepairCheck(Planner planner, List<Cause> causes) {
                 Option first = options.all().getFirst();
                 return step.equals(first.first())
                         ? planner.repairs()
-                                .ordered(instead(first, failure.get()).or(options.alternatives()))
+                                .ordered(planner.substitutes()
+                                        .after(failure.get(), first)
+                                        .or(options.alternatives()))
                         : options;
             }
         }
@@ -74,46 +69,5 @@ record FailedRepairCheck(Planner planner, List<Cause> causes) {
                                 age,
                                 failed.error().map(what -> ": " + what).orElse(""))
                 : "'%s' was run %s ago, and the problem is still there".formatted(step.command(), age);
-    }
-
-    private RepairOptions instead(Option option, FailedRepair failed) {
-        Repairs repairs = planner.repairs();
-        Advice step = option.first();
-        if (failed.outcome() != FailedRepair.Outcome.FAILED && step.action() == Action.RECOVER_SPACE) {
-            return RepairOptions.of(option.rest()).precededBy(List.of(Vetting.withoutEffect(repairs, step)));
-        }
-        RepairOptions again =
-                RepairOptions.of(option.rest()).precededBy(List.of(step.onlyIf(Precondition.Kind.CAUSE_FIXED)));
-        List<String> crashing = step.action() == Action.START_MEMBERS && failed.etcdExited()
-                ? rebuildable(evidence(), failed.error())
-                : List.of();
-        if (!crashing.isEmpty()) {
-            return planner.withPrerequisites(RepairOptions.of(repairs.members().rebuildEach(crashing)))
-                    .or(again);
-        }
-        return again.precededBy(List.of(failed.remedy()
-                .map(how -> repairs.step(Action.FIX_FAILURE, how))
-                .orElseGet(() -> Vetting.unexplained(repairs))));
-    }
-
-    /** While the others have a quorum, a member that crashes on every start can get their data, if etcd blames its own. */
-    static List<String> rebuildable(ClusterEvidence evidence, Optional<String> error) {
-        if (!evidence.quorum()) {
-            return List.of();
-        }
-        return MemberEvidence.names(evidence.members(MemberCondition.STOPPED::equals).stream()
-                .filter(member -> member.host()
-                        .filter(host -> host.service() == ServiceStatus.State.DEAD)
-                        .isPresent())
-                .filter(member -> member.findings()
-                        .map(MemberFindings::reason)
-                        .filter(reason -> !reason.isEmpty())
-                        .or(() -> error)
-                        .filter(LogReason::blamesData)
-                        .isPresent())
-                .filter(member -> !member.misconfigured()
-                        && member.findings().stream()
-                                .allMatch(files -> files.installation().canRun()))
-                .toList());
     }
 }

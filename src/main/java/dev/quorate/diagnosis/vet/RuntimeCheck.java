@@ -1,12 +1,12 @@
 package dev.quorate.diagnosis.vet;
 
-import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
 import dev.quorate.cluster.advice.AdviceText;
 import dev.quorate.cluster.advice.Option;
 import dev.quorate.cluster.advice.RepairOptions;
 import dev.quorate.cluster.node.MachineAdvice;
 import dev.quorate.cluster.node.UsableHints;
+import dev.quorate.diagnosis.plan.Substitutes;
 import dev.quorate.diagnosis.repair.Repairs;
 import dev.quorate.model.spec.ClusterSpec;
 import java.util.List;
@@ -33,10 +33,7 @@ public record RuntimeCheck(Repairs repairs) {
         }
         Option first = justified.all().getFirst();
         List<Advice> procedure = first.steps().stream()
-                .flatMap(step -> refusal(step, hints)
-                        .map(text -> repairs.step(Action.USE_OTHER_SYSTEM, step.members(), text)
-                                .onlyIfAlso(step))
-                        .stream())
+                .flatMap(step -> refusal(step, hints).map(text -> Substitutes.ofOwner(step, text)).stream())
                 .limit(1)
                 .toList();
         return RepairOptions.of(first.until(refused).then(procedure).steps())

@@ -1,12 +1,8 @@
 package dev.quorate.diagnosis.vet;
 
-import dev.quorate.cluster.advice.Action;
-import dev.quorate.cluster.advice.Advice;
 import dev.quorate.cluster.advice.Option;
 import dev.quorate.cluster.advice.RepairOptions;
 import dev.quorate.diagnosis.detect.ProblemRole;
-import dev.quorate.diagnosis.evidence.MemberCondition;
-import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.plan.Planner;
 import dev.quorate.diagnosis.repair.Repairs;
 import dev.quorate.diagnosis.result.Cause;
@@ -25,7 +21,7 @@ public record Vetting(Planner planner) {
         RepairOptions options = repairs.ordered(withinEvidence(needed(planned)));
         options = new RuntimeCheck(repairs).of(options);
         options = new FailedRepairCheck(planner, causes).of(options);
-        options = new DryRunCheck(repairs, causes).of(options);
+        options = new DryRunCheck(planner, causes).of(options);
         return new Result(new GoalCheck(planner).of(options), causes);
     }
 
@@ -41,34 +37,10 @@ public record Vetting(Planner planner) {
 
     /** Most repairs depend on the hosts. If these were not checked, {@code recover} takes their place. */
     private RepairOptions withinEvidence(RepairOptions options) {
-        Repairs repairs = planner.repairs();
-        if (repairs.evidence().examined()
-                || options.steps().stream().allMatch(step -> step.action().endpointsSuffice())) {
-            return options;
-        }
-        return RepairOptions.of(repairs.step(Action.DIAGNOSE))
-                .followedBy(planner.problems().due().stream()
-                        .filter(problem -> problem.role() == ProblemRole.FOLLOW_UP)
-                        .flatMap(problem -> problem.repair().plan(repairs).steps().stream())
-                        .filter(step -> step.action().endpointsSuffice())
-                        .toList());
-    }
-
-    /** What is left to do if {@code step} does not help. */
-    static Advice withoutEffect(Repairs repairs, Advice step) {
-        return step.action() == Action.RECOVER_SPACE ? repairs.step(Action.REDUCE_DATA) : unexplained(repairs);
-    }
-
-    static Advice unexplained(Repairs repairs) {
-        List<String> clear = MemberEvidence.names(repairs.evidence().members(MemberCondition.STOPPED::equals).stream()
-                .filter(member -> member.findings()
-                        .filter(found -> found.installation().canRun())
-                        .isPresent())
-                .toList());
-        String checked = clear.isEmpty()
-                ? ""
-                : "; it found no problem with the program, the data directory, or its owner and permissions on "
-                        + String.join(", ", clear);
-        return repairs.step(Action.FIND_CAUSE, checked, repairs.machines().whereLogsAre());
+        return planner.repairs().evidence().examined()
+                        || options.steps().stream()
+                                .allMatch(step -> step.action().endpointsSuffice())
+                ? options
+                : planner.substitutes().diagnosis();
     }
 }

@@ -12,11 +12,11 @@ class AuthRevisionCheckTest {
 
     @Test
     void reportsOnlyADifferenceThatLasts() {
-        assertThat(AuthRevisionCheck.difference(Map.of("a", period(4, 4), "b", period(9, 9))))
+        assertThat(MetricChecks.authDifference(Map.of("a", period(4, 4), "b", period(9, 9))))
                 .contains("a 4, b 9");
-        assertThat(AuthRevisionCheck.difference(Map.of("a", period(4, 4), "b", period(4, 5))))
+        assertThat(MetricChecks.authDifference(Map.of("a", period(4, 4), "b", period(4, 5))))
                 .isEmpty();
-        assertThat(AuthRevisionCheck.difference(Map.of("a", period(4, 4), "b", period(4, 4))))
+        assertThat(MetricChecks.authDifference(Map.of("a", period(4, 4), "b", period(4, 4))))
                 .isEmpty();
     }
 

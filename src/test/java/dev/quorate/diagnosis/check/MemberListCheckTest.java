@@ -20,9 +20,9 @@ class MemberListCheckTest {
     void advisesARestartOnlyIfTheListLacksAName() {
         List<Member> listed = List.of(new Member(0xd396, "etcd3", List.of(), List.of(), false));
 
-        assertThat(MemberListCheck.remedy("etcd1", Set.of("d396 (learner)"), listed))
+        assertThat(MemberChecks.listRemedy("etcd1", Set.of("d396 (learner)"), listed))
                 .contains("cluster restart");
-        assertThat(MemberListCheck.remedy("etcd1", Set.of("etcd3", "gone"), listed))
+        assertThat(MemberChecks.listRemedy("etcd1", Set.of("etcd3", "gone"), listed))
                 .doesNotContain("restart")
                 .endsWith("member replace etcd1");
     }
@@ -31,7 +31,7 @@ class MemberListCheckTest {
     void comparesThePeerUrlsOfAllLists() {
         var findings = new Findings();
 
-        MemberListCheck.comparePeerUrls(
+        MemberChecks.comparePeerUrls(
                 member("a", "http://a:1"), List.of(listing("a", "http://a:1"), listing("b", "http://a:2")), findings);
 
         assertThat(findings.worstFirst()).singleElement().asString().contains("http://a:1 on a; http://a:2 on b");

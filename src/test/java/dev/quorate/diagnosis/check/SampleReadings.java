@@ -7,6 +7,7 @@ import dev.quorate.adapter.etcd.Readiness;
 import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
+import dev.quorate.diagnosis.detect.Detectors;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.Depth;
 import dev.quorate.diagnosis.evidence.LocalRecords;
@@ -44,7 +45,7 @@ public final class SampleReadings {
 
     /** The outcome of the check with this ID. */
     static CheckOutcome outcome(String id, ClusterState state, Readings readings, Instant now) {
-        return DoctorChecks.run(new ExaminedCluster(evidence(state, MemberHashes.NONE, readings, now))).stream()
+        return Detectors.run(evidence(state, MemberHashes.NONE, readings, now)).outcomes().stream()
                 .filter(outcome -> outcome.id().equals(id))
                 .findFirst()
                 .orElseThrow();

@@ -15,13 +15,13 @@ class UncompactedCheckTest {
         Metrics metrics = Metrics.parse(
                 "etcd_debugging_mvcc_compact_revision " + compacted + "\netcd_mvcc_db_total_size_in_bytes " + size);
 
-        assertThat(UncompactedCheck.keepsAll(metrics)).isEqualTo(reported);
+        assertThat(DatabaseChecks.keepsAll(metrics)).isEqualTo(reported);
     }
 
     @Test
     void aSmallQuotaMakesASmallDatabaseLarge() {
         assertThat(
-                        UncompactedCheck.keepsAll(
+                        DatabaseChecks.keepsAll(
                                 Metrics.parse(
                                         "etcd_debugging_mvcc_compact_revision -1\netcd_mvcc_db_total_size_in_bytes 2e7\netcd_server_quota_backend_bytes 4e7")))
                 .isTrue();

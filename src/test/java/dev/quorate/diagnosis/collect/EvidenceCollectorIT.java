@@ -187,6 +187,7 @@ class EvidenceCollectorIT {
                 (_, _) -> Optional.empty(),
                 new ReadingsProbe.Sources(
                         shared.sessions(), shared::operations, shared.backups(), (_, _) -> Optional.empty()),
+                new JoinerProbe(LocalCluster.hosts(stateDirectory), _ -> false),
                 Clock.systemUTC(),
                 Clock.systemUTC());
     }

@@ -198,7 +198,7 @@ class SecondAttemptTest {
 
     @Test
     void forgetsARefusalThatTheDryRunNoLongerFinds() {
-        record(AuditEvent.of(Kind.CHANGE, "cluster up", List.of("error: it is read-only", "hint: mount it")), 4);
+        record(AuditEvent.of(Kind.CHANGE, "cluster up", List.of("error: it is read-only", "remedy: mount it")), 4);
         ClusterEvidence evidence = after(stopped).evidence();
         LocalRecords tried =
                 evidence.records().with(evidence.records().failures(), Map.of("cluster up prod", DryRunResult.CHANGES));
@@ -208,7 +208,7 @@ class SecondAttemptTest {
     }
 
     private void failToStart(String error, String... more) {
-        List<String> notes = new ArrayList<>(List.of("error: " + error, "hint: check the firewall"));
+        List<String> notes = new ArrayList<>(List.of("error: " + error, "remedy: check the firewall"));
         notes.addAll(List.of(more));
         record(AuditEvent.of(Kind.CHANGE, "cluster up --yes", notes), 1);
     }

@@ -48,7 +48,7 @@ class ServingFaultsTest {
                 .hasSize(3)
                 .startsWith(
                         "etcd1: since it started, it has refused 9 of 10 Txn requests with InvalidArgument, and still does")
-                .endsWith("etcd1: its max-txn-ops is 64 (flag)");
+                .contains("etcd1: its max-txn-ops is 64 (flag)");
         assertThat(refusing("InvalidArgument", 9).diagnosis().next()).contains("split the transaction");
         assertThat(refusing("InvalidArgument", 1).diagnosis().reasons()).isEmpty();
         assertThat(refusing("OK", 9).diagnosis().reasons()).isEmpty();

@@ -31,17 +31,21 @@ class StagesTest {
     void theOrderOfTheDetectorsMeansNothing() {
         var random = new Random(1);
         for (ClusterEvidence evidence : CLUSTERS) {
-            List<Problem> found = new ArrayList<>(Detectors.run(evidence, List.of()));
+            List<Problem> found = new ArrayList<>(Detectors.run(evidence).problems());
             Collections.shuffle(found, random);
 
-            assertThat(DiagnosisRules.of(new Problems(found), evidence)).isEqualTo(DiagnosisRules.assess(evidence));
+            assertThat(DiagnosisRules.of(
+                            new Problems(found),
+                            evidence,
+                            Detectors.run(evidence).outcomes()))
+                    .isEqualTo(DiagnosisRules.assess(evidence));
         }
     }
 
     @Test
     void thePlanKeepsEveryStepOfEveryRepairThatIsDue() {
         for (ClusterEvidence evidence : CLUSTERS) {
-            var problems = new Problems(Detectors.run(evidence, List.of()));
+            var problems = new Problems(Detectors.run(evidence).problems());
             var planner = Planner.of(problems, evidence);
             List<Advice> planned = planner.options().steps();
 
@@ -61,7 +65,7 @@ class StagesTest {
 
         assertThat(healthy)
                 .isNotEmpty()
-                .allSatisfy(evidence -> assertThat(Detectors.run(evidence, List.of()))
+                .allSatisfy(evidence -> assertThat(Detectors.run(evidence).problems())
                         .map(Problem::kind)
                         .contains(ProblemKind.AVAILABLE));
     }

@@ -80,7 +80,7 @@ class UnstartedMembersTest {
 
         assertThat(found.advice())
                 .extracting(Advice::command)
-                .contains("recover --hosts 10.0.0.9")
+                .contains("recover --hosts c.test,10.0.0.9")
                 .noneMatch(command -> command.startsWith("member remove"));
     }
 

@@ -99,6 +99,10 @@ record SshConnector(Clients clients, Routes routes, Authentication authenticatio
         });
     }
 
+    boolean knows(SshSettings settings) throws InterruptedException {
+        return new TrustedKeys(routes.to(settings).getLast()).isListed();
+    }
+
     /** Whether a host accepts a public key. Logs in to the jump hosts, but not to the host itself. */
     boolean letsIn(SshSettings settings, String publicKey) throws InterruptedException {
         KeyQuestion question = new KeyQuestion(publicKey);

@@ -59,6 +59,11 @@ public final class SshHosts implements AutoCloseable {
         return ((SshHost) host(settings)).forward(address, port);
     }
 
+    /** Whether a key of the host is on record. Does not connect to it. */
+    public boolean knows(SshSettings settings) throws InterruptedException {
+        return connector.knows(settings);
+    }
+
     /** The key a host currently presents. Does not log in to the host. */
     public SeenHostKey hostKey(SshSettings settings) throws InterruptedException {
         return connector.probe(settings);

@@ -42,6 +42,17 @@ record TrustedKeys(SshHop hop) {
                 : preferred;
     }
 
+    /** Whether a key of the host, or an authority for it, is on record. */
+    boolean isListed() throws InterruptedException {
+        for (String name : names()) {
+            KnownHosts known = known(name, "ORDER", Optional.empty());
+            if (!known.algorithms(name).isEmpty() || !known.authorities(name).isEmpty()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     private List<String> allowed(Stream<String> types) {
         return types.filter(type -> hop.options().allowsKey("hostkeyalgorithms", type))
                 .toList();

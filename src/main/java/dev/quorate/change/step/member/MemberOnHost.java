@@ -4,6 +4,7 @@ import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.remote.HostQueries;
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.JoiningMember;
 import dev.quorate.cluster.node.MemberMove;
 import dev.quorate.cluster.node.Node;
@@ -74,6 +75,12 @@ public record MemberOnHost(NodeLayout layout) {
     private Optional<Difference> directoryInUse() throws InterruptedException {
         Optional<Path> used = otherDirectory(layout.node().status());
         return used.isPresent() ? Optional.of(directories("runs with", used.get())) : Optional.empty();
+    }
+
+    /** Present if its process has the database of another directory open. The first detail is that directory. */
+    public Optional<HostFact> movedData() throws InterruptedException {
+        return otherDirectory(layout.node().status())
+                .map(used -> HostFact.of("other-directory", used, layout.node().dataDirectory(), layout.runtime().site().toKeepDataDirectory(update())));
     }
 
     /** The member as the cluster file has it, and as it was applied last. */

@@ -19,7 +19,7 @@ import java.util.UUID;
 /** Writes a key, reads it and deletes it again, to prove that the cluster accepts writes. */
 public final class ProveWrites implements Step {
 
-    static final String PREFIX = "quorate/check-";
+    public static final String PREFIX = "quorate/check-";
 
     private final RunningCluster cluster;
     private boolean done;

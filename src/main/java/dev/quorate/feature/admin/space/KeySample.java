@@ -8,6 +8,7 @@ import dev.quorate.adapter.etcd.RangeRequest;
 import dev.quorate.adapter.etcd.RangeResponse;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
+import dev.quorate.change.step.member.ProveWrites;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -85,6 +86,7 @@ record KeySample(List<KeyGroup> groups, List<KeyValue> rewritten, long stored, O
                 * (then.count() - counts.computeIfAbsent(then.range(), now.keys()::count));
         return new LargestGroups(earlier)
                 .by(lost).stream()
+                        .filter(then -> !then.prefix().startsWith(Bytes.of(ProveWrites.PREFIX)))
                         .findFirst()
                         .map(then -> new KeyGroup(
                                 then.range(), then.count(), then.bytes(), lost.applyAsLong(then), then.leased()));

@@ -18,8 +18,8 @@ record RecoveredSpace(List<MemberSpace> before, List<MemberSpace> after) {
         MemberSpace now = largest(after);
         long history = largest(before).used() - now.used();
         // An earlier run that was interrupted may have removed the old revisions already.
-        String taken = (history > 0 ? "old revisions used " + MemberSpace.sizeText(history) + ", and " : "")
-                + "the current keys use " + MemberSpace.sizeText(now.used());
+        String taken = (history > 0 ? "the compaction freed " + MemberSpace.sizeText(history) + ", and " : "")
+                + "the database now uses " + MemberSpace.sizeText(now.used());
         if (now.full().filter(percent -> percent >= MUCH).isPresent()) {
             return taken + "; the database will soon be full again unless you delete keys or increase"
                     + " quota-backend-bytes on every member";

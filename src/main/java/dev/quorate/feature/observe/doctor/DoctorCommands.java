@@ -92,7 +92,7 @@ public record DoctorCommands(SharedServices shared, AssessmentSource assessments
         throw OperatorException.of(
                 ExitCode.BAD_CONNECTION,
                 "no endpoint responded; " + found.condition().text() + load,
-                RuleFindings.steps(found.diagnosis()));
+                new ConditionRows(found).steps());
     }
 
     private EtcdSettings.Timeouts timeouts() {

@@ -2,8 +2,6 @@ package dev.quorate.feature.observe.doctor;
 
 import dev.quorate.cluster.node.UsableHints;
 import dev.quorate.diagnosis.check.CheckOutcome;
-import dev.quorate.diagnosis.check.DoctorChecks;
-import dev.quorate.diagnosis.check.ExaminedCluster;
 import dev.quorate.diagnosis.result.Diagnosis;
 import dev.quorate.diagnosis.rules.Assessment;
 import dev.quorate.kernel.finding.Finding;
@@ -25,16 +23,9 @@ record DoctorReport(Diagnosis diagnosis, List<CheckOutcome> outcomes, Set<String
 
     /** @param measured what {@code --measure-disk} has found */
     static DoctorReport of(Assessment assessment, List<CheckOutcome> measured, UsableHints hints, Set<String> muted) {
-        var cluster = new ExaminedCluster(assessment.evidence());
         return new DoctorReport(
                 assessment.diagnosis(),
-                Stream.of(
-                                new RuleFindings(assessment, cluster).outcomes(),
-                                new LoadFindings(assessment.evidence().client().load(), assessment.diagnosis())
-                                        .outcomes(),
-                                DoctorChecks.run(cluster),
-                                measured)
-                        .flatMap(List::stream)
+                Stream.concat(new ConditionRows(assessment).outcomes().stream(), measured.stream())
                         .map(each -> each.with(hints))
                         .toList(),
                 muted);

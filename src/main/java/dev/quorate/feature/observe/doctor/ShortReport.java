@@ -76,14 +76,7 @@ record ShortReport(DoctorReport report) {
     }
 
     private boolean isConsequence(Entry entry) {
-        boolean repeated = entry.id().equals("settings")
-                && report.shown().stream()
-                        .map(Entry::finding)
-                        .anyMatch(other -> other.severity() == Severity.BLOCKER
-                                && other.message().contains(entry.finding().message()));
-        return repeated
-                || blockers()
-                        .anyMatch(id -> CONSEQUENCES.getOrDefault(id, Set.of()).contains(entry.id()));
+        return blockers().anyMatch(id -> CONSEQUENCES.getOrDefault(id, Set.of()).contains(entry.id()));
     }
 
     private boolean canWait(Entry entry) {

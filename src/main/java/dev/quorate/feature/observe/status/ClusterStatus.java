@@ -103,20 +103,28 @@ public record ClusterStatus(SharedServices shared, BiFunction<String, Long, Know
                         var unready = Pending.of(client.isDistant(), () -> unready(client, state, timeouts.dial()))) {
                     Map<Endpoint, Long> days = certificateDays(client, state, deadline);
                     Map<Endpoint, Long> quotas = quotas(state, metrics.get());
+                    Map<Endpoint, Duration> uptimes = uptimes(metrics.get());
+                    shared.diagnosis().noteStarts(state, uptimes);
+                    KnownBackups known = backups(cluster, state);
                     yield new MembersReport(
                             cluster,
                             state,
                             days,
                             quotas,
                             unready.get(),
-                            uptimes(metrics.get()),
-                            cluster.map(name -> backups.apply(name, state.clusterId()))
-                                    .orElse(KnownBackups.NONE)
-                                    .with(shared.backups().progress(state.clusterId(), shared.clock())),
-                            shared.diagnosis().of(state, quotas, asked, Readings.Backups.NONE));
+                            uptimes,
+                            known,
+                            shared.diagnosis()
+                                    .of(state, quotas, asked, new Readings.Backups(known.saved(), known.continuous())));
                 }
             }
         };
+    }
+
+    private KnownBackups backups(Optional<String> cluster, ClusterState state) throws InterruptedException {
+        return cluster.map(name -> backups.apply(name, state.clusterId()))
+                .orElse(KnownBackups.NONE)
+                .with(shared.backups().progress(state.clusterId(), shared.clock()));
     }
 
     /**
@@ -135,7 +143,8 @@ public record ClusterStatus(SharedServices shared, BiFunction<String, Long, Know
             throw new OperatorException(
                     wrongPassword
                             ? failure
-                            : failure.withHint("status requires a user with the root role; run set user root"));
+                            : failure.withHint(
+                                    "status requires a user with the root role; add --user root to the command"));
         });
     }
 

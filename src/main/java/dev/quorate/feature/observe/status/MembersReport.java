@@ -5,7 +5,9 @@ import dev.quorate.backup.destination.BackupProgress;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.diagnosis.result.Diagnosis;
+import dev.quorate.kernel.finding.Severity;
 import dev.quorate.kernel.output.View;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberState;
@@ -48,6 +50,20 @@ record MembersReport(
                 .map(member -> MemberRow.of(member, this))
                 .toList();
         return new StatusView(this, rows);
+    }
+
+    String verdict() {
+        return QuorumSummary.of(state, diagnosis.severity() == Severity.BLOCKER);
+    }
+
+    /** Says so if the members may differ without anybody knowing. */
+    Optional<String> uncompared() {
+        boolean comparable = state.quorum()
+                && state.votes().healthy() > 1
+                && !diagnosis.conditions().contains(ClusterCondition.CORRUPT);
+        return comparable
+                ? Optional.of("not checked: whether the members have the same data; doctor compares it")
+                : Optional.empty();
     }
 
     Optional<Long> certificateDays(MemberState member) {

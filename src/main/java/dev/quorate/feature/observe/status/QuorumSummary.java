@@ -8,7 +8,8 @@ final class QuorumSummary {
 
     private QuorumSummary() {}
 
-    static String of(ClusterState state) {
+    /** @param blocked whether something must be fixed, so that no member may be called healthy */
+    static String of(ClusterState state, boolean blocked) {
         Quorum votes = state.votes();
         if (state.split().isPresent()) {
             return "SPLIT: " + state.split().get();
@@ -18,6 +19,10 @@ final class QuorumSummary {
         }
         if (state.writesHang()) {
             return "NO WRITES: the cluster has a leader, but writes do not complete";
+        }
+        if (state.quorum() && blocked) {
+            return "quorum: the cluster has a leader, which %d of %d voting members know (%d needed)"
+                    .formatted(votes.healthy(), votes.voters(), votes.needed());
         }
         if (votes.present() && !state.partlyHidden()) {
             return "quorum: " + counted(votes) + ". " + room(votes);

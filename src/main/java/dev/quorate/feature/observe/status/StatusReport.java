@@ -10,8 +10,9 @@ import java.util.Set;
 /** The result of {@code status}. */
 sealed interface StatusReport permits MembersReport, UnreachableReport {
 
-    /** {@code status} prints these on standard error. */
-    Set<Cause.Kind> PRINTED_AS_WARNINGS = Set.of(Cause.Kind.REVISION_FELL, Cause.Kind.RECOVERY_OPEN);
+    /** {@code status} prints these on standard error, or in its lines about the backups. */
+    Set<Cause.Kind> PRINTED_AS_WARNINGS =
+            Set.of(Cause.Kind.BLOCKER, Cause.Kind.WARNING, Cause.Kind.REVISION_FELL, Cause.Kind.RECOVERY_OPEN);
 
     View view();
 

@@ -28,7 +28,7 @@ record StatusView(MembersReport report, List<MemberRow> rows) implements View {
         report.cluster().ifPresent(name -> fields.put("cluster", name));
         fields.put("cluster_id", Long.toHexString(report.state().clusterId()))
                 .put("quorum", quorum())
-                .put("verdict", QuorumSummary.of(report.state()));
+                .put("verdict", report.verdict());
         fields.putUnlessEmpty("next", report.diagnosis().next());
         fields.put("diagnosis", report.diagnosis().tree());
         DatabaseSpace.of(report).ifPresent(space -> fields.put("revision", space.revision()));
@@ -128,7 +128,8 @@ record StatusView(MembersReport report, List<MemberRow> rows) implements View {
         return report.recentStarts().map(text -> text + "\n").orElse("")
                 + space
                 + backups
-                + QuorumSummary.of(report.state())
+                + report.uncompared().map(text -> text + "\n").orElse("")
+                + report.verdict()
                 + next;
     }
 
@@ -154,7 +155,7 @@ record StatusView(MembersReport report, List<MemberRow> rows) implements View {
         space().ifPresent(text -> out.line("\"space\" : " + GoText.quote(text)));
         ClusterVersions.worst(report.state()).ifPresent(text -> out.line("\"advisory\" : " + GoText.quote(text)));
         report.backups().lines().forEach(text -> out.line("\"backup\" : " + GoText.quote(text)));
-        out.line("\"verdict\" : " + GoText.quote(QuorumSummary.of(report.state())));
+        out.line("\"verdict\" : " + GoText.quote(report.verdict()));
         out.line("\"next\" : " + GoText.quote(report.diagnosis().next()));
     }
 

@@ -91,7 +91,7 @@ record EvidenceArchive(ClusterHosts hosts, Clock clock, Clock working) {
             TarFile archive, Assessment assessment, Map<String, Answer<MemberDiagnostics>> diagnostics)
             throws IOException {
         View view = new AssessmentView(assessment);
-        archive.add("version.txt", MemberDiagnostics.text(ProgramVersion.description()));
+        archive.add("version.txt", text(ProgramVersion.description()));
         archive.add("assessment.txt", written(view, OutputFormat.TABLE));
         archive.add("assessment.json", written(view, OutputFormat.JSON));
         archive.add("evidence.json", written(new EvidenceView(assessment.evidence()), OutputFormat.JSON));

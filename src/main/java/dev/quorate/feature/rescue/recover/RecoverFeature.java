@@ -7,6 +7,7 @@ import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.diagnosis.collect.Assessments;
 import dev.quorate.diagnosis.collect.EndpointRecords;
 import dev.quorate.diagnosis.collect.EvidenceCollector;
+import dev.quorate.diagnosis.collect.JoinerProbe;
 import dev.quorate.diagnosis.collect.ReadingsProbe;
 import dev.quorate.diagnosis.evidence.Depth;
 import dev.quorate.diagnosis.rules.Assessment;
@@ -86,6 +87,9 @@ public record RecoverFeature(
                 snapshots,
                 (cluster, answering) -> RecoveryProgress.unfinished(cluster, answering, shared.clock()),
                 new ReadingsProbe.Sources(shared.sessions(), shared::operations, shared.backups(), backups),
+                new JoinerProbe(
+                        spec -> shared.clusterHosts().open(spec),
+                        host -> shared.sshHosts().knows(host)),
                 shared.clock(),
                 shared.working());
     }

@@ -75,7 +75,7 @@ class SpaceIT {
             Result recovered = program(etcd).run("space", "recover", "--approve", hash);
             assertThat(recovered.status()).as(recovered.error().toString()).isZero();
             assertThat(recovered.error().getLast())
-                    .startsWith("old revisions used ")
+                    .startsWith("the compaction freed ")
                     .contains("auto-compaction-retention");
             assertThat(program(etcd).run("put", "a", "b").output()).isEqualTo("OK\n");
             assertThat(snapshots()).hasSize(1);

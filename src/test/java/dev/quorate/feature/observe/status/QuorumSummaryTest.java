@@ -102,7 +102,7 @@ class QuorumSummaryTest {
     }
 
     private static void check(ClusterState state, String summary, ClusterCondition condition, String next) {
-        assertThat(QuorumSummary.of(state)).isEqualTo(summary);
+        assertThat(QuorumSummary.of(state, false)).isEqualTo(summary);
         assertThat(DiagnosisRules.diagnose(state).condition()).isEqualTo(condition);
         assertThat(DiagnosisRules.diagnose(state).next()).isEqualTo(next);
     }

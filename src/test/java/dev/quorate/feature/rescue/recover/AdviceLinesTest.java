@@ -14,7 +14,7 @@ class AdviceLinesTest {
 
     @Test
     void theAdoptionIsShownOnce() {
-        var target = new AdviceTarget("", "", Optional.of(" etcd --hosts 10.0.0.1"), false);
+        var target = new AdviceTarget("", "", Optional.of(" etcd --hosts 10.0.0.1"), false, List.of());
         RepairOptions advice = RepairOptions.of(target.advise(Action.REPLACE_MEMBER, List.of("etcd3")))
                 .or(target.advise(Action.REBUILD_MEMBER, List.of("etcd3")));
 

@@ -113,7 +113,7 @@ record FollowCommand(SharedServices shared, SnapshotSaving saving) {
     /** Other threads do not have the session of the line. */
     private <T> T under(Session session, Callable<T> work) {
         try {
-            return shared.sessions().under(session, work);
+            return shared.sessions().under(session, work::call);
         } catch (InterruptedException e) {
             throw new Interruption(e);
         } catch (RuntimeException e) {

@@ -9,11 +9,13 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Finds known bugs of the versions in use. They share one finding, because they share one remedy. */
-final class AdvisoryCheck implements DoctorCheck {
+/** Checks of the versions of etcd that the members run. */
+public final class ReleaseChecks {
 
-    @Override
-    public void check(ExaminedCluster cluster, Findings findings) {
+    private ReleaseChecks() {}
+
+    /** Finds known bugs of the versions in use. They share one finding, because they share one remedy. */
+    public static void advisory(ExaminedCluster cluster, Findings findings) {
         Advisories known = Advisories.known();
         List<Advisory> bugs = known.concerning(cluster.state().versions().keySet());
         if (bugs.isEmpty()) {
@@ -53,5 +55,14 @@ final class AdvisoryCheck implements DoctorCheck {
 
     private static String scope(Advisory named, EtcdVersion release) {
         return named.concerns(release) ? "but not this one (fixed in " + named.fixed() + ")" : "including this one";
+    }
+
+    /** Finds a downgrade that was neither finished nor cancelled. */
+    public static void downgrade(ExaminedCluster cluster, Findings findings) {
+        cluster.state()
+                .downgradeTarget()
+                .ifPresent(target -> findings.note(
+                        "a downgrade to " + target + " is in progress",
+                        "finish the downgrade, or run downgrade cancel"));
     }
 }

@@ -1,0 +1,52 @@
+package dev.quorate.diagnosis.evidence;
+
+import dev.quorate.format.datadir.DataDirectory;
+import java.util.List;
+
+/** Recognizes a cluster that somebody is still setting up. One that has lost all its data looks the same. */
+public record UnformedCluster(ClusterEvidence evidence) {
+
+    /** Whether nothing here or on any host shows that the cluster has ever served. */
+    public boolean hasNoTrace() {
+        return (evidence.subject().unknown().isPresent()
+                        || evidence.subject().known() == EvidenceSubject.Known.NEVER_SEEN)
+                && evidence.past().snapshot().isEmpty()
+                && evidence.site().history().record().isEmpty()
+                && evidence.members().stream()
+                        .allMatch(member -> member.findings()
+                                .filter(UnformedCluster::neverServed)
+                                .isPresent());
+    }
+
+    /** The entries that etcd writes at its first start have term 1. */
+    private static boolean neverServed(MemberFindings found) {
+        return found.lastBackup().isEmpty()
+                && found.data().stream()
+                        .allMatch(data -> data.startable() && data.lastTerm() <= 1 && data.revision() <= 1);
+    }
+
+    /** False if all members have begun as one cluster, so that only something else, such as the network, can be in the way. */
+    public boolean isIncomplete() {
+        return hasNoTrace()
+                && (!blank().isEmpty()
+                        || clusters() > 1
+                        || !evidence.names(MemberCondition.EMPTY).isEmpty());
+    }
+
+    /** The members whose log has no entry at all. */
+    public List<String> blank() {
+        return MemberEvidence.names(evidence.members().stream()
+                .filter(member ->
+                        member.data().filter(data -> data.lastIndex() == 0).isPresent())
+                .toList());
+    }
+
+    /** The number of cluster IDs in the data of the members. */
+    public long clusters() {
+        return evidence.members().stream()
+                .flatMap(member -> member.data().stream())
+                .map(DataDirectory::clusterId)
+                .distinct()
+                .count();
+    }
+}
