@@ -173,7 +173,7 @@ public record RecoverCertificates(
         }
 
         if (report.outcomes().stream()
-                .noneMatch(outcome -> outcome.step().title().equals(AwaitHealthy.TITLE))) {
+                .noneMatch(outcome -> outcome.step().unwrapped() instanceof AwaitHealthy)) {
             invocation.note("too few members are left for a quorum, so no member was started; next, run: recover "
                     + cluster.name());
         }

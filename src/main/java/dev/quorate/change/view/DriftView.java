@@ -1,5 +1,6 @@
 package dev.quorate.change.view;
 
+import dev.quorate.kernel.plan.Step;
 import dev.quorate.change.stages.RecordCluster;
 import dev.quorate.change.step.member.PreventEmptyStart;
 import dev.quorate.change.step.member.RestartMember;
@@ -56,14 +57,13 @@ public record DriftView(PlanView plan, List<StepOutcome> differences, List<StepO
     }
 
     private static boolean isRestart(StepOutcome outcome) {
-        return outcome.step().title().equals(RestartMember.TITLE);
+        return outcome.step().unwrapped() instanceof RestartMember;
     }
 
     /** What {@code cluster guard} adds is not in the cluster file. */
     private static boolean isGuard(StepOutcome outcome) {
-        return outcome.before() instanceof StepState.Needed
-                && Set.of(PreventEmptyStart.TITLE, RecordCluster.TITLE)
-                        .contains(outcome.step().title());
+        Step step = outcome.step().unwrapped();
+        return outcome.before() instanceof StepState.Needed && (step instanceof PreventEmptyStart || step instanceof RecordCluster);
     }
 
     public boolean agrees() {

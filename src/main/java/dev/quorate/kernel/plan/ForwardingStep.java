@@ -9,6 +9,11 @@ public interface ForwardingStep extends Step {
     Step wrapped();
 
     @Override
+    default Step unwrapped() {
+        return wrapped().unwrapped();
+    }
+
+    @Override
     default StepLabel label() {
         return wrapped().label();
     }

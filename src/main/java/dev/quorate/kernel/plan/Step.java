@@ -24,6 +24,11 @@ public interface Step {
         return label().target();
     }
 
+    /** The step that does the work: this one, unless it is a {@link ForwardingStep}. Code decides by its class, never by a title. */
+    default Step unwrapped() {
+        return this;
+    }
+
     /** Inspects the target. Must never change anything. */
     StepState inspect() throws InterruptedException;
 

@@ -72,6 +72,10 @@ public final class InstallBinaries extends InformedStep<List<NodeProgram>> {
                 : new LinkBinaries(title, node, programs);
     }
 
+    public boolean includesEtcd() {
+        return programs.stream().anyMatch(program -> program.target().equals(node.program().etcd()));
+    }
+
     @Override
     public StepLabel label() {
         return new StepLabel(title, node.host().name());

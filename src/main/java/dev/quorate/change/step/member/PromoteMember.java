@@ -136,7 +136,7 @@ public final class PromoteMember implements Step {
     /** Whether the data of each member that has joined in {@code report} was found to be that of the others. */
     public static boolean hasCompared(PlanReport report) {
         List<StepOutcome> own = report.outcomes().stream()
-                .filter(outcome -> outcome.step().title().equals(TITLE))
+                .filter(outcome -> outcome.step().unwrapped() instanceof PromoteMember)
                 .toList();
         return !own.isEmpty()
                 && StepOutcome.warnings(own).isEmpty()

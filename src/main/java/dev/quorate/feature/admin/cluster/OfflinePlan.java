@@ -1,5 +1,15 @@
 package dev.quorate.feature.admin.cluster;
 
+import dev.quorate.change.step.host.InstallBinaries;
+import dev.quorate.change.step.host.AdmitUsers;
+import dev.quorate.change.step.host.ConfigureFirewall;
+import dev.quorate.change.step.certificate.DistributeCertificates;
+import dev.quorate.change.step.host.PrepareLogDirectory;
+import dev.quorate.change.step.host.InstallPackage;
+import dev.quorate.change.step.host.PrepareDirectories;
+import dev.quorate.change.step.host.CreateUser;
+import dev.quorate.change.runtime.systemd.WriteUnit;
+import dev.quorate.change.step.host.WriteProfile;
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.x509.CertificateRequest;
 import dev.quorate.base.failure.ExitCode;
@@ -66,17 +76,17 @@ record OfflinePlan(OperationContext cluster) {
                         .filter(member -> member.name().equals(step.target()))
                         .flatMap(member -> changes(step, member));
         List<Change> all = changes.toList();
-        boolean idle = step instanceof RestartMember || (step.title().equals(WriteNodeConfig.TITLE) && all.isEmpty());
+        boolean idle = step instanceof RestartMember || (step.unwrapped() instanceof WriteNodeConfig && all.isEmpty());
         return idle ? StepState.done() : StepState.needed("", all);
     }
 
     private Stream<Change> changes(Step step, NodeLayout member) {
         StartGuard guard = new StartGuard(member.node());
-        return switch (step.title()) {
-            case WriteNodeConfig.TITLE -> member.configurationFile().stream().flatMap(OfflinePlan::file);
-            case "write unit" -> file(member.unit().rendered());
-            case "write profile" -> member.profileFile().stream().flatMap(OfflinePlan::file);
-            case PreventEmptyStart.TITLE ->
+        return switch (step.unwrapped()) {
+            case WriteNodeConfig _ -> member.configurationFile().stream().flatMap(OfflinePlan::file);
+            case WriteUnit _ -> file(member.unit().rendered());
+            case WriteProfile _ -> member.profileFile().stream().flatMap(OfflinePlan::file);
+            case PreventEmptyStart _ ->
                 Stream.concat(
                         Stream.of(Change.of("set initial-cluster-state to existing")),
                         file(new RenderedFile(guard.dropIn(), guard.text(), FileAccess.PUBLIC)));
@@ -86,29 +96,28 @@ record OfflinePlan(OperationContext cluster) {
 
     private Stream<String> items(Step step, NodeLayout member) {
         ClusterSpec spec = member.spec();
-        return switch (step.title()) {
-            case "install binaries", "install tools" ->
+        return switch (step.unwrapped()) {
+            case InstallBinaries binaries ->
                 member.programs().stream()
-                        .filter(path -> path.equals(spec.etcd().program())
-                                != step.title().equals("install tools"))
+                        .filter(path -> path.equals(spec.etcd().program()) == binaries.includesEtcd())
                         .map(path -> "%s %s (etcd %s)"
                                 .formatted(
                                         path,
                                         member.programAccess(),
                                         spec.etcd().version()));
-            case "install package" ->
+            case InstallPackage _ ->
                 spec.etcd().source() instanceof EtcdSpec.Source.Package(List<String> names)
                         ? names.stream()
                         : Stream.empty();
-            case "create user" -> member.owner().stream().map(Object::toString);
-            case "add users to group" -> spec.profile().stream().flatMap(profile -> profile.users().stream());
-            case "prepare directories" -> member.directories().stream().map(Object::toString);
-            case "prepare log directory" ->
+            case CreateUser _ -> member.owner().stream().map(Object::toString);
+            case AdmitUsers _ -> spec.profile().stream().flatMap(profile -> profile.users().stream());
+            case PrepareDirectories _ -> member.directories().stream().map(Object::toString);
+            case PrepareLogDirectory _ ->
                 Stream.of(member.node().logDirectory().toString());
-            case "distribute certificates" ->
+            case DistributeCertificates _ ->
                 member.certificates(cluster.pki().directory(), ClientSettings.authority(spec, cluster.pki())).stream()
                         .map(file -> file.target() + " " + file.access());
-            case "configure firewall" ->
+            case ConfigureFirewall _ ->
                 member.firewallRules().stream()
                         .map(rule -> "allow port %d from %s".formatted(rule.port(), rule.source()));
             default -> Stream.empty();
