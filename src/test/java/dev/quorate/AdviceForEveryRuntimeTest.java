@@ -55,7 +55,7 @@ class AdviceForEveryRuntimeTest {
 
     /** The callers of these classes do that. */
     private static final Pattern FILTERED_BY_CALLER =
-            Pattern.compile("feature/observe/doctor/check/.*|.*/(ClientAdvice|HostFact|ClusterAuthority)");
+            Pattern.compile("diagnosis/check/.*|.*/(ClientAdvice|HostFact|ClusterAuthority)");
 
     private static final Pattern FILTERED_IN_PLACE = Pattern.compile("UsableHints|hints\\.in\\(");
 

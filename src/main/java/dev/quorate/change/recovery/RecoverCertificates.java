@@ -172,8 +172,7 @@ public record RecoverCertificates(
                     + store.authorityFile());
         }
 
-        if (report.outcomes().stream()
-                .noneMatch(outcome -> outcome.step().unwrapped() instanceof AwaitHealthy)) {
+        if (report.outcomes().stream().noneMatch(outcome -> outcome.step().unwrapped() instanceof AwaitHealthy)) {
             invocation.note("too few members are left for a quorum, so no member was started; next, run: recover "
                     + cluster.name());
         }

@@ -1,6 +1,5 @@
 package dev.quorate.change.view;
 
-import dev.quorate.kernel.plan.Step;
 import dev.quorate.change.stages.RecordCluster;
 import dev.quorate.change.step.member.PreventEmptyStart;
 import dev.quorate.change.step.member.RestartMember;
@@ -12,6 +11,7 @@ import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.Change.LineChange;
 import dev.quorate.kernel.plan.PlanDetail;
 import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepDescription;
 import dev.quorate.kernel.plan.StepOutcome;
 import dev.quorate.kernel.plan.StepState;
@@ -63,7 +63,8 @@ public record DriftView(PlanView plan, List<StepOutcome> differences, List<StepO
     /** What {@code cluster guard} adds is not in the cluster file. */
     private static boolean isGuard(StepOutcome outcome) {
         Step step = outcome.step().unwrapped();
-        return outcome.before() instanceof StepState.Needed && (step instanceof PreventEmptyStart || step instanceof RecordCluster);
+        return outcome.before() instanceof StepState.Needed
+                && (step instanceof PreventEmptyStart || step instanceof RecordCluster);
     }
 
     public boolean agrees() {

@@ -46,11 +46,11 @@ public final class DatabaseChecks {
                     .orElse(0.0);
             double quota = member.quota().orElse(Long.MAX_VALUE);
             if (perSecond > 0 && size + perSecond * OUTLOOK.toSeconds() > quota) {
+                long minutes = (long) (Math.max(0, quota - size) / perSecond / 60);
                 findings.warning(
                         member.name(),
-                        "at the current rate, the database will be full in "
-                                + Duration.ofSeconds((long) (Math.max(0, quota - size) / perSecond))
-                                        .toMinutes() + " minutes",
+                        "at the current rate, the database will be full in " + (minutes < 2 ? "less than 2" : minutes)
+                                + " minutes",
                         "run 'space' to see what uses the space, or 'compaction --keep 1000' to free some; unless a client compacts, set auto-compaction-retention");
             }
         }

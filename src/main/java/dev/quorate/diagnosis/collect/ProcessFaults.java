@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Finds what is wrong with the process of a running member. */
+/** Finds what is wrong with the process of a running member. A deleted data directory is rarely seen, because etcd then exits within 30 seconds. */
 final class ProcessFaults {
 
     /** Others are about a start only, or may be intended. */

@@ -24,6 +24,7 @@ import java.util.function.Predicate;
 /**
  * Detectors for members that cannot connect to each other. A cluster can go on serving with such a fault, because open connections
  * survive and one direction is enough for most messages. Other repairs fail with it, so these steps come before them.
+ * Stalled connections are found with {@code ss}, and are not looked for on container networks.
  */
 final class PeerDetectors {
 

@@ -2,6 +2,7 @@ package dev.quorate.diagnosis.detect;
 
 import dev.quorate.adapter.etcd.Alarm;
 import dev.quorate.cluster.advice.Action;
+import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.Isolation;
 import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
@@ -117,6 +118,7 @@ final class SettingDetectors {
         for (MemberEvidence member : evidence.members()) {
             if (lost
                     || (member.data().isPresent()
+                            && !member.has(HostFact.Kind.OTHER_DIRECTORY)
                             && (member.diskFull() || !member.obstacles().isEmpty()))) {
                 new MemberAddresses(evidence)
                         .wanted(member)

@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 
 /**
  * Finds watches and lease renewals that fail. etcd reports these inside a stream, so no counter of errors has them. They show only as
- * requests without their usual effect.
+ * requests without their usual effect: watches only while fewer than four are open, and renewals only if all of them fail.
  *
  * @param members all members, because only the leader counts renewals
  */

@@ -194,7 +194,7 @@ public enum ClusterCondition {
     ALL_DAMAGED(
             "all-damaged",
             BLOCKER,
-            "no member can start, but data can be recovered from their files",
+            "no member has usable files, but data can be recovered from them",
             "all-damaged",
             "",
             Outage.NO_QUORUM,

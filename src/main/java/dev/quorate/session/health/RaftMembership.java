@@ -17,7 +17,8 @@ import java.util.stream.Collectors;
 /**
  * Compares the member list with raft's configuration. etcd keeps the two apart, and bugs have made them differ (etcd issues 19557,
  * 20967 and 21694). No call returns the configuration, but {@code /debug/vars} has the members that the leader replicates to, and
- * each member's vote, and a metric says whether raft has added a member as a learner.
+ * each member's vote, and a metric says whether raft has added a member as a learner. After a restart from a raft snapshot,
+ * a learner that is listed as a voter can go unnoticed.
  */
 public final class RaftMembership {
 

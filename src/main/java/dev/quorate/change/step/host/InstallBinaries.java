@@ -73,7 +73,8 @@ public final class InstallBinaries extends InformedStep<List<NodeProgram>> {
     }
 
     public boolean includesEtcd() {
-        return programs.stream().anyMatch(program -> program.target().equals(node.program().etcd()));
+        return programs.stream()
+                .anyMatch(program -> program.target().equals(node.program().etcd()));
     }
 
     @Override

@@ -80,7 +80,11 @@ public record MemberOnHost(NodeLayout layout) {
     /** Present if its process has the database of another directory open. The first detail is that directory. */
     public Optional<HostFact> movedData() throws InterruptedException {
         return otherDirectory(layout.node().status())
-                .map(used -> HostFact.of("other-directory", used, layout.node().dataDirectory(), layout.runtime().site().toKeepDataDirectory(update())));
+                .map(used -> HostFact.of(
+                        "other-directory",
+                        used,
+                        layout.node().dataDirectory(),
+                        layout.runtime().site().toKeepDataDirectory(update())));
     }
 
     /** The member as the cluster file has it, and as it was applied last. */

@@ -1,24 +1,24 @@
 package dev.quorate.feature.admin.cluster;
 
-import dev.quorate.change.step.host.InstallBinaries;
-import dev.quorate.change.step.host.AdmitUsers;
-import dev.quorate.change.step.host.ConfigureFirewall;
-import dev.quorate.change.step.certificate.DistributeCertificates;
-import dev.quorate.change.step.host.PrepareLogDirectory;
-import dev.quorate.change.step.host.InstallPackage;
-import dev.quorate.change.step.host.PrepareDirectories;
-import dev.quorate.change.step.host.CreateUser;
-import dev.quorate.change.runtime.systemd.WriteUnit;
-import dev.quorate.change.step.host.WriteProfile;
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.x509.CertificateRequest;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.PlanOptions;
+import dev.quorate.change.runtime.systemd.WriteUnit;
 import dev.quorate.change.stages.ClusterUp;
+import dev.quorate.change.step.certificate.DistributeCertificates;
 import dev.quorate.change.step.certificate.IssueCertificates;
+import dev.quorate.change.step.host.AdmitUsers;
+import dev.quorate.change.step.host.ConfigureFirewall;
+import dev.quorate.change.step.host.CreateUser;
 import dev.quorate.change.step.host.ForArchitecture;
+import dev.quorate.change.step.host.InstallBinaries;
+import dev.quorate.change.step.host.InstallPackage;
+import dev.quorate.change.step.host.PrepareDirectories;
+import dev.quorate.change.step.host.PrepareLogDirectory;
+import dev.quorate.change.step.host.WriteProfile;
 import dev.quorate.change.step.member.PreventEmptyStart;
 import dev.quorate.change.step.member.RestartMember;
 import dev.quorate.change.step.member.WriteNodeConfig;
@@ -112,8 +112,7 @@ record OfflinePlan(OperationContext cluster) {
             case CreateUser _ -> member.owner().stream().map(Object::toString);
             case AdmitUsers _ -> spec.profile().stream().flatMap(profile -> profile.users().stream());
             case PrepareDirectories _ -> member.directories().stream().map(Object::toString);
-            case PrepareLogDirectory _ ->
-                Stream.of(member.node().logDirectory().toString());
+            case PrepareLogDirectory _ -> Stream.of(member.node().logDirectory().toString());
             case DistributeCertificates _ ->
                 member.certificates(cluster.pki().directory(), ClientSettings.authority(spec, cluster.pki())).stream()
                         .map(file -> file.target() + " " + file.access());

@@ -249,7 +249,7 @@ class DamagedDataIT {
 
     private void followAdvice(String source) {
         String said = program().runScript("recover").output();
-        assertThat(said).contains("no member can start", "do: recover force-new-cluster", source);
+        assertThat(said).contains("no member has usable files", "do: recover force-new-cluster", source);
 
         Program.Result repaired = program().runScript("recover force-new-cluster --yes; recover");
 

@@ -10,7 +10,7 @@ diagnosis:
   id: healthy
   not_checked:
     - subject: data-hashes
-      reason: Quorate has no client connection to the cluster
+      reason: the members were asked only from their own hosts
     - subject: quota
       member: etcd1
       reason: no metrics were available

@@ -7,7 +7,7 @@ quorum:
   needed: 2
   may_fail: 0
   missing: 1
-verdict: "quorum: the cluster has a working leader, but from this machine only 1 of 3 voting members are healthy (2 needed)"
+verdict: "quorum: the cluster has a leader, which 1 of 3 voting members know (2 needed)"
 next: space recover
 diagnosis:
   condition: no-space

@@ -7,7 +7,7 @@ quorum:
   needed: 2
   may_fail: 0
   missing: 0
-verdict: "quorum: 2 of 3 voting members are healthy (2 needed). The cluster cannot tolerate a failure."
+verdict: "quorum: the cluster has a leader, which 2 of 3 voting members know (2 needed)"
 next: recover, then space recover
 diagnosis:
   condition: no-space
