@@ -233,37 +233,6 @@ class ArchitectureTest {
     }
 
     @Test
-    void noDetectorCallsAnother() {
-        noClasses()
-                .that()
-                .haveNameMatching(".*\\.\\w+(Detectors?|Checks)(\\$.*)?")
-                .and(inPackage("diagnosis"))
-                .should()
-                .accessTargetWhere(DescribedPredicate.describe(
-                        "another detector",
-                        access -> access.getTargetOwner()
-                                        .getName()
-                                        .matches("dev\\.quorate\\.diagnosis\\.\\w+\\.\\w+(Detectors?|Checks)")
-                                && !access.getOriginOwner()
-                                        .getName()
-                                        .startsWith(access.getTargetOwner().getName())))
-                .because("only the table Detectors knows them all")
-                .check(PROGRAM);
-    }
-
-    @Test
-    void collectorsReturnFactsAndVettingCreatesNoAdvice() {
-        noClasses()
-                .that(inPackage("diagnosis.collect").or(inPackage("diagnosis.vet")))
-                .should()
-                .accessTargetWhere(DescribedPredicate.describe(
-                        "a source of advice",
-                        access -> (access.getTargetOwner().getSimpleName() + "." + access.getName())
-                                .matches("AdviceTarget\\.advise|Advice\\.<init>|HostFact\\.remedy")))
-                .check(PROGRAM);
-    }
-
-    @Test
     void aStepThatWrapsAnotherForwardsToIt() {
         fields().that()
                 .haveRawType(Step.class)

@@ -2,6 +2,7 @@ package dev.quorate;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static dev.quorate.ArchitectureTest.PROGRAM;
+import static dev.quorate.ArchitectureTest.inPackage;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaCall;
@@ -49,6 +50,37 @@ class DiagnosisArchitectureTest {
                 .dependOnClassesThat()
                 .belongToAnyOf(Problems.class, Diagnosis.class, Planner.class)
                 .because("problems declare their relations in ProblemKind")
+                .check(PROGRAM);
+    }
+
+    @Test
+    void noDetectorCallsAnother() {
+        noClasses()
+                .that()
+                .haveNameMatching(".*\\.\\w+(Detectors?|Checks)(\\$.*)?")
+                .and(inPackage("diagnosis"))
+                .should()
+                .accessTargetWhere(DescribedPredicate.describe(
+                        "another detector",
+                        access -> access.getTargetOwner()
+                                        .getName()
+                                        .matches("dev\\.quorate\\.diagnosis\\.\\w+\\.\\w+(Detectors?|Checks)")
+                                && !access.getOriginOwner()
+                                        .getName()
+                                        .startsWith(access.getTargetOwner().getName())))
+                .because("only the table Detectors knows them all")
+                .check(PROGRAM);
+    }
+
+    @Test
+    void collectorsReturnFactsAndVettingCreatesNoAdvice() {
+        noClasses()
+                .that(inPackage("diagnosis.collect").or(inPackage("diagnosis.vet")))
+                .should()
+                .accessTargetWhere(DescribedPredicate.describe(
+                        "a source of advice",
+                        access -> (access.getTargetOwner().getSimpleName() + "." + access.getName())
+                                .matches("AdviceTarget\\.advise|Advice\\.<init>|HostFact\\.remedy")))
                 .check(PROGRAM);
     }
 

@@ -44,19 +44,6 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
 
     record Installed(NodeSpec reached, FoundMember member, EtcdVersion version, Optional<DataDirectory> data) {}
 
-    /** The etcd on one host, whichever cluster it belongs to. */
-    public record Installation(String name, String unit, Path directory, Optional<DataDirectory> data) {}
-
-    /** @throws OperatorException if the host has no etcd, or cannot be inspected */
-    public Installation installationOn(NodeSpec node) throws InterruptedException {
-        Installed found = inspect(node, Optional.empty());
-        return new Installation(
-                found.member().member().name(),
-                found.member().unit().name(),
-                found.member().dataDirectory(),
-                found.data());
-    }
-
     /** The hosts at {@code addresses}, named after them because their members are not known yet. */
     public static List<NodeSpec> unnamed(List<String> addresses) {
         return addresses.stream().distinct().map(HostSettings::unnamed).toList();
@@ -334,7 +321,7 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
         return found.stream().flatMap(Optional::stream).toList();
     }
 
-    private Installed inspect(NodeSpec node, Optional<String> preferred) throws InterruptedException {
+    Installed inspect(NodeSpec node, Optional<String> preferred) throws InterruptedException {
         Host host = hosts.apply(node);
         Optional<String> chosen =
                 unit.isEmpty() && preferred.isPresent() && MemberInspector.isEnabled(host, preferred.get())

@@ -25,7 +25,6 @@ import dev.quorate.model.spec.ProfileSpec;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -128,25 +127,6 @@ public record NodeLayout(
     public NodeLayout withUnverified(Optional<ClusterSpec> description) {
         return new NodeLayout(
                 spec, member, host, state, joined, initialCluster, former, description, adopted, workingDirectory);
-    }
-
-    /** The same member with its data in {@code directory}. */
-    public NodeLayout withDataDirectory(Path directory) {
-        Map<Setting, String> options = new HashMap<>(member.overrides().options());
-        options.put(Setting.DATA_DIR, directory.toString());
-        NodeSpec moved = member.withOverrides(
-                member.overrides().withOptions(options, member.overrides().unset()));
-        return new NodeLayout(
-                spec,
-                moved,
-                host,
-                state,
-                joined,
-                initialCluster,
-                Optional.empty(),
-                unverified,
-                adopted,
-                workingDirectory);
     }
 
     public NodeLayout withAdopted(boolean isAdopted) {

@@ -78,15 +78,7 @@ public enum CheckInput {
                 cluster.store().leases().isPresent()
                         ? List.of()
                         : List.of(CheckGap.unknown("", "the leases cannot be listed"));
-            case V2_KEYS ->
-                cluster.store()
-                        .v2Keys()
-                        .failure()
-                        .map(failure -> List.of(
-                                failure.refusal() == Refusal.ONLY_GRPC
-                                        ? ELSEWHERE
-                                        : CheckGap.unknown("", failure.what())))
-                        .orElseGet(() -> MEMBERS.gaps(cluster));
+            case V2_KEYS -> v2Keys(cluster);
             case KEYS -> keys(cluster);
             case LOGS -> logs(cluster);
             case DATA_FILES ->
@@ -96,16 +88,7 @@ public enum CheckInput {
             case FREE_SPACE -> hosts(cluster, HostEvidence::knowsFree, "free disk space cannot be read");
             case HOST_FILES -> hostFiles(cluster);
             case SETTINGS -> settings(cluster);
-            case PEERS ->
-                HOST.gaps(cluster).isEmpty()
-                        ? unchecked(
-                                cluster
-                                        .evidence()
-                                        .site()
-                                        .peers()
-                                        .observations(cluster.evidence().answering())
-                                        .stream())
-                        : HOST.gaps(cluster);
+            case PEERS -> peers(cluster);
             case LOAD -> requests(cluster, cluster.evidence().client().load().unchecked().stream());
             case PATHS ->
                 requests(
@@ -161,6 +144,26 @@ public enum CheckInput {
                         each.answer() == Observation.Answer.SKIPPED))
                 .distinct()
                 .toList();
+    }
+
+    private static List<CheckGap> v2Keys(ExaminedCluster cluster) {
+        return cluster.store()
+                .v2Keys()
+                .failure()
+                .map(failure -> List.of(
+                        failure.refusal() == Refusal.ONLY_GRPC ? ELSEWHERE : CheckGap.unknown("", failure.what())))
+                .orElseGet(() -> MEMBERS.gaps(cluster));
+    }
+
+    private static List<CheckGap> peers(ExaminedCluster cluster) {
+        return HOST.gaps(cluster).isEmpty()
+                ? unchecked(cluster
+                        .evidence()
+                        .site()
+                        .peers()
+                        .observations(cluster.evidence().answering())
+                        .stream())
+                : HOST.gaps(cluster);
     }
 
     private static List<CheckGap> keys(ExaminedCluster cluster) {

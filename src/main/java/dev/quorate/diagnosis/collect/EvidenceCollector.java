@@ -7,20 +7,14 @@ import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.adapter.remote.ReadOnlyHost;
 import dev.quorate.adapter.x509.CertificateChain;
 import dev.quorate.adapter.x509.PemFiles;
-import dev.quorate.backup.salvage.BaseSnapshots;
-import dev.quorate.backup.salvage.CombinedData;
-import dev.quorate.backup.salvage.SalvageSource;
 import dev.quorate.backup.snapshot.LastSnapshot;
 import dev.quorate.base.concurrent.Pending;
 import dev.quorate.change.recovery.UnfinishedRecovery;
 import dev.quorate.change.recovery.V2Loss;
-import dev.quorate.change.step.member.MemberOnHost;
 import dev.quorate.cluster.data.MemberData;
-import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.hosts.ClusterHosts;
 import dev.quorate.cluster.hosts.ClusterHosts.Hosts;
-import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.records.RevisionRecord;
@@ -40,7 +34,6 @@ import dev.quorate.diagnosis.evidence.SiteEvidence;
 import dev.quorate.diagnosis.load.LoadEvidence;
 import dev.quorate.diagnosis.result.SeenDiagnosis;
 import dev.quorate.diagnosis.settings.SettingComparison;
-import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.format.store.Integrity;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.session.ConnectionFlags;
@@ -54,7 +47,6 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -167,17 +159,14 @@ public record EvidenceCollector(
             Map<String, Answer<HostEvidence>> found,
             SettingComparison compared)
             throws InterruptedException {
-        KnownCluster cluster = assessed.known().orElseThrow();
         List<NodeLayout> answering = readable(found, layouts);
+        var files = new MemberFilesProbe(assessed, endpoints, answering, clock);
         // A member that has not noticed the loss of the quorum yet looks healthy, and may have the only data.
         List<NodeLayout> broken = answering.stream()
                 .filter(layout -> !endpoints.quorum() || !serves(endpoints, layout) || mayBeAlone(endpoints, layout))
                 .toList();
         try (var load = Pending.of(true, () -> endpoints.load(assessed, answering, compared, clock));
-                var closer = HostAnswers.ask(
-                        broken,
-                        working,
-                        layout -> findings(assessed, layout, answer(found, layout), answering, endpoints))) {
+                var closer = HostAnswers.ask(broken, working, layout -> files.of(layout, answer(found, layout)))) {
             Map<String, Answer<MemberFindings>> findings = closer.within(TIMEOUT);
             var list = new MemberMatching(endpoints, layouts);
             List<MemberEvidence> members = layouts.stream()
@@ -185,65 +174,13 @@ public record EvidenceCollector(
                     .map(name -> list.member(
                             name, Objects.requireNonNull(found.get(name)), Optional.ofNullable(findings.get(name))))
                     .toList();
-            List<MemberEvidence> own =
-                    endpoints.quorum() ? members : combined(members, cluster.clusterDirectory(), answering);
+            List<MemberEvidence> own = endpoints.quorum() ? members : files.combined(members);
             List<MemberEvidence> all =
                     Stream.concat(own.stream(), list.others(members)).toList();
             return evidence(assessed, endpoints, all, onHosts(assessed, endpoints, layouts, found, members))
                     .with(compared)
                     .with(load.get());
         }
-    }
-
-    /** What a member answers comes from the directory that its process uses, whatever the cluster file says. */
-    private MemberFindings findings(
-            AssessedCluster assessed,
-            NodeLayout layout,
-            Answer<HostEvidence> host,
-            List<NodeLayout> peers,
-            EndpointAnswers endpoints)
-            throws InterruptedException {
-        boolean answers =
-                endpoints.member(layout.name()).flatMap(MemberState::status).isPresent();
-        Optional<HostFact> moved = answers ? new MemberOnHost(layout).movedData() : Optional.empty();
-        NodeLayout actual = moved.map(
-                        fact -> layout.withDataDirectory(Path.of(fact.details().getFirst())))
-                .orElse(layout);
-        MemberFindings found = MemberFindings.of(
-                        actual,
-                        host.value().orElseThrow().service(),
-                        assessed.known().orElseThrow(),
-                        peers,
-                        clock)
-                .with(moved);
-        return assessed.unknown()
-                .flatMap(cluster -> cluster.whyAssumed(layout.member()))
-                .map(found::assumed)
-                .orElse(found);
-    }
-
-    /** Each of {@code members} with the database on which its log keeps most. */
-    private static List<MemberEvidence> combined(
-            List<MemberEvidence> members, ClusterDirectory clusterDirectory, List<NodeLayout> answering)
-            throws InterruptedException {
-        Map<String, DataDirectory> data = new HashMap<>();
-        members.stream()
-                .filter(member -> !member.has(HostFact.Kind.OTHER_DIRECTORY))
-                .forEach(member -> member.data().ifPresent(found -> data.put(member.name(), found)));
-        List<SalvageSource> files = answering.stream()
-                .filter(layout -> data.containsKey(layout.member().name()))
-                .map(layout -> SalvageSource.of(
-                        layout.node(),
-                        Objects.requireNonNull(data.get(layout.member().name()))))
-                .toList();
-        new CombinedData(files, BaseSnapshots.of(clusterDirectory, answering))
-                .best()
-                .forEach(best -> data.put(best.name(), best.data()));
-        return members.stream()
-                .map(member -> Optional.ofNullable(data.get(member.name()))
-                        .map(member::with)
-                        .orElse(member))
-                .toList();
     }
 
     private SiteEvidence onHosts(

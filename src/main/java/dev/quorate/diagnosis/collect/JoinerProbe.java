@@ -5,6 +5,7 @@ import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ReadOnlyHost;
 import dev.quorate.adapter.remote.ssh.SshSettings;
+import dev.quorate.adoption.EtcdOnHost;
 import dev.quorate.adoption.HostAdopter;
 import dev.quorate.cluster.hosts.ClusterHosts;
 import dev.quorate.cluster.hosts.HostReply;
@@ -63,8 +64,7 @@ public record JoinerProbe(ClusterHosts hosts, TrustedHosts trusted) {
             throws InterruptedException {
         try (ClusterHosts.Hosts open = hosts.open(cluster.withMembers(List.of(node)))) {
             Host host = new ReadOnlyHost(open.of(node));
-            HostAdopter.Installation found =
-                    new HostAdopter(_ -> host, Optional.empty(), cluster.ssh()).installationOn(node);
+            EtcdOnHost found = EtcdOnHost.of(new HostAdopter(_ -> host, Optional.empty(), cluster.ssh()), node);
             String list = UnmanagedMember.of(found.name(), added).initialCluster(members(evidence));
             Optional<DataDirectory> foreign =
                     found.data().filter(data -> !evidence.clusterId().equals(Optional.of(data.clusterId())));

@@ -52,19 +52,8 @@ record RunProbe(Clock clock, Clock working) {
                         EvidenceCollector.answer(hosts, layout).value().isPresent())
                 .toList();
         List<NodeLayout> asked = MemberRuntime.of(cluster).site().reportedOn(down, answering);
-        Map<String, List<HostFact>> problems = new HashMap<>();
         Map<String, String> discards = new ConcurrentHashMap<>();
-        try (var answers = HostAnswers.ask(asked, working, layout -> {
-            layout.runtime()
-                    .data()
-                    .discardVolume(layout.node())
-                    .ifPresent(command -> discards.put(layout.member().name(), command));
-            return problems(
-                    layout.node(), EvidenceCollector.answer(hosts, layout).refusal());
-        })) {
-            answers.within(TIMEOUT)
-                    .forEach((name, answer) -> problems.put(name, orUnknown(answer, HostFact.Kind.UNKNOWN)));
-        }
+        Map<String, List<HostFact>> problems = reported(asked, hosts, discards);
         add(problems, all.getFirst().name(), ofCluster(all, endpoints));
         Map<String, RecentErrors> logs = logs(
                 down.stream()
@@ -76,17 +65,33 @@ record RunProbe(Clock clock, Clock working) {
         search(problems, reached, LOG_TIMEOUT, HostFact.Kind.UNKNOWN, RunProbe::ofAdoptedUnit);
         List<NodeLayout> probing = MemberRuntime.of(cluster).site().probingPeers(answering);
         addOtherData(problems, endpoints, members, probing);
-        search(
-                problems,
-                probing.stream().filter(layout -> !down.contains(layout)).toList(),
-                LOG_TIMEOUT,
-                HostFact.Kind.UNKNOWN,
-                RunProbe::missingDisks);
+        List<NodeLayout> serving =
+                probing.stream().filter(layout -> !down.contains(layout)).toList();
+        search(problems, serving, LOG_TIMEOUT, HostFact.Kind.UNKNOWN, RunProbe::missingDisks);
         if (down.isEmpty()
                 && logs.values().stream().anyMatch(log -> !log.errors().isEmpty())) {
             addHidden(problems, probing);
         }
         return new RunEvidence(new RunReports(problems, Map.copyOf(discards)), Optional.of(cluster), logs);
+    }
+
+    /** @param discards receives the command that discards the volume of each member, where there is one */
+    private Map<String, List<HostFact>> reported(
+            List<NodeLayout> asked, Map<String, HostAnswers.Answer<HostEvidence>> hosts, Map<String, String> discards)
+            throws InterruptedException {
+        Map<String, List<HostFact>> problems = new HashMap<>();
+        try (var answers = HostAnswers.ask(asked, working, layout -> {
+            layout.runtime()
+                    .data()
+                    .discardVolume(layout.node())
+                    .ifPresent(command -> discards.put(layout.member().name(), command));
+            return problems(
+                    layout.node(), EvidenceCollector.answer(hosts, layout).refusal());
+        })) {
+            answers.within(TIMEOUT)
+                    .forEach((name, answer) -> problems.put(name, orUnknown(answer, HostFact.Kind.UNKNOWN)));
+        }
+        return problems;
     }
 
     private static List<HostFact> orUnknown(HostAnswers.Answer<List<HostFact>> answer, HostFact.Kind unknown) {

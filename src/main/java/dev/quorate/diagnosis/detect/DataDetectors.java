@@ -177,7 +177,7 @@ final class DataDetectors {
             case NONE -> Optional.empty();
             case FELL ->
                 Optional.of(
-                        "was later seen at a lower revision; Quorate cannot tell whether that data has come back since, or new writes have raised the revision");
+                        "was later seen at a lower revision; Quorate cannot determine whether that data has come back since, or new writes have raised the revision");
             case HIDDEN -> examined ? Optional.empty() : Optional.of("was later seen running without its disk");
             case OTHER_ID -> Optional.of("has another cluster ID now, as after a restore or a start without data");
             case LOWER_TERM -> Optional.of("has a lower raft term now, as after a restore or a start without data");

@@ -6,10 +6,6 @@ import dev.quorate.backup.snapshot.LastSnapshot;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.Refusal;
 import dev.quorate.cluster.advice.AdviceTarget;
-import dev.quorate.cluster.data.DataRanking;
-import dev.quorate.cluster.data.Exclusion;
-import dev.quorate.cluster.data.KnownMembership;
-import dev.quorate.cluster.data.MemberCopy;
 import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.RecentErrors;
 import dev.quorate.cluster.records.RevisionRecord;
@@ -21,7 +17,6 @@ import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.ProbeResult;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -45,7 +40,6 @@ public record ClusterEvidence(
             Set.of(MemberCondition.SILENT, MemberCondition.HOST_SILENT, MemberCondition.RUNS);
 
     public ClusterEvidence {
-
         members = List.copyOf(members);
     }
 
@@ -191,60 +185,15 @@ public record ClusterEvidence(
 
     /** From the members that answer, else from their data; empty if it is not clear which data belongs to the cluster. */
     public Optional<Long> clusterId() {
-        return state().map(ClusterState::clusterId).or(this::clusterIdOnDisk);
+        return state().map(ClusterState::clusterId).or(copies()::clusterId);
     }
 
-    /** Whether its data is that of a cluster which a recovery has replaced. */
-    private boolean isRetired(MemberEvidence member) {
-        return member.data().isPresent()
-                && Exclusion.isRetired(new Copy(member), site.history().record());
-    }
-
-    private boolean isReplaced(MemberEvidence member) {
-        return member.data().isPresent() && Exclusion.isReplaced(new Copy(member), copies());
-    }
-
-    private List<Copy> copies() {
-        return members.stream()
-                .filter(member -> member.data().isPresent())
-                .map(Copy::new)
-                .toList();
-    }
-
-    /** A member whose data was read. */
-    private record Copy(MemberEvidence evidence) implements MemberCopy {
-        @Override
-        public String member() {
-            return evidence.name();
-        }
-
-        @Override
-        public DataDirectory data() {
-            return evidence.data().orElseThrow();
-        }
-
-        @Override
-        public boolean beganAlone() {
-            return evidence.management().alone();
-        }
-    }
-
-    /** The ID that most data directories have, of those that are not retired. */
-    private Optional<Long> clusterIdOnDisk() {
-        Map<Long, Long> counts = members.stream()
-                .filter(member -> !isRetired(member))
-                .flatMap(member -> member.data().stream())
-                .filter(DataDirectory::startable)
-                .collect(Collectors.groupingBy(DataDirectory::clusterId, Collectors.counting()));
-        long max = counts.values().stream().mapToLong(Long::longValue).max().orElse(0);
-        List<Long> ids = counts.keySet().stream()
-                .filter(id -> counts.getOrDefault(id, 0L) == max)
-                .toList();
-        return ids.size() == 1 ? Optional.of(ids.getFirst()) : Optional.empty();
+    private DataCopies copies() {
+        return new DataCopies(members, site.history());
     }
 
     public MemberCondition conditionOf(MemberEvidence member) {
-        if (isRetired(member)) {
+        if (copies().isRetired(member)) {
             return MemberCondition.FOREIGN;
         }
         if (state().filter(ClusterState::writesHang).isPresent()
@@ -255,7 +204,7 @@ public record ClusterEvidence(
             return MemberCondition.DAMAGED;
         }
         MemberCondition found = member.condition(clusterId());
-        if (found.canVote() && found != MemberCondition.SERVES && isReplaced(member)) {
+        if (found.canVote() && found != MemberCondition.SERVES && copies().isReplaced(member)) {
             return MemberCondition.NOT_LISTED;
         }
         if (found == MemberCondition.RUNS && denial().isPresent()) {
@@ -357,7 +306,9 @@ public record ClusterEvidence(
                         state().stream()
                                 .flatMap(state -> state.listed().stream())
                                 .map(Member::id),
-                        copies().stream().map(copy -> copy.data().memberId()))
+                        members.stream()
+                                .flatMap(member -> member.data().stream())
+                                .map(DataDirectory::memberId))
                 .toList();
         return survivor().flatMap(MemberEvidence::data).flatMap(DataDirectory::database).stream()
                 .flatMap(database -> database.cluster().members().stream())
@@ -396,18 +347,14 @@ public record ClusterEvidence(
                 .filter(member -> !member.listed())
                 .map(MemberEvidence::name)
                 .collect(Collectors.toSet());
-        return ranked(clusterId(), unlisted).findFirst();
+        return copies().ranked(clusterId(), unlisted).findFirst();
     }
 
     /** The same among {@code candidates}, by their data alone. The members that answer may be those that have lost it. */
     public Optional<MemberEvidence> survivorAmong(List<MemberEvidence> candidates) {
-        return ranked(Optional.empty(), Set.of()).filter(candidates::contains).findFirst();
-    }
-
-    private Stream<MemberEvidence> ranked(Optional<Long> clusterId, Set<String> unlisted) {
-        int joined = members.size() - site.history().outsiders().size();
-        var known = new KnownMembership(joined, site.history().record(), clusterId, unlisted);
-        return DataRanking.of(copies(), known).usable().stream().map(Copy::evidence);
+        return copies().ranked(Optional.empty(), Set.of())
+                .filter(candidates::contains)
+                .findFirst();
     }
 
     /** The snapshot, if it has writes that {@code data} lacks. */

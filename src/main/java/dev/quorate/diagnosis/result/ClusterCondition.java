@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** What is wrong with a cluster as a whole. Everything that depends on the condition is a column here. */
 public enum ClusterCondition {
-    HEALTHY("healthy", NOTE, "healthy", "", "", Outage.NONE, null),
+    HEALTHY("healthy", NOTE, "healthy", ""),
     DEGRADED(
             "degraded",
             WARNING,
@@ -60,7 +60,7 @@ public enum ClusterCondition {
             "WRITES-HANG",
             Outage.NO_WRITES,
             null),
-    NO_SPACE("no-space", BLOCKER, "out of space: writes are refused", "no-space", "", Outage.NONE, null),
+    NO_SPACE("no-space", BLOCKER, "out of space: writes are refused", "no-space"),
     DISK_FULL("disk-full", BLOCKER, "no quorum: a member's disk is full", "disk-full", "", Outage.NO_QUORUM, null),
     CORRUPT(
             "corrupt",
@@ -70,7 +70,7 @@ public enum ClusterCondition {
             "CORRUPT",
             Outage.NONE,
             Subject.DATA_HASHES),
-    LOCKED_OUT("locked-out", WARNING, "etcd denies access to this user", "locked-out", "", Outage.NONE, null),
+    LOCKED_OUT("locked-out", WARNING, "etcd denies access to this user", "locked-out"),
     CERTIFICATES_EXPIRED(
             "certificates-expired",
             BLOCKER,
@@ -91,10 +91,7 @@ public enum ClusterCondition {
             "network-split",
             BLOCKER,
             "network partition: the majority is available, and the other members are cut off",
-            "network-split",
-            "",
-            Outage.NONE,
-            null),
+            "network-split"),
     MIXED_VERSIONS(
             "mixed-versions",
             WARNING,
@@ -111,14 +108,7 @@ public enum ClusterCondition {
             "SLOW-DISK",
             Outage.NONE,
             Subject.DISK_SPEED),
-    OVERLOADED(
-            "overloaded",
-            BLOCKER,
-            "overloaded: the members are running, but requests time out",
-            "",
-            "",
-            Outage.NONE,
-            null),
+    OVERLOADED("overloaded", BLOCKER, "overloaded: the members are running, but requests time out", ""),
     MISCONFIGURED(
             "misconfigured",
             BLOCKER,
@@ -239,7 +229,7 @@ public enum ClusterCondition {
             "SPLIT",
             Outage.TWO_CLUSTERS,
             Subject.HOST_FILES),
-    RECOVERING("recovering", WARNING, "a recovery is unfinished", "", "", Outage.NONE, null),
+    RECOVERING("recovering", WARNING, "a recovery is unfinished", ""),
     NOT_CREATED("not-created", BLOCKER, "the cluster has not been created yet", "", "", Outage.NO_QUORUM, null),
     NEVER_FORMED(
             "never-formed", BLOCKER, "no quorum: the cluster is new or was erased", "", "", Outage.NO_QUORUM, null),
@@ -291,18 +281,8 @@ public enum ClusterCondition {
             "force-new-cluster-flag",
             BLOCKER,
             "the cluster is available, but the next restart of a member will split it",
-            "",
-            "",
-            Outage.NONE,
-            null),
-    VOTES_DIFFER(
-            "votes-differ",
-            BLOCKER,
-            "the cluster is available, but its member list is wrong about who votes",
-            "",
-            "",
-            Outage.NONE,
-            null),
+            ""),
+    VOTES_DIFFER("votes-differ", BLOCKER, "the cluster is available, but its member list is wrong about who votes", ""),
     AT_RISK(
             "at-risk",
             BLOCKER,
@@ -315,26 +295,10 @@ public enum ClusterCondition {
             "peer-unreachable",
             WARNING,
             "the cluster is available, but one member cannot connect to another",
-            "network-split",
-            "",
-            Outage.NONE,
-            null),
+            "network-split"),
     CLIENT_PORT_CLOSED(
-            "client-port-closed",
-            WARNING,
-            "the members have a quorum, but clients may be unable to reach them",
-            "",
-            "",
-            Outage.NONE,
-            null),
-    UNVERIFIED(
-            "unverified",
-            WARNING,
-            "unknown: the cluster is available, but a check could not be completed",
-            "",
-            "",
-            Outage.NONE,
-            null);
+            "client-port-closed", WARNING, "the members have a quorum, but clients may be unable to reach them", ""),
+    UNVERIFIED("unverified", WARNING, "unknown: the cluster is available, but a check could not be completed", "");
 
     private final String id;
     private final Severity severity;
@@ -343,6 +307,11 @@ public enum ClusterCondition {
     private final String promptWord;
     private final Outage outage;
     private final @Nullable Subject rememberedUntil;
+
+    /** A condition that the prompt has no word for, that is no outage, and that is not remembered. */
+    ClusterCondition(String id, Severity severity, String text, String runbook) {
+        this(id, severity, text, runbook, "", Outage.NONE, null);
+    }
 
     private ClusterCondition(
             String id,

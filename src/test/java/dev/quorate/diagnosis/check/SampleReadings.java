@@ -10,7 +10,10 @@ import dev.quorate.base.failure.Failure;
 import dev.quorate.diagnosis.detect.Detectors;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.Depth;
+import dev.quorate.diagnosis.evidence.HostEvidence;
 import dev.quorate.diagnosis.evidence.LocalRecords;
+import dev.quorate.diagnosis.evidence.MemberEvidence;
+import dev.quorate.diagnosis.evidence.PastData;
 import dev.quorate.diagnosis.evidence.ServingEvidence;
 import dev.quorate.diagnosis.reading.MemberReadings;
 import dev.quorate.diagnosis.reading.Readings;
@@ -20,8 +23,10 @@ import dev.quorate.session.health.MemberState;
 import dev.quorate.session.health.Metrics;
 import dev.quorate.session.health.MetricsPeriod;
 import dev.quorate.session.health.ProbeResult;
+import dev.quorate.session.health.SizeLog;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -98,5 +103,23 @@ public final class SampleReadings {
 
     public static EndpointStatus status(long cluster, long index, long applied, long size, long inUse) {
         return new EndpointStatus(header(cluster), "99.0.0", size, inUse, 1, index, 2, applied, false, List.of());
+    }
+
+    /** {@code seen} with the host of its first member and the recorded sizes. */
+    public static ClusterEvidence with(
+            ClusterEvidence seen, Optional<HostEvidence> firstHost, List<SizeLog.Entry> sizes) {
+        List<MemberEvidence> withHost = new ArrayList<>(seen.members());
+        withHost.set(
+                0, new MemberEvidence("etcd1", withHost.getFirst().state(), true, firstHost, "", Optional.empty()));
+        return new ClusterEvidence(
+                seen.subject(),
+                seen.client(),
+                withHost,
+                seen.site(),
+                new PastData(sizes, Optional.empty(), Optional.empty()),
+                seen.records(),
+                seen.depth(),
+                seen.settings(),
+                seen.readings());
     }
 }

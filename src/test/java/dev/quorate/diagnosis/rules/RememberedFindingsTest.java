@@ -121,6 +121,21 @@ class RememberedFindingsTest {
         assertThat(status(NOW)).isEqualTo(ClusterCondition.HEALTHY);
     }
 
+    @Test
+    void aRestartOfAllMembersEndsEveryFindingButCorruption() {
+        ClusterState state = three().evidence().state().orElseThrow();
+
+        recover(new BrokenCluster().serving().serving().servingOnFullDisk());
+        SeenDiagnosis.endBefore(new ClusterDirectory(directory), state, NOW.minusSeconds(1), NOW);
+        assertThat(status(NOW)).isEqualTo(ClusterCondition.SERVES_ON_FULL_DISK);
+        SeenDiagnosis.endBefore(new ClusterDirectory(directory), state, NOW.plusSeconds(1), NOW);
+        assertThat(status(NOW)).isEqualTo(ClusterCondition.HEALTHY);
+
+        recover(three().measured(DIFFERENT, Map.of()));
+        SeenDiagnosis.endBefore(new ClusterDirectory(directory), state, NOW.plusSeconds(1), NOW);
+        assertThat(status(NOW)).isEqualTo(ClusterCondition.CORRUPT);
+    }
+
     private static MemberHashes uncompared(UncomparedMember.Reason reason) {
         return new MemberHashes(100, Map.of(), RevisionGap.NONE, List.of(new UncomparedMember("etcd3", reason, "why")));
     }

@@ -21,8 +21,6 @@ import dev.quorate.diagnosis.check.CheckOutcome;
 import dev.quorate.diagnosis.check.SampleReadings;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.HostEvidence;
-import dev.quorate.diagnosis.evidence.MemberEvidence;
-import dev.quorate.diagnosis.evidence.PastData;
 import dev.quorate.diagnosis.evidence.StrayFiles;
 import dev.quorate.diagnosis.reading.KnownCertificate;
 import dev.quorate.diagnosis.reading.MemberReadings;
@@ -373,20 +371,8 @@ class DoctorTest {
                 new Readings.Backups(lastSnapshot, List.of()),
                 new Readings.Hosts(hosts, List.of(), Map.of()),
                 List.of());
-        ClusterEvidence seen = SampleReadings.evidence(state, hashes, readings, NOW);
-        List<MemberEvidence> withHost = new ArrayList<>(seen.members());
-        withHost.set(
-                0, new MemberEvidence("etcd1", withHost.getFirst().state(), true, firstHost, "", Optional.empty()));
-        var evidence = new ClusterEvidence(
-                seen.subject(),
-                seen.client(),
-                withHost,
-                seen.site(),
-                new PastData(sizes, Optional.empty(), Optional.empty()),
-                seen.records(),
-                seen.depth(),
-                seen.settings(),
-                readings);
+        ClusterEvidence evidence =
+                SampleReadings.with(SampleReadings.evidence(state, hashes, readings, NOW), firstHost, sizes);
         return DoctorReport.of(DiagnosisRules.assess(evidence), List.of(), UsableHints.ALL, Set.of())
                 .outcomes();
     }

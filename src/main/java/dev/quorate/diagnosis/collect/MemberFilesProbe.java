@@ -1,0 +1,88 @@
+package dev.quorate.diagnosis.collect;
+
+import dev.quorate.backup.salvage.BaseSnapshots;
+import dev.quorate.backup.salvage.CombinedData;
+import dev.quorate.backup.salvage.SalvageSource;
+import dev.quorate.change.step.member.MemberOnHost;
+import dev.quorate.cluster.node.HostFact;
+import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.diagnosis.collect.HostAnswers.Answer;
+import dev.quorate.diagnosis.evidence.HostEvidence;
+import dev.quorate.diagnosis.evidence.MemberEvidence;
+import dev.quorate.diagnosis.evidence.MemberFindings;
+import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.model.nodeconfig.Setting;
+import dev.quorate.session.health.MemberState;
+import java.time.Clock;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Examines the files of members that do not serve.
+ *
+ * @param answering the members whose hosts can be read
+ */
+record MemberFilesProbe(AssessedCluster assessed, EndpointAnswers endpoints, List<NodeLayout> answering, Clock clock) {
+
+    /** What a member answers comes from the directory that its process uses, whatever the cluster file says. */
+    MemberFindings of(NodeLayout layout, Answer<HostEvidence> host) throws InterruptedException {
+        boolean answers =
+                endpoints.member(layout.name()).flatMap(MemberState::status).isPresent();
+        Optional<HostFact> moved = answers ? new MemberOnHost(layout).movedData() : Optional.empty();
+        NodeLayout actual = moved.map(
+                        fact -> withDataDirectory(layout, fact.details().getFirst()))
+                .orElse(layout);
+        MemberFindings found = MemberFindings.of(
+                        actual,
+                        host.value().orElseThrow().service(),
+                        assessed.known().orElseThrow(),
+                        answering,
+                        clock)
+                .with(moved);
+        return assessed.unknown()
+                .flatMap(cluster -> cluster.whyAssumed(layout.member()))
+                .map(found::assumed)
+                .orElse(found);
+    }
+
+    /** Each of {@code members} with the database on which its log keeps most. */
+    List<MemberEvidence> combined(List<MemberEvidence> members) throws InterruptedException {
+        Map<String, DataDirectory> data = new HashMap<>();
+        members.stream()
+                .filter(member -> !member.has(HostFact.Kind.OTHER_DIRECTORY))
+                .forEach(member -> member.data().ifPresent(found -> data.put(member.name(), found)));
+        List<SalvageSource> files = answering.stream()
+                .filter(layout -> data.containsKey(layout.member().name()))
+                .map(layout -> SalvageSource.of(
+                        layout.node(),
+                        Objects.requireNonNull(data.get(layout.member().name()))))
+                .toList();
+        new CombinedData(files, BaseSnapshots.of(assessed.known().orElseThrow().clusterDirectory(), answering))
+                .best()
+                .forEach(best -> data.put(best.name(), best.data()));
+        return members.stream()
+                .map(member -> Optional.ofNullable(data.get(member.name()))
+                        .map(member::with)
+                        .orElse(member))
+                .toList();
+    }
+
+    private static NodeLayout withDataDirectory(NodeLayout layout, String directory) {
+        var overrides = layout.member().overrides();
+        Map<Setting, String> options = new HashMap<>(overrides.options());
+        options.put(Setting.DATA_DIR, directory);
+        return new NodeLayout(
+                layout.spec(),
+                layout.member().withOverrides(overrides.withOptions(options, overrides.unset())),
+                layout.host(),
+                layout.state(),
+                layout.joined(),
+                layout.initialCluster(),
+                Optional.empty(),
+                layout.unverified(),
+                layout.adopted(),
+                layout.workingDirectory());
+    }
+}
