@@ -9,6 +9,7 @@ import dev.quorate.console.line.ParsedCommand;
 import dev.quorate.console.line.SafeText;
 import dev.quorate.kernel.command.ChangeTarget;
 import dev.quorate.kernel.command.Effect;
+import dev.quorate.kernel.command.EndOfInputException;
 import dev.quorate.session.Session;
 import dev.quorate.session.audit.AuditEvent;
 import dev.quorate.session.audit.AuditNote;
@@ -80,9 +81,10 @@ public final class AuditTrail {
 
     /** Only for commands that run a plan: the errors of others may quote values. */
     private static List<String> whyAPlanFailed(ParsedCommand parsed, Exception thrown) {
-        if (thrown instanceof FailureException declined
-                && (declined.failure().refusal() == Refusal.NOT_CONFIRMED
-                        || declined.failure().refusal() == Refusal.NOT_ASKED)) {
+        if (thrown instanceof EndOfInputException
+                || (thrown instanceof FailureException declined
+                        && (declined.failure().refusal() == Refusal.NOT_CONFIRMED
+                                || declined.failure().refusal() == Refusal.NOT_ASKED))) {
             return List.of(AuditNote.CAUSE.of(Refusal.NOT_CONFIRMED.name()));
         }
         if (!(thrown instanceof FailureException failed)

@@ -92,11 +92,16 @@ public record EvidenceCollector(
                     ? ofEndpoints(assessed, depth, readings)
                     : ofHosts(assessed, depth, readings);
             ClusterEvidence evidence = found.evidence().with(depth, readings.finish(found.endpoints()));
-            return assessed.known().isEmpty()
+            Optional<ClusterSpec> onHosts =
+                    assessed.known().map(KnownCluster::spec).filter(EvidenceCollector::hasSshHosts);
+            return onHosts.isEmpty()
                     ? evidence
-                    : evidence.with(evidence.site()
-                            .with(joiners.of(evidence, assessed.known().get().spec())));
+                    : evidence.with(evidence.site().with(joiners.of(evidence, onHosts.get())));
         }
+    }
+
+    private static boolean hasSshHosts(ClusterSpec cluster) {
+        return MemberRuntime.of(cluster).site().hasSshHosts();
     }
 
     private Collected ofEndpoints(AssessedCluster assessed, Depth depth, ReadingsProbe readings)
@@ -236,7 +241,7 @@ public record EvidenceCollector(
         MemberRuntime runtime = layouts.getFirst().runtime();
         if (!endpoints.quorum()
                 || assessed.client().isEmpty()
-                || !runtime.site().hasSshHosts()) {
+                || !hasSshHosts(layouts.getFirst().spec())) {
             return asked.within(runtime.site().connectTimeout());
         }
         Duration distance = assessed.client().orElseThrow().distanceAllowance();

@@ -12,7 +12,6 @@ import dev.quorate.cluster.hosts.HostReply;
 import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.HostSettings;
 import dev.quorate.cluster.node.LogReason;
-import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.RecentErrors;
 import dev.quorate.cluster.node.UnmanagedMember;
 import dev.quorate.diagnosis.evidence.AddedMembers;
@@ -45,7 +44,7 @@ public record JoinerProbe(ClusterHosts hosts, TrustedHosts trusted) {
     Map<String, List<HostFact>> of(ClusterEvidence evidence, ClusterSpec cluster) throws InterruptedException {
         var added = new AddedMembers(evidence);
         Map<String, List<HostFact>> facts = new HashMap<>();
-        for (Member member : MemberRuntime.of(cluster).site().hasSshHosts() ? added.all() : List.<Member>of()) {
+        for (Member member : added.all()) {
             String address = new Endpoint(member.peerUrls().getFirst()).host();
             NodeSpec node = NodeSpec.of(address, address);
             if (cluster.members().stream().noneMatch(known -> known.isAt(address))

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.base.failure.Interruption;
+import dev.quorate.base.failure.Refusal;
 import dev.quorate.console.line.Lexer;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.Effect;
+import dev.quorate.kernel.command.EndOfInputException;
 import dev.quorate.kernel.output.OutputFormat;
 import dev.quorate.session.Session;
 import java.io.IOException;
@@ -228,6 +230,18 @@ class CommandExecutorTest {
 
         assertThat(shell.auditLines().getFirst()).contains("\"kind\":\"start\",\"line\":\"ruin\"");
         assertThat(shell.auditLines().getLast()).contains("\"line\":\"ruin\",\"status\":1");
+    }
+
+    @Test
+    void auditsAChangeThatGotNoAnswerAsNotTried() throws IOException {
+        ShellFixture shell = new ShellFixture(
+                home, CommandSpec.named("ruin", "Ruins").effect(Effect.DESTROYS).runs(_ -> {
+                    throw new EndOfInputException();
+                }));
+
+        shell.run("ruin", streams);
+
+        assertThat(shell.auditLines().getLast()).contains(Refusal.NOT_CONFIRMED.name());
     }
 
     @Test

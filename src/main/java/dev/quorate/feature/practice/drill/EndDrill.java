@@ -14,7 +14,6 @@ import dev.quorate.change.stages.RemovalStages;
 import dev.quorate.change.step.member.ReturningStep;
 import dev.quorate.change.step.member.StartMember;
 import dev.quorate.cluster.home.KnownCluster;
-import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.RunningCluster;
@@ -124,8 +123,7 @@ record EndDrill(KnownCluster cluster, DrillRecord record, DrillTools tools) impl
 
     /** The lost hosts that the cluster no longer uses. The repair could not remove etcd there, so a reboot would start it. */
     private List<NodeLayout> abandoned(OperationContext context) {
-        if (!(record.drill().disaster() instanceof HostLoss)
-                || !MemberRuntime.of(context.spec()).site().hasSshHosts()) {
+        if (!(record.drill().disaster() instanceof HostLoss) || !NetworkPartition.isPossibleOn(context.spec())) {
             return List.of();
         }
         return new DrillContext(context, record, tools)

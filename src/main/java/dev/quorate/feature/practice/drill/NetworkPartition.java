@@ -26,7 +26,12 @@ record NetworkPartition() implements Disaster {
     private static final String ISOLATED = "unshare --user --net ";
 
     private static boolean onHosts(DrillContext drill) {
-        return MemberRuntime.of(drill.cluster().spec()).site().hasSshHosts();
+        return isPossibleOn(drill.cluster().spec());
+    }
+
+    /** A partition needs firewall rules on the hosts. */
+    static boolean isPossibleOn(ClusterSpec cluster) {
+        return MemberRuntime.of(cluster).site().hasSshHosts();
     }
 
     @Override
@@ -128,6 +133,6 @@ record NetworkPartition() implements Disaster {
     @Override
     public Optional<String> hint(ClusterSpec cluster, DrillRecord record) {
         return Optional.of("to repair the network, run this on the isolated host: nft delete table inet " + TABLE)
-                .filter(_ -> MemberRuntime.of(cluster).site().hasSshHosts());
+                .filter(_ -> isPossibleOn(cluster));
     }
 }
