@@ -10,6 +10,7 @@ import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.file.ClusterFiles;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -87,5 +88,9 @@ final class DrillRules {
                 () -> member.move().isEmpty(),
                 "the cluster file has a new address, port or directory that is not in use yet",
                 "complete that change, or undo it in the cluster file");
+    }
+
+    static boolean hasSshHosts(ClusterSpec cluster) {
+        return MemberRuntime.of(cluster).site().hasSshHosts();
     }
 }

@@ -123,7 +123,7 @@ record EndDrill(KnownCluster cluster, DrillRecord record, DrillTools tools) impl
 
     /** The lost hosts that the cluster no longer uses. The repair could not remove etcd there, so a reboot would start it. */
     private List<NodeLayout> abandoned(OperationContext context) {
-        if (!(record.drill().disaster() instanceof HostLoss) || !NetworkPartition.isPossibleOn(context.spec())) {
+        if (!(record.drill().disaster() instanceof HostLoss) || !DrillRules.hasSshHosts(context.spec())) {
             return List.of();
         }
         return new DrillContext(context, record, tools)

@@ -5,7 +5,6 @@ import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.base.time.Polling;
 import dev.quorate.change.step.member.IfReachable;
-import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.plan.Stage;
@@ -26,12 +25,7 @@ record NetworkPartition() implements Disaster {
     private static final String ISOLATED = "unshare --user --net ";
 
     private static boolean onHosts(DrillContext drill) {
-        return isPossibleOn(drill.cluster().spec());
-    }
-
-    /** A partition needs firewall rules on the hosts. */
-    static boolean isPossibleOn(ClusterSpec cluster) {
-        return MemberRuntime.of(cluster).site().hasSshHosts();
+        return DrillRules.hasSshHosts(drill.cluster().spec());
     }
 
     @Override
@@ -133,6 +127,6 @@ record NetworkPartition() implements Disaster {
     @Override
     public Optional<String> hint(ClusterSpec cluster, DrillRecord record) {
         return Optional.of("to repair the network, run this on the isolated host: nft delete table inet " + TABLE)
-                .filter(_ -> isPossibleOn(cluster));
+                .filter(_ -> DrillRules.hasSshHosts(cluster));
     }
 }

@@ -43,7 +43,8 @@ class StatusIT {
 
         assertThat(result.status()).isZero();
         assertThat(result.output().lines())
-                .hasSize(6)
+                .hasSize(7)
+                .contains("not checked: whether the members have the same data; doctor compares it")
                 .anyMatch(line -> line.startsWith("recently started members: etcd"));
         assertThat(result.output().lines().filter(line -> line.contains(", leader, 3.5.")))
                 .hasSize(1);

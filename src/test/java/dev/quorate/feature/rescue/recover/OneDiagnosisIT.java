@@ -81,10 +81,11 @@ class OneDiagnosisIT {
         start(1);
         addMemberThatNeverStarts();
 
-        List<String> steps = all.agreeOn("quorum-lost", "blocker");
+        assertThat(all.agreeOn("quorum-lost", "blocker").getFirst()).startsWith("start etcd for ");
 
         assertThat(all.program().runScript("doctor --period 1ms").output()).doesNotContain("member remove");
-        follow(steps);
+        assertThat(all.program().runScript("recover").output()).contains("or: recover force-new-cluster");
+        follow(List.of("recover force-new-cluster"));
     }
 
     @Test
