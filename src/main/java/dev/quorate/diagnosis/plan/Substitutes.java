@@ -4,15 +4,12 @@ import dev.quorate.adapter.etcd.KnownLogLine;
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
-import dev.quorate.cluster.advice.Option;
-import dev.quorate.cluster.advice.Precondition;
 import dev.quorate.cluster.advice.RepairOptions;
 import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.LogReason;
 import dev.quorate.cluster.node.RecentErrors;
 import dev.quorate.diagnosis.detect.ProblemRole;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
-import dev.quorate.diagnosis.evidence.FailedRepair;
 import dev.quorate.diagnosis.evidence.MemberCondition;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.evidence.MemberFindings;
@@ -75,22 +72,9 @@ public record Substitutes(Planner planner) {
                 .onlyIfAlso(refused);
     }
 
-    /** For an option whose first command has just failed. */
-    public RepairOptions after(FailedRepair failed, Option option) {
-        Advice step = option.first();
-        if (failed.outcome() != FailedRepair.Outcome.FAILED && step.action() == Action.RECOVER_SPACE) {
-            return RepairOptions.of(option.rest()).precededBy(List.of(withoutEffect(step)));
-        }
-        RepairOptions again =
-                RepairOptions.of(option.rest()).precededBy(List.of(step.onlyIf(Precondition.Kind.CAUSE_FIXED)));
-        RepairOptions rebuild = step.action() == Action.START_MEMBERS && failed.etcdExited()
-                ? rebuilds(failed.error())
-                : RepairOptions.NONE;
-        return rebuild.all().isEmpty()
-                ? again.precededBy(List.of(failed.remedy()
-                        .map(how -> repairs().step(Action.FIX_FAILURE, how))
-                        .orElseGet(this::unexplained)))
-                : rebuild.or(again);
+    /** What must precede another attempt at a command that has failed. */
+    public Advice beforeRetry(Optional<String> remedy) {
+        return remedy.map(how -> repairs().step(Action.FIX_FAILURE, how)).orElseGet(this::unexplained);
     }
 
     /**

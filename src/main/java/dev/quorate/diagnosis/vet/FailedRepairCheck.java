@@ -4,6 +4,7 @@ import dev.quorate.base.time.DurationText;
 import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
 import dev.quorate.cluster.advice.Option;
+import dev.quorate.cluster.advice.Precondition;
 import dev.quorate.cluster.advice.RepairOptions;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.FailedRepair;
@@ -30,14 +31,28 @@ record FailedRepairCheck(Planner planner, List<Cause> causes) {
                 causes.add(Cause.fact(Cause.Kind.REPAIR_FAILED, text(step, failure.get())));
                 Option first = options.all().getFirst();
                 return step.equals(first.first())
-                        ? planner.repairs()
-                                .ordered(planner.substitutes()
-                                        .after(failure.get(), first)
-                                        .or(options.alternatives()))
+                        ? planner.repairs().ordered(after(failure.get(), first).or(options.alternatives()))
                         : options;
             }
         }
         return options;
+    }
+
+    /** For an option whose first command has just failed. */
+    private RepairOptions after(FailedRepair failed, Option option) {
+        Advice step = option.first();
+        if (failed.outcome() != FailedRepair.Outcome.FAILED && step.action() == Action.RECOVER_SPACE) {
+            return RepairOptions.of(option.rest())
+                    .precededBy(List.of(planner.substitutes().withoutEffect(step)));
+        }
+        RepairOptions again =
+                RepairOptions.of(option.rest()).precededBy(List.of(step.onlyIf(Precondition.Kind.CAUSE_FIXED)));
+        RepairOptions rebuild = step.action() == Action.START_MEMBERS && failed.etcdExited()
+                ? planner.substitutes().rebuilds(failed.error())
+                : RepairOptions.NONE;
+        return rebuild.all().isEmpty()
+                ? again.precededBy(List.of(planner.substitutes().beforeRetry(failed.remedy())))
+                : rebuild.or(again);
     }
 
     private ClusterEvidence evidence() {

@@ -2,7 +2,13 @@ package dev.quorate.change.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.change.step.member.ExpectedVotes;
+import dev.quorate.change.step.member.RestartMember;
+import dev.quorate.change.step.member.RestartRules;
+import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.plan.Change;
+import dev.quorate.kernel.plan.ForwardingStep;
 import dev.quorate.kernel.plan.Plan;
 import dev.quorate.kernel.plan.PlanListener;
 import dev.quorate.kernel.plan.PlanReport;
@@ -12,7 +18,9 @@ import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.MemberSettings;
 import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.testing.FakeHost;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -109,7 +117,7 @@ class DriftViewTest {
         DriftView drift = drift(
                 Found.of("write unit", "etcd1", StepState.needed("it is missing")),
                 new Found("wait until healthy", "prod", StepState.needed("no leader"), false, false),
-                Found.of("restart member", "etcd1", restart),
+                new Restart(Found.of("restart member", "etcd1", restart)),
                 Found.of("write and read", "prod", StepState.unknownUntil("wait until healthy")));
 
         assertThat(lines(drift))
@@ -122,7 +130,8 @@ class DriftViewTest {
 
     @Test
     void aProcessThatRunsWithWhatItsFilesSaidBeforeDiffers() {
-        DriftView drift = drift(Found.of("restart member", "etcd1", StepState.needed("it was started before")));
+        DriftView drift =
+                drift(new Restart(Found.of("restart member", "etcd1", StepState.needed("it was started before"))));
 
         assertThat(drift.agrees()).isFalse();
         assertThat(lines(drift)).containsExactly("etcd1: it was started before", "1 difference on etcd1");
@@ -149,6 +158,17 @@ class DriftViewTest {
                         "    make room",
                         "etcd2: it is missing",
                         "1 difference on etcd2");
+    }
+
+    /** Counts as a restart, which is recognised by its class, and answers as {@code wrapped} does. */
+    private record Restart(Step wrapped) implements ForwardingStep {
+        @Override
+        public Step unwrapped() {
+            var layout = new NodeLayout(
+                    SPEC, SPEC.members().getFirst(), new FakeHost("etcd1"), MemberSettings.State.NEW, true);
+            var cluster = new RunningCluster("prod", null, null, null);
+            return new RestartMember(layout.node(), List.of(), cluster, ExpectedVotes.NONE, RestartRules.DEFAULT);
+        }
     }
 
     private static DriftView drift(Step... steps) {
