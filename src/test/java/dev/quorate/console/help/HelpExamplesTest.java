@@ -46,6 +46,7 @@ class HelpExamplesTest {
     void anExampleOfEveryCommandIsRun() throws IOException {
         Set<String> run = new HashSet<>(ExampleScript.RUN.commands());
         run.addAll(ExampleScript.TYPED.commands());
+        run.add("kube restart"); // fails without API servers, so the tests on Kubernetes run it
 
         assertThat(Catalogs.real(home).commands().stream()
                         .filter(command -> !command.hidden() && !run.contains(command.words()))
