@@ -123,6 +123,7 @@ public final class Detectors {
             always(RiskDetectors::processes),
             withQuorum(RiskDetectors::quota),
             withQuorum(RiskDetectors::votesDiffer),
+            withQuorum(RiskDetectors::unfinishedJoin),
             always(RiskDetectors::unverified),
             withQuorum(RunDetectors::newVolume),
             always(RunDetectors::otherData),

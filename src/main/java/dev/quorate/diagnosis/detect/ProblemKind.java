@@ -44,6 +44,8 @@ public enum ProblemKind {
 
     LEARNER_INCOMPLETE(RISK, ClusterCondition.AT_RISK, precedes(VOTES_DIFFER)),
 
+    JOIN_UNFINISHED(RISK, ClusterCondition.JOINING, explainedBy(LEARNER_INCOMPLETE, VOTES_DIFFER)),
+
     CUT_OFF(MEMBERS, ClusterCondition.NETWORK_SPLIT),
     MEMBER_DOWN(MEMBERS, ClusterCondition.DEGRADED, precedes(CUT_OFF)),
     MEMBER_DAMAGED(MEMBERS, ClusterCondition.DAMAGED_MEMBER, precedes(CUT_OFF)),

@@ -20,6 +20,7 @@ import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberState;
 import dev.quorate.session.health.QuotaUse;
 import dev.quorate.session.health.RaftRole;
+import dev.quorate.session.health.Role;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -149,6 +150,22 @@ final class RiskDetectors {
                                         Action.REMOVE_MEMBER,
                                         List.of(learner.name()),
                                         "removes this learner; before a member can join, the cluster needs a new raft log: save a snapshot, and run recover restore FILE")));
+    }
+
+    /**
+     * A learner whose join is on record as unfinished, as after {@code member replace} was interrupted. One that was adopted or added
+     * with {@code member add} may be meant to stay a learner.
+     */
+    static Optional<Problem> unfinishedJoin(ClusterEvidence evidence, ClusterState state) {
+        return state.members().stream()
+                .filter(member -> member.role() == Role.LEARNER
+                        && evidence.site().recovery().isEmpty())
+                .map(MemberState::name)
+                .filter(evidence.site().history().outsiders()::contains)
+                .findFirst()
+                .map(learner -> Problem.of(
+                        ProblemKind.JOIN_UNFINISHED,
+                        Repair.of(Action.REPLACE_MEMBER, List.of(learner), "its join was not completed; ")));
     }
 
     /** Other rules have the advice for a member that is down with a fatal error. */

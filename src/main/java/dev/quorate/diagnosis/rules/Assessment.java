@@ -16,6 +16,7 @@ import dev.quorate.diagnosis.result.Observation;
 import dev.quorate.kernel.command.DryRunResult;
 import dev.quorate.session.audit.AuditEvent;
 import dev.quorate.session.audit.AuditNote;
+import dev.quorate.session.health.ClusterState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -62,10 +63,12 @@ public record Assessment(
 
     /**
      * Whether a second look is worth its time. A repair that would change nothing suggests that the fault has ended, and a member that
-     * fails at every start may have been seen in the moment in which it has a process.
+     * fails at every start may have been seen in the moment in which it has a process. A leader whose log ends before its database
+     * completes writes again once the log has caught up, and its recovery is then refused.
      */
     public boolean mayBeOutdated() {
-        boolean needless = evidence.records().dryRuns().containsValue(DryRunResult.NO_CHANGE)
+        boolean needless = (evidence.records().dryRuns().containsValue(DryRunResult.NO_CHANGE)
+                        || evidence.state().filter(ClusterState::writesHang).isPresent())
                 && diagnosis.causes().stream().anyMatch(cause -> cause.kind() == Cause.Kind.REPAIR_REFUSED);
         boolean incomplete = diagnosis.unchecked().stream()
                 .anyMatch(each -> each.subject() == Observation.Subject.BLOCKERS && each.preventsHealthy());

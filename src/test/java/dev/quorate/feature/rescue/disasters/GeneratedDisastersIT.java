@@ -24,6 +24,6 @@ class GeneratedDisastersIT {
     @Tag("long")
     @TestFactory
     Stream<DynamicTest> manySeeds() {
-        return seeds.tests(SeedList.drawn(getClass(), 30, 29, 110, 143, 149338));
+        return seeds.tests(SeedList.drawn(getClass(), 30, 29, 110, 143, 132341, 149338, 478699));
     }
 }

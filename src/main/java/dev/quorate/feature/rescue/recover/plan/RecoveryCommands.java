@@ -128,7 +128,7 @@ record RecoveryCommands(SharedServices shared, ClusterChoice choice) implements 
                 .effect(Effect.DISRUPTS)
                 .arguments(ClusterChoice.NAME)
                 .flags(NewPasswordFlags.FILE, NewPasswordFlags.ENVIRONMENT)
-                .flags(PlanHash.APPROVE)
+                .flags(SudoFlags.FILE, SudoFlags.ENVIRONMENT, PlanHash.APPROVE)
                 .runs(this::setPassword);
     }
 
