@@ -7,10 +7,7 @@ import dev.quorate.cluster.node.HostFact;
 import dev.quorate.diagnosis.evidence.HostEvidence;
 import dev.quorate.diagnosis.reading.MemberReadings;
 import dev.quorate.diagnosis.reading.Readings;
-import dev.quorate.diagnosis.settings.SettingFinding;
-import dev.quorate.kernel.finding.Finding;
 import dev.quorate.kernel.finding.Findings;
-import dev.quorate.kernel.finding.Location;
 import dev.quorate.kernel.finding.Severity;
 import dev.quorate.kernel.output.ByteSize;
 import dev.quorate.session.health.DiskRoom;
@@ -31,10 +28,7 @@ public final class HostChecks {
 
     /** Finds settings that differ between the members, or that are written but have no effect. */
     public static void settings(ExaminedCluster cluster, Findings findings) {
-        for (SettingFinding found : cluster.evidence().settings().findings()) {
-            Location where = found.member().isEmpty() ? Location.NONE : new Location.Named(found.member());
-            findings.add(new Finding(found.severity(), where, found.text(), found.remedy()));
-        }
+        cluster.evidence().settings().findings().values().forEach(findings::addAll);
     }
 
     /** Reports hosts for which the checks that need SSH could not run. */

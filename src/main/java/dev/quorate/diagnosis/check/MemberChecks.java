@@ -40,21 +40,9 @@ public final class MemberChecks {
         }
     }
 
-    /** Finds members that belong to another cluster. */
+    /** Finds endpoints that belong to another cluster. */
     public static void clusterId(ExaminedCluster cluster, Findings findings) {
         cluster.state().split().ifPresent(split -> findings.blocker(split, "recover"));
-        for (MemberReadings member : cluster.members()) {
-            boolean other = member.status()
-                    .map(status ->
-                            status.header().clusterId() != cluster.state().clusterId())
-                    .orElse(false);
-            if (other) {
-                findings.blocker(
-                        member.name(),
-                        "this member belongs to a different cluster than the other members",
-                        "save its data with 'snapshot save', then run recover member " + member.name());
-            }
-        }
     }
 
     /**

@@ -5,9 +5,9 @@ import dev.quorate.cluster.advice.RepairOptions;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.MemberCondition;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
+import dev.quorate.diagnosis.load.Bottleneck;
 import dev.quorate.diagnosis.load.FailedStreams;
 import dev.quorate.diagnosis.load.LoadEvidence;
-import dev.quorate.diagnosis.load.LoadFinding;
 import dev.quorate.diagnosis.load.RefusedRequests;
 import dev.quorate.diagnosis.load.Traffic;
 import dev.quorate.diagnosis.repair.Repair;
@@ -45,7 +45,7 @@ final class LoadDetectors {
         return Problem.ifAny(
                 ProblemKind.CLIENTS_TIME_OUT,
                 load.timeouts(),
-                repairs -> load.findings().stream().noneMatch(LoadFinding::delaysRequests)
+                repairs -> load.findings().stream().noneMatch(Bottleneck::delaysRequests)
                         ? RepairOptions.of(
                                 repairs.members().readLogs(List.of(), "shows what the members are waiting for"))
                         : relieve(load.findings()).plan(repairs));
@@ -117,8 +117,8 @@ final class LoadDetectors {
                 relieve(load.findings().stream().filter(load::isUrgent).toList()));
     }
 
-    private static Repair relieve(List<LoadFinding> found) {
-        String remedies = found.stream().map(LoadFinding::remedy).distinct().collect(Collectors.joining("; "));
+    private static Repair relieve(List<Bottleneck> found) {
+        String remedies = found.stream().map(Bottleneck::remedy).distinct().collect(Collectors.joining("; "));
         return found.isEmpty() ? Repair.NONE : Repair.of(Action.REDUCE_LOAD, List.of(), remedies);
     }
 

@@ -2,7 +2,6 @@ package dev.quorate.diagnosis.detect;
 
 import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.diagnosis.settings.SettingComparison;
-import dev.quorate.diagnosis.settings.SettingFinding;
 import dev.quorate.model.nodeconfig.SettingEntry;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -29,8 +28,7 @@ final class NamedSettings {
 
     /** Follows each of {@code causes} with the values that were not shown yet. */
     static List<Cause> addTo(List<Cause> causes, SettingComparison settings) {
-        List<String> reported =
-                settings.findings().stream().map(SettingFinding::setting).toList();
+        Set<String> reported = settings.findings().keySet();
         List<Cause> all = new ArrayList<>();
         Set<String> shown = new HashSet<>();
         for (Cause cause : causes) {

@@ -12,7 +12,6 @@ import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.kernel.finding.Check;
 import dev.quorate.kernel.finding.Finding;
 import dev.quorate.kernel.finding.Findings;
-import dev.quorate.kernel.finding.Location;
 import dev.quorate.kernel.finding.Severity;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -67,24 +66,18 @@ record RoutineCheck(String id, String topic, Weight weight, Check<ExaminedCluste
             Finding first = findings.getFirst();
             return List.of(Problem.of(
                     weight == Weight.LASTS ? ProblemKind.WARNINGS : ProblemKind.NOTICEABLE,
-                    List.of(cause(Cause.Kind.WARNING, first, first.text())),
+                    List.of(Cause.of(Cause.Kind.WARNING, first, first.text())),
                     Repair.NONE));
         }
         return List.of(Problem.of(
                 weight == Weight.LASTS ? ProblemKind.LASTING_BLOCKERS : ProblemKind.BLOCKERS,
                 blockers.stream()
-                        .map(found -> cause(Cause.Kind.BLOCKER, found, found.message()))
+                        .map(found -> Cause.of(Cause.Kind.BLOCKER, found, found.message()))
                         .toList(),
                 Repair.of(
                         Action.FIX_BLOCKERS,
                         List.of(),
                         blockers.stream().map(Finding::remedy).distinct().collect(Collectors.joining("; ")),
                         id)));
-    }
-
-    private static Cause cause(Cause.Kind kind, Finding found, String text) {
-        return found.location() instanceof Location.Named(String member) && !member.isEmpty()
-                ? Cause.fact(kind, member, text)
-                : Cause.fact(kind, text);
     }
 }

@@ -15,7 +15,7 @@ import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.diagnosis.settings.ObservedSettings;
 import dev.quorate.diagnosis.settings.PeerProxy;
 import dev.quorate.diagnosis.settings.SettingComparison;
-import dev.quorate.diagnosis.settings.SettingFinding;
+import dev.quorate.kernel.finding.Finding;
 import dev.quorate.kernel.finding.Severity;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.nodeconfig.SettingEntry;
@@ -43,11 +43,11 @@ final class SettingDetectors {
     private SettingDetectors() {}
 
     static Optional<Problem> disagreements(ClusterEvidence evidence) {
-        List<SettingFinding> findings = evidence.settings().findings();
-        List<String> settings =
-                findings.stream().map(SettingFinding::setting).distinct().toList();
-        List<Cause> causes = findings.stream()
-                .filter(finding -> settings.indexOf(finding.setting()) < MAX_SETTINGS)
+        Map<String, List<Finding>> findings = evidence.settings().findings();
+        List<String> settings = List.copyOf(findings.keySet());
+        List<Cause> causes = findings.values().stream()
+                .limit(MAX_SETTINGS)
+                .flatMap(List::stream)
                 .map(SettingDetectors::cause)
                 .collect(Collectors.toCollection(ArrayList::new));
         if (settings.size() > MAX_SETTINGS) {
@@ -191,11 +191,12 @@ final class SettingDetectors {
 
     /** Quorate's own requests succeed, because it logs in again whenever a member rejects its token. */
     static Optional<Problem> tokens(ClusterEvidence evidence, ClusterState state) {
-        boolean logins = evidence.client().load().hasLogins();
+        if (!evidence.client().load().hasLogins()) {
+            return Optional.empty();
+        }
         return Problem.ifAny(
                 ProblemKind.TOKENS_REJECTED,
-                evidence.settings().findings().stream()
-                        .filter(finding -> logins && finding.setting().equals(ObservedSettings.TOKEN_KEY))
+                evidence.settings().findings().getOrDefault(ObservedSettings.TOKEN_KEY, List.of()).stream()
                         .map(SettingDetectors::cause)
                         .toList(),
                 Repair.of(
@@ -204,10 +205,8 @@ final class SettingDetectors {
                         "give all members the same auth-token keys and restart them one at a time, because they reject each other's login tokens"));
     }
 
-    private static Cause cause(SettingFinding finding) {
-        return finding.member().isEmpty()
-                ? Cause.fact(Cause.Kind.SETTING, finding.text())
-                : Cause.fact(Cause.Kind.SETTING, finding.member(), finding.text());
+    private static Cause cause(Finding finding) {
+        return Cause.of(Cause.Kind.SETTING, finding, finding.message());
     }
 
     /** A proxy may work. It is blamed if a quorum of members runs, and one at either end of it takes no part. */
@@ -221,7 +220,7 @@ final class SettingDetectors {
         if (blamed.isEmpty() || evidence.tooFewRun()) {
             return Optional.empty();
         }
-        List<SettingFinding> findings = blamed.stream()
+        List<Finding> findings = blamed.stream()
                 .map(proxy -> proxy.finding(evidence.settings().peerUrls().values()))
                 .toList();
         return Optional.of(Problem.of(

@@ -22,8 +22,8 @@ public record LoadEvidence(List<PathTrial> paths, List<MemberLoad> members) {
     public static final LoadEvidence NONE = new LoadEvidence(List.of(), List.of());
 
     /** Each kind once, for the member that uses most CPU time. Clients spread their load, so the others would only repeat it. */
-    public List<LoadFinding> findings() {
-        Map<String, LoadFinding> found = new LinkedHashMap<>();
+    public List<Bottleneck> findings() {
+        Map<String, Bottleneck> found = new LinkedHashMap<>();
         busiestFirst()
                 .flatMap(member -> member.findings().stream())
                 .forEach(each -> found.putIfAbsent(each.topic(), each));
@@ -36,7 +36,7 @@ public record LoadEvidence(List<PathTrial> paths, List<MemberLoad> members) {
     }
 
     /** Whether clients notice it, and the operator can end it now. */
-    public boolean isUrgent(LoadFinding finding) {
+    public boolean isUrgent(Bottleneck finding) {
         return finding.kind() != Cause.Kind.SLOW_DISK
                 && members.stream().anyMatch(each -> each.name().equals(finding.member()) && each.suffers());
     }
@@ -50,7 +50,7 @@ public record LoadEvidence(List<PathTrial> paths, List<MemberLoad> members) {
     }
 
     /** The disks that are slow enough to silence their members, or to cause elections. */
-    public List<LoadFinding> stalledDisks() {
+    public List<Bottleneck> stalledDisks() {
         return members.stream()
                 .filter(MemberLoad::stalls)
                 .flatMap(member -> member.findings().stream())
@@ -69,7 +69,7 @@ public record LoadEvidence(List<PathTrial> paths, List<MemberLoad> members) {
      * time that this process did not wait for a CPU.
      */
     public List<Cause> timeouts() {
-        boolean explained = findings().stream().anyMatch(LoadFinding::delaysRequests);
+        boolean explained = findings().stream().anyMatch(Bottleneck::delaysRequests);
         Stream<Cause> own = paths.stream()
                 .filter(path -> path.surelyTimedOut() || (explained && path.timedOut()))
                 .map(LoadEvidence::cause);
@@ -92,7 +92,7 @@ public record LoadEvidence(List<PathTrial> paths, List<MemberLoad> members) {
 
     /** The slowest path, and what the members of the findings are doing. Nothing if there is neither a finding nor a timeout. */
     public List<Cause> activity() {
-        Set<String> named = findings().stream().map(LoadFinding::member).collect(Collectors.toSet());
+        Set<String> named = findings().stream().map(Bottleneck::member).collect(Collectors.toSet());
         if (named.isEmpty() && timeouts().isEmpty()) {
             return List.of();
         }

@@ -65,10 +65,10 @@ public record MemberLoad(
     }
 
     /** What overloads it or holds it up. What it waits for comes first, because then any load is too much. */
-    List<LoadFinding> findings() {
-        List<LoadFinding> found = new ArrayList<>();
+    List<Bottleneck> findings() {
+        List<Bottleneck> found = new ArrayList<>();
         starvation()
-                .ifPresent(text -> found.add(new LoadFinding(
+                .ifPresent(text -> found.add(new Bottleneck(
                         "CPU of " + name,
                         Cause.Kind.CPU_LIMIT,
                         name,
@@ -77,7 +77,7 @@ public record MemberLoad(
                                 + ", or give etcd a higher priority (Nice, CPUWeight) or CPUs of its own")));
         disk().ifPresent(found::add);
         throttling()
-                .ifPresent(text -> found.add(new LoadFinding(
+                .ifPresent(text -> found.add(new Bottleneck(
                         "throttling",
                         Cause.Kind.CPU_LIMIT,
                         name,
@@ -93,14 +93,14 @@ public record MemberLoad(
             }
             boolean explained = pattern.isLastResort() && !found.isEmpty();
             if (text.isPresent() && !explained) {
-                found.add(new LoadFinding(
+                found.add(new Bottleneck(
                         pattern.name(), Cause.Kind.CLIENT_LOAD, name, List.of(text.get()), pattern.remedy()));
             }
         }
         return found;
     }
 
-    private Optional<LoadFinding> disk() {
+    private Optional<Bottleneck> disk() {
         double mean = traffic.meanSync().orElse(0.0);
         boolean neighbour =
                 host.filter(seen -> seen.otherWrites() >= BUSY_NEIGHBOUR).isPresent();
@@ -110,7 +110,7 @@ public record MemberLoad(
         String average = "takes " + Figures.seconds(mean) + " on average";
         String how =
                 mean < DISTURBED_SYNC ? "stalls at times, but " + average : average + " (it should stay below 10 ms)";
-        List<String> facts = new ArrayList<>(List.of(LoadFinding.SLOW_DISK + ": WAL fsync " + how));
+        List<String> facts = new ArrayList<>(List.of("WAL fsync " + how));
         host.map(HostLoad::disk).ifPresent(facts::add);
         if (traffic.stalls() > 0) {
             facts.add("fsyncs of more than 1 s since etcd started: " + traffic.stalls()
@@ -120,7 +120,7 @@ public record MemberLoad(
         String remedy = neighbour
                 ? "stop or limit the other writers, or move etcd to a disk of its own"
                 : "give etcd a faster disk of its own";
-        return Optional.of(new LoadFinding("disk of " + name, Cause.Kind.SLOW_DISK, name, facts, remedy));
+        return Optional.of(new Bottleneck("disk of " + name, Cause.Kind.SLOW_DISK, name, facts, remedy));
     }
 
     /** A leader sends no heartbeats while it waits for its disk, so an election timeout should be twice the longest wait. */

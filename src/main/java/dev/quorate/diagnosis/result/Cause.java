@@ -1,5 +1,7 @@
 package dev.quorate.diagnosis.result;
 
+import dev.quorate.kernel.finding.Finding;
+import dev.quorate.kernel.finding.Location;
 import dev.quorate.kernel.output.Tree;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -92,6 +94,13 @@ public record Cause(Kind kind, String member, boolean observed, String text) {
     /** A fact about one member. */
     public static Cause fact(Kind kind, String member, String text) {
         return new Cause(kind, member, true, member + ": " + text);
+    }
+
+    /** What a check has found, about the member that it names or else about the cluster. */
+    public static Cause of(Kind kind, Finding finding, String text) {
+        return finding.location() instanceof Location.Named(String member) && !member.isEmpty()
+                ? fact(kind, member, text)
+                : fact(kind, text);
     }
 
     /** Something about one member that is likely, but was not checked. */

@@ -2,6 +2,8 @@ package dev.quorate.diagnosis.settings;
 
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.x509.HostRules;
+import dev.quorate.kernel.finding.Finding;
+import dev.quorate.kernel.finding.Location;
 import dev.quorate.kernel.finding.Severity;
 import dev.quorate.model.nodeconfig.SettingEntry;
 import java.math.BigInteger;
@@ -76,12 +78,11 @@ public record PeerProxy(String member, SettingEntry proxy, Map<String, Endpoint>
     }
 
     /** @param all the peer URL of each member */
-    public SettingFinding finding(Collection<Endpoint> all) {
+    public Finding finding(Collection<Endpoint> all) {
         String hosts = all.stream().map(Endpoint::host).distinct().collect(Collectors.joining(","));
-        return new SettingFinding(
-                proxy.setting(),
-                member,
+        return new Finding(
                 Severity.WARNING,
+                new Location.Named(member),
                 "etcd connects to other members through a proxy: %s=%s, and NO_PROXY does not exempt them"
                         .formatted(proxy.setting(), proxy.text()),
                 "add %s to NO_PROXY in etcd's environment, or remove %s (for systemd, see 'systemctl cat' and 'systemctl show-environment'), and restart etcd"

@@ -2,6 +2,9 @@ package dev.quorate.diagnosis.settings;
 
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.cluster.node.HostFact;
+import dev.quorate.kernel.finding.Finding;
+import dev.quorate.kernel.finding.Findings;
+import dev.quorate.kernel.finding.Location;
 import dev.quorate.kernel.finding.Severity;
 import dev.quorate.kernel.output.Tree;
 import dev.quorate.model.nodeconfig.SettingEntry;
@@ -13,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -43,33 +47,42 @@ public record SettingComparison(List<ObservedSettings> members, Map<String, Endp
                 .toList();
     }
 
-    /** The most serious come first. */
-    public List<SettingFinding> findings() {
-        List<SettingFinding> findings = new ArrayList<>();
-        proxies().forEach(proxy -> findings.add(proxy.finding(peerUrls.values())));
+    /** What is not as the operator probably believes, by setting. The setting with the most serious finding comes first. */
+    public Map<String, List<Finding>> findings() {
+        Map<String, Findings> found = new LinkedHashMap<>();
+        BiConsumer<String, Finding> add = (setting, finding) ->
+                found.computeIfAbsent(setting, _ -> new Findings()).add(finding);
+        proxies().forEach(proxy -> add.accept(proxy.proxy().setting(), proxy.finding(peerUrls.values())));
         members.stream()
                 .flatMap(member -> member.entries().stream())
                 .filter(SettingEntry::isShared)
                 .map(SettingEntry::setting)
                 .distinct()
-                .forEach(setting -> betweenMembers(setting).ifPresent(findings::add));
-        for (ObservedSettings member : members) {
-            member.entries().forEach(entry -> withoutEffect(member, entry).ifPresent(findings::add));
-            changedFile(member).ifPresent(findings::add);
-            member.entries().stream()
-                    .filter(entry -> entry.status() == SettingEntry.Status.IN_EFFECT
-                            && entry.value().matches("--[a-z].*"))
-                    .forEach(entry -> findings.add(withoutValue(member, entry)));
-            member.faults().stream()
-                    .filter(fault -> fault.kind() == HostFact.Kind.VOLATILE)
-                    .forEach(fault -> findings.add(new SettingFinding(
-                            "data-dir", member.member(), Severity.WARNING, fault.what(), fault.remedy())));
-        }
-        findings.sort(Comparator.comparing(SettingFinding::severity).reversed());
-        return findings.stream().distinct().toList();
+                .forEach(setting -> betweenMembers(setting).ifPresent(finding -> add.accept(setting, finding)));
+        members.forEach(member -> ofMember(
+                member, (setting, finding) -> add.accept(setting, finding.at(new Location.Named(member.member())))));
+        Map<String, List<Finding>> worstFirst = new LinkedHashMap<>();
+        found.entrySet().stream()
+                .sorted(Comparator.comparing(
+                        each -> each.getValue().worstFirst().getFirst().severity(), Comparator.reverseOrder()))
+                .forEach(each -> worstFirst.put(each.getKey(), each.getValue().worstFirst()));
+        return worstFirst;
     }
 
-    private Optional<SettingFinding> betweenMembers(String setting) {
+    private static void ofMember(ObservedSettings member, BiConsumer<String, Finding> add) {
+        for (SettingEntry entry : member.entries()) {
+            withoutEffect(member, entry).ifPresent(finding -> add.accept(entry.setting(), finding));
+            if (entry.status() == SettingEntry.Status.IN_EFFECT && entry.value().matches("--[a-z].*")) {
+                add.accept(entry.setting(), withoutValue(entry));
+            }
+        }
+        changedFile(member).ifPresent(finding -> add.accept("config-file", finding));
+        member.faults().stream()
+                .filter(fault -> fault.kind() == HostFact.Kind.VOLATILE)
+                .forEach(fault -> add.accept("data-dir", Finding.warning(fault.what(), fault.remedy())));
+    }
+
+    private Optional<Finding> betweenMembers(String setting) {
         Map<String, List<String>> byText = new LinkedHashMap<>();
         List<SettingEntry> values = new ArrayList<>();
         boolean allDefault = true;
@@ -89,27 +102,20 @@ public record SettingComparison(List<ObservedSettings> members, Map<String, Endp
         if (values.stream().allMatch(value -> value.sameValue(values.getFirst().value()))) {
             return ObservedSettings.isVariable(setting)
                             && !HARMLESS.matcher(setting).matches()
-                    ? Optional.of(new SettingFinding(
-                            setting,
-                            "",
-                            Severity.NOTE,
+                    ? Optional.of(Finding.note(
                             "etcd runs with %s=%s".formatted(setting, text),
                             "if etcd misbehaves, remove this variable from its environment"))
                     : Optional.empty();
         }
-        return Optional.of(new SettingFinding(
-                setting,
-                "",
+        return Optional.of(new Finding(
                 severity(setting),
+                Location.NONE,
                 "%s differs between the members: %s".formatted(setting, text),
                 "unless this is intended, give all members the same value, and restart them one at a time"));
     }
 
-    private static SettingFinding withoutValue(ObservedSettings member, SettingEntry entry) {
-        return new SettingFinding(
-                entry.setting(),
-                member.member(),
-                Severity.WARNING,
+    private static Finding withoutValue(SettingEntry entry) {
+        return Finding.warning(
                 "--%s has no value, as when a variable is empty, so etcd takes %s for its value"
                         .formatted(entry.setting(), entry.value().replaceFirst("=.*", "")),
                 "give that flag a value, and restart the member");
@@ -120,7 +126,7 @@ public record SettingComparison(List<ObservedSettings> members, Map<String, Endp
     }
 
     /** Packages have values for a name and for paths that are meant to be overridden, so these are not reported. */
-    private static Optional<SettingFinding> withoutEffect(ObservedSettings member, SettingEntry entry) {
+    private static Optional<Finding> withoutEffect(ObservedSettings member, SettingEntry entry) {
         Optional<SettingEntry> effective = member.effective(entry.setting());
         boolean matters = entry.isShared() || entry.setting().matches("(listen|advertise)-.*");
         if (entry.reason().isEmpty()
@@ -144,12 +150,8 @@ public record SettingComparison(List<ObservedSettings> members, Map<String, Endp
                                 .filter(_ -> !entry.reason().equals(WrittenSettings.REFUSED))
                                 .map(value -> "; etcd uses " + (value.value().isEmpty() ? "its default" : value.text()))
                                 .orElse(""));
-        return Optional.of(new SettingFinding(
-                entry.setting(),
-                member.member(),
-                certain ? severity(entry.setting()) : Severity.NOTE,
-                text,
-                remedy(entry)));
+        return Optional.of(
+                new Finding(certain ? severity(entry.setting()) : Severity.NOTE, Location.NONE, text, remedy(entry)));
     }
 
     public static String remedy(SettingEntry entry) {
@@ -166,14 +168,11 @@ public record SettingComparison(List<ObservedSettings> members, Map<String, Endp
         };
     }
 
-    private static Optional<SettingFinding> changedFile(ObservedSettings member) {
+    private static Optional<Finding> changedFile(ObservedSettings member) {
         return member.entries().stream()
                 .filter(entry -> entry.status() == SettingEntry.Status.UNCONFIRMED)
                 .findFirst()
-                .map(entry -> new SettingFinding(
-                        "config-file",
-                        member.member(),
-                        Severity.NOTE,
+                .map(entry -> Finding.note(
                         entry.source() + " was changed after etcd started, so etcd may use other values",
                         remedy(entry)));
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.cluster.node.HostFact;
 import dev.quorate.diagnosis.settings.ObservedSettings;
 import dev.quorate.diagnosis.settings.SettingComparison;
-import dev.quorate.diagnosis.settings.SettingFinding;
+import dev.quorate.kernel.finding.Finding;
 import dev.quorate.model.nodeconfig.SettingEntry;
 import dev.quorate.testing.FakeHost;
 import dev.quorate.testing.TestNode;
@@ -40,10 +40,10 @@ class FilesOfSettingsTest {
         assertThat(comparedWith("changed", "BBBB")).isEmpty();
     }
 
-    private static List<SettingFinding> comparedWith(String state, String key) throws InterruptedException {
+    private static List<Finding> comparedWith(String state, String key) throws InterruptedException {
         return new SettingComparison(
                         List.of(member("etcd1", "unchanged", "AAAA"), member("etcd2", state, key)), Map.of())
-                .findings();
+                .findings().values().stream().flatMap(List::stream).toList();
     }
 
     private static ObservedSettings member(String name, String state, String key) throws InterruptedException {

@@ -20,7 +20,7 @@ class UnexplainedWorkTest {
         var load = new MemberLoad(
                 "etcd1", false, traffic, Optional.empty(), SlowLog.NONE, Optional.empty(), Optional.empty());
 
-        assertThat(load.findings().stream().map(LoadFinding::topic).collect(Collectors.joining(" ")))
+        assertThat(load.findings().stream().map(Bottleneck::topic).collect(Collectors.joining(" ")))
                 .isEqualTo(topics);
         assertThat(traffic.strained()).isEqualTo(!topics.isEmpty());
     }

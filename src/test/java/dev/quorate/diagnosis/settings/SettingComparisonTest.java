@@ -51,8 +51,9 @@ class SettingComparisonTest {
 
     private static List<String> findings(ObservedSettings... members) {
         return new SettingComparison(List.of(members), Map.of())
-                .findings().stream()
-                        .map(found -> found.severity().word() + ": " + found.text())
+                .findings().values().stream()
+                        .flatMap(List::stream)
+                        .map(found -> found.severity().word() + ": " + found.message())
                         .toList();
     }
 

@@ -29,7 +29,7 @@ class SettingsOfHelpIT {
                 new SettingComparison(List.of(member("a", flags, version), member("b", List.of(), version)), Map.of());
 
         assertThat(comparison.members().getFirst().entries()).hasSizeGreaterThan(40);
-        assertThat(comparison.findings()).extracting(SettingFinding::text).isEmpty();
+        assertThat(comparison.findings()).isEmpty();
     }
 
     private static ObservedSettings member(String name, List<String> flags, EtcdVersion version) {

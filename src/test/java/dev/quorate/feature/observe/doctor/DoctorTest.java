@@ -97,14 +97,6 @@ class DoctorTest {
     }
 
     @Test
-    void tellsOfAMemberOfAnotherCluster() {
-        members.set(2, readings(3, status(8, 1000)));
-
-        assertThat(findings())
-                .containsExactly("blocker etcd3: this member belongs to a different cluster than the other members");
-    }
-
-    @Test
     void tellsOfAMemberThatKnowsRemovedMembers() {
         MemberList own = new MemberList(
                 header(CLUSTER),

@@ -10,22 +10,16 @@ import java.util.stream.Stream;
  * @param topic the same for the same thing on several members
  * @param facts what it is, then the details
  */
-public record LoadFinding(String topic, Cause.Kind kind, String member, List<String> facts, String remedy) {
-
-    static final String SLOW_DISK = "slow disk";
+public record Bottleneck(String topic, Cause.Kind kind, String member, List<String> facts, String remedy) {
 
     public String text() {
-        return String.join("; ", facts);
+        return (kind == Cause.Kind.SLOW_DISK ? "slow disk: " : "") + String.join("; ", facts);
     }
 
     /** @param withRemedy for a finding that gets no step */
     List<Cause> causes(boolean withRemedy) {
         Cause first = kind == Cause.Kind.SLOW_DISK
-                ? new Cause(
-                        kind,
-                        member,
-                        true,
-                        SLOW_DISK + " on " + member + facts.getFirst().substring(SLOW_DISK.length()))
+                ? new Cause(kind, member, true, "slow disk on " + member + ": " + facts.getFirst())
                 : Cause.fact(kind, member, facts.getFirst() + (withRemedy ? "; if that matters, " + remedy : ""));
         return Stream.concat(Stream.of(first), facts.stream().skip(1).map(fact -> Cause.fact(kind, member, fact)))
                 .toList();
