@@ -23,12 +23,22 @@ public final class ConnectionFlags {
         return line.etcd().endpoints().equals(sessions.standing().etcd().endpoints()) ? "" : of(line.etcd());
     }
 
-    /** The login and the TLS options that only the current line has. A password is never among them, so it is asked for again. */
+    /**
+     * The login, the TLS options and the timeouts that only the current line has. A password is never among them, so it is asked for
+     * again. A login is sent only to the cluster in use, so it comes with the context of the line.
+     */
     public static List<String> ofLine(Sessions sessions) {
         SettingValues line = sessions.current().layers().line();
+        boolean ownContext =
+                !sessions.current().cluster().equals(sessions.standing().cluster());
         return Stream.of(
                         flag("user", line.find(SettingName.USER).map(login -> login.replaceFirst("(?s):.*", ""))),
                         flag("password-file", line.find(SettingName.PASSWORD_FILE)),
+                        ownContext && line.has(SettingName.USER)
+                                ? flag("context", sessions.current().cluster())
+                                : "",
+                        flag("dial-timeout", line.find(SettingName.DIAL_TIMEOUT)),
+                        flag("command-timeout", line.find(SettingName.COMMAND_TIMEOUT)),
                         flag("cacert", line.find(SettingName.CACERT)),
                         flag("cert", line.find(SettingName.CERT)),
                         flag("key", line.find(SettingName.KEY)),

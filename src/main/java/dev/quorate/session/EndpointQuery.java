@@ -10,6 +10,7 @@ import dev.quorate.model.spec.ContainerSpec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +55,18 @@ public final class EndpointQuery {
         } finally {
             threads.shutdownNow();
         }
+    }
+
+    /** Like {@link #ask(List, Duration, Function)}, without the endpoints that have failed or are late. */
+    public static <T> Map<Endpoint, T> values(List<Endpoint> endpoints, Duration deadline, Function<Endpoint, T> call)
+            throws InterruptedException {
+        return values(ask(endpoints, deadline, call));
+    }
+
+    public static <T> Map<Endpoint, T> values(List<Reply<T>> replies) {
+        Map<Endpoint, T> values = new LinkedHashMap<>();
+        replies.forEach(reply -> reply.value().ifPresent(value -> values.put(reply.endpoint(), value)));
+        return values;
     }
 
     /** Like {@link #ask(List, Duration, Function)}, on {@code threads}, for a caller that asks often. */

@@ -87,7 +87,8 @@ public final class ParallelWork {
         return results;
     }
 
-    static RuntimeException failure(ExecutionException thrown) throws InterruptedException {
+    /** What to throw in the thread that has waited for the work. */
+    public static RuntimeException failure(ExecutionException thrown) throws InterruptedException {
         return switch (thrown.getCause()) {
             case InterruptedException interrupted -> throw interrupted;
             case RuntimeException failure -> failure;

@@ -62,8 +62,8 @@ public enum Action {
     RESTART_ETCD(
             "restart etcd on {members}, which ends the hang unless its disk or its files are the cause; then run recover again; {loss}"),
     MOUNT_LOG(
-            "check whether the disk with the write-ahead log of {members} is mounted; if not, mount it, then run cluster up{scope}; {loss}"),
-    FREE_DISK_SPACE("free some disk space on the hosts of {members}, then run cluster up{scope}; {loss}"),
+            "check whether the disk with the write-ahead log of {members} is mounted; if not, mount it, then run {up}; {loss}"),
+    FREE_DISK_SPACE("free some disk space on the hosts of {members}, then run {up}; {loss}"),
     FREE_DISK_SPACE_IN_TIME("free some disk space on the hosts of {members}; etcd exits when it cannot create the next"
             + " file of its write-ahead log"),
     MAKE_ROOM_FOR_RECOVERY(
@@ -89,10 +89,10 @@ public enum Action {
             "fix the error in the log of {members}, quoted above; etcd has exited {0} times, so another start alone will not help{1}"),
     ENABLE_COMMAND("before '{0}' can run: {1}; then run recover again"),
     /** The second argument is the ID of the check. */
-    FIX_BLOCKERS("{0}; then run doctor{context}"),
+    FIX_BLOCKERS("{0}; then run {doctor}"),
     FIND_CAUSE("Quorate cannot explain this{0}; read etcd's log {1}, and the kernel's log on the host"),
     REDUCE_DATA(
-            "run space{context} to see which keys fill the database, delete those that are not needed, and then recover the space; or raise quota-backend-bytes and restart the members one at a time"),
+            "run {space} to see which keys fill the database, delete those that are not needed, and then recover the space; or raise quota-backend-bytes and restart the members one at a time"),
     REDUCE_LOAD("{0}; then run recover again"),
     REPAIR_CONNECTION("{0}; then run recover again"),
     REMOVE_OBSTACLE("for {members}: {0}; then run recover again"),

@@ -2,6 +2,7 @@ package dev.quorate.cluster.advice;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -15,15 +16,21 @@ import java.util.stream.Collectors;
  */
 public record AdviceTarget(
         String scope, String context, Optional<String> adoption, boolean connected, List<String> options) {
+    /** The commands that log in to hosts. The others have no flags for sudo. */
+    private static final Pattern REACHES_HOSTS = Pattern.compile(
+            "(recover|doctor|cluster|host (logs|exec)|member replace|kube restart|snapshot (copy|list))\\b");
+
     /** A cluster that commands reach with {@code flags}. */
     public static AdviceTarget of(String flags) {
         return new AdviceTarget(flags, flags, Optional.empty(), true, List.of());
     }
 
-    /** The {@link #options} that {@code command} does not have yet. */
+    /** The {@link #options} that {@code command} accepts and does not have yet. */
     String optionsBesides(String command) {
         return options.stream()
                 .filter(option -> !(command + " ").contains(" " + option.strip().split("[ =]")[0] + " "))
+                .filter(option -> !option.startsWith(" --sudo-")
+                        || REACHES_HOSTS.matcher(command).lookingAt())
                 .collect(Collectors.joining());
     }
 

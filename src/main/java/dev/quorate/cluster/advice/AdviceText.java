@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  * <ul>
  *   <li>{@code {members}}: all members; {@code {member}}: the first one, as a word of a command
  *   <li>{@code {hosts}}: all members, as the value of {@code --hosts}
- *   <li>{@code {scope}}, {@code {context}}: see {@link AdviceTarget}
+ *   <li>{@code {up}}, {@code {doctor}}, {@code {space}}: {@code cluster up} and these commands, for the {@link AdviceTarget}
  *   <li>{@code {loss}}: what is lost
  *   <li>{@code {0}}, {@code {1}}, {@code {2}}: the arguments; empty if there are fewer
  * </ul>
@@ -112,8 +112,8 @@ public record AdviceText(Advice advice) {
             case "members" -> members.stream().map(ProperName::of).collect(Collectors.joining(", "));
             case "member" -> Quoting.of(members.getFirst());
             case "hosts" -> Quoting.of(String.join(",", members));
-            case "scope" -> withOptions(target.scope(), "");
-            case "context" -> withOptions(target.context(), "");
+            case "up" -> withOptions("cluster up" + target.scope(), "");
+            case "doctor", "space" -> withOptions(placeholder + target.context(), "");
             case "loss" -> advice.loss().text(value("members", advice.members()));
             default -> argument(Integer.parseInt(placeholder));
         };

@@ -33,6 +33,16 @@ public record HostReply<T>(String member, Optional<T> value, Optional<Failure> f
         return failure.filter(why -> why.refusal().sparesVolume()).isPresent();
     }
 
+    /** Why there is no value; empty if there is one. */
+    public String problem() {
+        return failure.map(Failure::what).orElse("");
+    }
+
+    /** @throws OperatorException if the host did not answer */
+    public T orThrow() {
+        return value.orElseThrow(() -> new OperatorException(failure.orElseThrow()));
+    }
+
     /** The reply with a part of its value. */
     public <R> HostReply<R> map(Function<T, R> part) {
         return new HostReply<>(member, value.map(part), failure);

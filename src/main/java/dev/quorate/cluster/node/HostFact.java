@@ -23,6 +23,8 @@ public record HostFact(Kind kind, String id, List<String> details) {
     public enum Kind {
         /** The disk that should have its data is not there. */
         MISSING_DISK,
+        /** A disk that was missing is mounted again. */
+        DISK_MOUNTED,
         STORAGE,
         OWNER,
         PERMISSION,

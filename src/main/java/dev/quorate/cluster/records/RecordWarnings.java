@@ -55,10 +55,8 @@ public record RecordWarnings(StateDirectory stateDirectory, Sessions sessions, S
     /** The highest revision on record for the cluster of {@code header}. */
     public Optional<RevisionRecord> highestRevision(ResponseHeader header, Instant asked) {
         return cluster()
-                .flatMap(known -> new SeenRevision(known)
-                        .contradicting(header, asked)
-                        .or(() -> RevisionRecord.of(known)
-                                .map(record -> record.highest(sizes.of(header.clusterId()), clock.instant()))));
+                .flatMap(known ->
+                        new SeenRevision(known).highest(Optional.of(header), sizes.of(header.clusterId()), asked));
     }
 
     /** Like {@link #fallenRevision}, but also records the revision if it is the highest so far. */

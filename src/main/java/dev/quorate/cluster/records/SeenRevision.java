@@ -13,16 +13,17 @@ import dev.quorate.cluster.records.RevisionRecord.Break;
 import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberState;
+import dev.quorate.session.health.SizeLog;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -36,11 +37,9 @@ import java.util.stream.Stream;
 public record SeenRevision(ClusterDirectory cluster) {
 
     private static final String PREFIX = "seen-";
-    private static final Map<String, Break> MARKS =
-            Map.of("", Break.NONE, " fell", Break.FELL, " hidden", Break.HIDDEN);
 
     /** Earlier releases wrote only the revision. */
-    private static final Pattern LINE = Pattern.compile("(\\d{1,19})(?: (\\d{1,19})( fell| hidden)?)?");
+    private static final Pattern LINE = Pattern.compile("(\\d{1,19})(?: (\\d{1,19})(?: (fell|hidden))?)?");
 
     /** @param mark whether a lower revision was seen since */
     private record Entry(Path file, Instant time, long revision, long term, Break mark) {
@@ -65,6 +64,16 @@ public record SeenRevision(ClusterDirectory cluster) {
                 .filter(seen -> seen.time().isBefore(asked))
                 .map(seen -> seen.record(breakAfter(seen, header)))
                 .filter(seen -> seen.revision() > header.revision() || seen.broken() != Break.NONE);
+    }
+
+    /**
+     * The record that {@code leader} contradicts, or else the highest revision since the cluster got its present data.
+     *
+     * @param sizes of the cluster, which have its revisions too
+     */
+    public Optional<RevisionRecord> highest(Optional<ResponseHeader> leader, List<SizeLog.Entry> sizes, Instant asked) {
+        return leader.flatMap(header -> contradicting(header, asked))
+                .or(() -> RevisionRecord.of(cluster).map(record -> record.highest(sizes, asked)));
     }
 
     /** Whether the cluster has ever been seen with a leader. */
@@ -118,15 +127,33 @@ public record SeenRevision(ClusterDirectory cluster) {
     /** Records that the leader had less than {@code earlier}, so that new writes cannot hide the loss. */
     public void markFallen(RevisionRecord earlier) {
         if (in(earlier.file()).filter(entry -> entry.mark() == Break.NONE).isPresent()) {
-            mark(earlier, Break.FELL);
+            mark(earlier, Break.FELL, List.of());
         }
     }
 
+    /** The mount points whose return ends a loss that is marked as {@link Break#HIDDEN}. */
+    public List<Path> missingDisks() {
+        try {
+            return Files.readAllLines(disksFile()).stream().map(Path::of).toList();
+        } catch (IOException | InvalidPathException _) {
+            return List.of();
+        }
+    }
+
+    private Path disksFile() {
+        return cluster.revision().resolveSibling("missing-disks");
+    }
+
     /** Replaces what is on record about a loss since {@code earlier}. */
-    public void mark(RevisionRecord earlier, Break found) {
+    public void mark(RevisionRecord earlier, Break found, List<String> missingDisks) {
         Optional<Entry> seen = in(earlier.file()).filter(_ -> earlier.exact());
         try {
             if (seen.isPresent()) {
+                if (missingDisks.isEmpty()) {
+                    Files.deleteIfExists(disksFile());
+                } else {
+                    AtomicFile.write(disksFile(), String.join("\n", missingDisks) + "\n");
+                }
                 AtomicFile.write(earlier.file(), seen.get().line(found));
                 Files.setLastModifiedTime(
                         earlier.file(), FileTime.from(seen.get().time()));
@@ -193,7 +220,9 @@ public record SeenRevision(ClusterDirectory cluster) {
                             Files.getLastModifiedTime(file).toInstant(),
                             Long.parseLong(line.group(1)),
                             line.group(2) == null ? 0 : Long.parseLong(line.group(2)),
-                            MARKS.getOrDefault(Objects.requireNonNullElse(line.group(3), ""), Break.NONE)))
+                            line.group(3) == null
+                                    ? Break.NONE
+                                    : Break.valueOf(line.group(3).toUpperCase(Locale.ROOT))))
                     : Optional.empty();
         } catch (IOException | NumberFormatException _) {
             return Optional.empty();

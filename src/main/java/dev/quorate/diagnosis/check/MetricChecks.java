@@ -200,7 +200,8 @@ public final class MetricChecks {
     public static void leaderChanges(ExaminedCluster cluster, Findings findings) {
         for (MemberReadings member : cluster.members()) {
             double changes = member.metrics()
-                    .map(period -> countedChanges(period, cluster))
+                    .map(period ->
+                            countedChanges(period, member.uptime(cluster.time()).orElse(Duration.ZERO)))
                     .orElse(0.0);
             if (changes >= LEADER_CHANGES) {
                 findings.warning(
@@ -216,13 +217,11 @@ public final class MetricChecks {
     }
 
     /** The number of leader changes in 15 minutes: the average since the member started, or those just seen. */
-    private static double countedChanges(MetricsPeriod period, ExaminedCluster cluster) {
+    private static double countedChanges(MetricsPeriod period, Duration uptime) {
         double changes = period.after().value(LEADER_COUNTER).orElse(0.0);
-        double started = period.after().value("process_start_time_seconds").orElse((double)
-                cluster.time().getEpochSecond());
-        double quarter = LEADER_CHANGES_WITHIN.toSeconds();
-        double uptime = Math.max(cluster.time().getEpochSecond() - started, quarter);
-        return Math.max(changes * quarter / uptime, period.rise(LEADER_COUNTER, _ -> true));
+        long quarter = LEADER_CHANGES_WITHIN.toSeconds();
+        return Math.max(
+                changes * quarter / Math.max(uptime.toSeconds(), quarter), period.rise(LEADER_COUNTER, _ -> true));
     }
 
     /** Finds members whose users and roles may differ. The hash of the data covers only the keys. */

@@ -22,7 +22,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Makes the assessment that {@code recover} and {@code doctor} show, and records it for {@code status} and the prompt. */
+/**
+ * Makes the assessment that {@code recover} and {@code doctor} show, and records it for {@code status} and the prompt.
+ *
+ * @param sudoFlags those of the command, which the advice needs too
+ */
 public record Assessments(
         EvidenceCollector collector,
         EndpointRecords endpoints,
@@ -30,7 +34,8 @@ public record Assessments(
         Auditor auditor,
         CommandParser parser,
         DryRuns dryRuns,
-        EndpointDiagnosis withoutHosts) {
+        EndpointDiagnosis withoutHosts,
+        List<String> sudoFlags) {
 
     /** Enough for the entries of several large plans. */
     private static final int LOG_BYTES = 1 << 20;
@@ -59,7 +64,7 @@ public record Assessments(
     public Assessment asRoutine(AssessedCluster cluster, Depth depth) throws InterruptedException {
         Instant start = auditor.clock().instant();
         if (!depth.hosts()) {
-            return withoutHosts.of(collector.of(cluster, depth), start);
+            return withoutHosts.of(collector.of(cluster, depth));
         }
         Assessment found = assess(cluster, depth, Optional.empty());
         return found.diagnosis().healthy() ? found : logged(found, start);
@@ -87,7 +92,9 @@ public record Assessments(
 
     private Assessment look(AssessedCluster cluster, Depth depth, Optional<RestorableSnapshot> snapshot)
             throws InterruptedException {
-        ClusterEvidence evidence = endpoints.addTo(cluster, collector.of(cluster, depth), snapshot);
+        ClusterEvidence collected = collector.of(cluster, depth);
+        ClusterEvidence evidence =
+                endpoints.addTo(cluster, collected.with(collected.subject().with(sudoFlags)), snapshot);
         Assessment found = DiagnosisRules.assess(evidence);
         if (found.diagnosis().healthy() && !found.diagnosis().concernsClients()) {
             return found; // the audit log is large, so it is read only if there is something to explain

@@ -53,12 +53,13 @@ record EndpointAnswers(
         Instant start = clock.instant();
         Map<String, StatusOverSsh.Answer> statuses = new HashMap<>();
         Map<String, Failure> unasked = new ConcurrentSkipListMap<>();
-        try (var asked = HostAnswers.ask(
-                layouts, working, layout -> StatusOverSsh.of(layout, why -> unasked.put(layout.name(), why)))) {
-            asked.within(MemberRuntime.SSH_TIMEOUT)
-                    .forEach((name, answer) ->
-                            answer.value().flatMap(status -> status).ifPresent(status -> statuses.put(name, status)));
-        }
+        HostAnswers.await(
+                        layouts,
+                        working,
+                        MemberRuntime.SSH_TIMEOUT,
+                        layout -> StatusOverSsh.of(layout, why -> unasked.put(layout.name(), why)))
+                .forEach((name, answer) ->
+                        answer.value().flatMap(status -> status).ifPresent(status -> statuses.put(name, status)));
         Optional<ProbeResult> together = StatusOverSsh.together(layouts, statuses);
         MemberHashes hashes = together.orElse(null) instanceof ClusterState state
                 ? HashesOverSsh.of(layouts, state, working)

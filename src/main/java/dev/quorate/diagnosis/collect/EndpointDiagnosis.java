@@ -5,9 +5,12 @@ import dev.quorate.cluster.records.RecordWarnings;
 import dev.quorate.cluster.records.RevisionRecord;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.Depth;
+import dev.quorate.diagnosis.evidence.EvidenceSubject;
 import dev.quorate.diagnosis.evidence.LocalRecords;
-import dev.quorate.diagnosis.evidence.PastData;
+import dev.quorate.diagnosis.evidence.PeerNetwork;
 import dev.quorate.diagnosis.evidence.ServingEvidence;
+import dev.quorate.diagnosis.evidence.SiteEvidence;
+import dev.quorate.diagnosis.reading.MemberReadings;
 import dev.quorate.diagnosis.reading.Readings;
 import dev.quorate.diagnosis.result.Diagnosis;
 import dev.quorate.diagnosis.result.SeenDiagnosis;
@@ -35,45 +38,38 @@ public record EndpointDiagnosis(RecordWarnings records) {
 
     /** @param quotas the maximum size of the database at each endpoint, as far as known */
     public Diagnosis of(ProbeResult result, Map<Endpoint, Long> quotas) {
-        return of(result, quotas, records.clock().instant().minus(SINCE_ASKED), Readings.Backups.NONE);
+        return assess(evidence(result, quotas, records.clock().instant().minus(SINCE_ASKED)))
+                .diagnosis();
     }
 
-    /** @param asked when the check began that has found {@code result} */
-    public Diagnosis of(ProbeResult result, Map<Endpoint, Long> quotas, Instant asked, Readings.Backups backups) {
-        return assess(evidence(result, ServingEvidence.of(MemberHashes.NONE, quotas), asked)
-                        .with(Depth.ENDPOINTS, Readings.of(backups)))
+    /** @param asked when the check began that has found {@code state} */
+    public Diagnosis of(ClusterState state, Readings readings, Instant asked) {
+        forgetBeforeStarts(state, readings.members());
+        return assess(evidence(state, readings.quotas(), asked).with(Depth.ENDPOINTS, readings))
                 .diagnosis();
     }
 
     /** Ends the remembered findings that are older than the processes of all members. */
-    public void noteStarts(ClusterState state, Map<Endpoint, Duration> uptimes) {
+    private void forgetBeforeStarts(ClusterState state, List<MemberReadings> members) {
+        Instant now = records.clock().instant();
+        List<Duration> uptimes =
+                members.stream().flatMap(member -> member.uptime(now).stream()).toList();
         if (uptimes.size() == state.members().size()) {
-            Instant now = records.clock().instant();
             records.cluster()
                     .ifPresent(directory -> SeenDiagnosis.endBefore(
                             directory,
                             state,
-                            now.minus(Collections.max(uptimes.values())).minusSeconds(1),
+                            now.minus(Collections.max(uptimes)).minusSeconds(1),
                             now));
         }
     }
 
     /** For the evidence of all that the members say. It gets the records that {@code status} reads. */
-    Assessment of(ClusterEvidence collected, Instant asked) {
-        ClusterEvidence recorded = evidence(
-                collected.state().map(ProbeResult.class::cast).orElse(new ProbeResult.Nothing(List.of())),
-                ServingEvidence.NONE,
-                asked);
-        return assess(new ClusterEvidence(
-                recorded.subject(),
-                collected.client(),
-                collected.members(),
-                recorded.site(),
-                new PastData(collected.past().seen(), recorded.past().highest(), Optional.empty()),
-                recorded.records(),
-                collected.depth(),
-                collected.settings(),
-                collected.readings()));
+    Assessment of(ClusterEvidence collected) {
+        return assess(collected
+                .with(subject())
+                .with(SiteEvidence.withoutHosts(PeerNetwork.NONE))
+                .with(local(collected.state())));
     }
 
     private Assessment assess(ClusterEvidence evidence) {
@@ -84,22 +80,35 @@ public record EndpointDiagnosis(RecordWarnings records) {
         return found;
     }
 
-    private ClusterEvidence evidence(ProbeResult result, ServingEvidence serving, Instant asked) {
+    private ClusterEvidence evidence(ProbeResult result, Map<Endpoint, Long> quotas, Instant asked) {
         Optional<ClusterState> state = result instanceof ClusterState answer ? Optional.of(answer) : Optional.empty();
-        Instant now = records.clock().instant();
-        var local = new LocalRecords(
-                now,
-                state.flatMap(seen -> records.cluster()
-                                .map(clusterDirectory -> SeenDiagnosis.of(clusterDirectory, seen, now)))
-                        .orElse(List.of()),
-                List.of(),
-                state.flatMap(records::retired).isPresent(),
-                records.unfinishedRecovery().isPresent());
         Optional<RevisionRecord> highest = state.flatMap(ClusterState::leader)
                 .flatMap(MemberState::status)
                 .flatMap(leader -> records.highestRevision(leader.header(), asked));
-        ClusterEvidence evidence =
-                ClusterEvidence.ofEndpoints(result, ConnectionFlags.of(records.sessions()), serving, highest, local);
-        return evidence.with(evidence.subject().with(ConnectionFlags.ofLine(records.sessions())));
+        return ClusterEvidence.ofEndpoints(
+                        result, "", ServingEvidence.of(MemberHashes.NONE, quotas), highest, local(state))
+                .with(subject());
+    }
+
+    private EvidenceSubject subject() {
+        return new EvidenceSubject(
+                "",
+                ConnectionFlags.of(records.sessions()),
+                EvidenceSubject.Known.ENDPOINTS,
+                Optional.empty(),
+                ConnectionFlags.ofLine(records.sessions()));
+    }
+
+    private LocalRecords local(Optional<ClusterState> state) {
+        Instant now = records.clock().instant();
+        List<SeenDiagnosis> remembered = state.flatMap(
+                        seen -> records.cluster().map(directory -> SeenDiagnosis.of(directory, seen, now)))
+                .orElse(List.of());
+        return new LocalRecords(
+                now,
+                remembered,
+                List.of(),
+                state.flatMap(records::retired).isPresent(),
+                records.unfinishedRecovery().isPresent());
     }
 }

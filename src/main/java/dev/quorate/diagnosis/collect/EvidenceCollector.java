@@ -15,11 +15,11 @@ import dev.quorate.cluster.data.MemberData;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.hosts.ClusterHosts;
 import dev.quorate.cluster.hosts.ClusterHosts.Hosts;
+import dev.quorate.cluster.hosts.HostReply;
 import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.records.RevisionRecord;
 import dev.quorate.cluster.records.SeenRevision;
-import dev.quorate.diagnosis.collect.HostAnswers.Answer;
 import dev.quorate.diagnosis.evidence.ClientEvidence;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.ClusterHistory;
@@ -87,7 +87,7 @@ public record EvidenceCollector(
     }
 
     ClusterEvidence of(AssessedCluster assessed, Depth depth) throws InterruptedException {
-        try (var readings = new ReadingsProbe(sources, assessed, depth, clock)) {
+        try (var readings = new ReadingsProbe(sources, assessed, depth, clock, working)) {
             Collected found = assessed.known().isEmpty()
                     ? ofEndpoints(assessed, depth, readings)
                     : ofHosts(assessed, depth, readings);
@@ -96,7 +96,7 @@ public record EvidenceCollector(
                     assessed.known().map(KnownCluster::spec).filter(EvidenceCollector::hasSshHosts);
             return onHosts.isEmpty()
                     ? evidence
-                    : evidence.with(evidence.site().with(joiners.of(evidence, onHosts.get())));
+                    : evidence.with(evidence.site().with(joiners.of(evidence, onHosts.get(), working)));
         }
     }
 
@@ -133,22 +133,22 @@ public record EvidenceCollector(
                         ? EndpointAnswers.overSsh(layouts, clock, working)
                         : EndpointAnswers.of(assessed, depth, clock, readings::beginWith);
                 readings.beginAfter(endpoints);
-                Map<String, Answer<HostEvidence>> found = await(asked, assessed, endpoints, layouts);
+                Map<String, HostReply<HostEvidence>> found = await(asked, assessed, endpoints, layouts);
                 List<NodeLayout> answering = readable(found, layouts);
                 var compared = SettingsProbe.of(
                         assessed, endpoints, layouts, settings.of(answering, MemberRuntime.SSH_TIMEOUT));
                 ClusterEvidence evidence = closerLook(assessed, endpoints, layouts, found, compared);
-                readings.awaitHosts(answering.stream().map(NodeLayout::name).toList());
+                readings.awaitHosts(depth.routine() ? layouts : answering);
                 return new Collected(endpoints, evidence);
             }
         }
     }
 
-    static Answer<HostEvidence> answer(Map<String, Answer<HostEvidence>> found, NodeLayout layout) {
+    static HostReply<HostEvidence> answer(Map<String, HostReply<HostEvidence>> found, NodeLayout layout) {
         return Objects.requireNonNull(found.get(layout.member().name()));
     }
 
-    private static List<NodeLayout> readable(Map<String, Answer<HostEvidence>> found, List<NodeLayout> layouts) {
+    private static List<NodeLayout> readable(Map<String, HostReply<HostEvidence>> found, List<NodeLayout> layouts) {
         return layouts.stream()
                 .filter(layout -> answer(found, layout)
                         .value()
@@ -161,7 +161,7 @@ public record EvidenceCollector(
             AssessedCluster assessed,
             EndpointAnswers endpoints,
             List<NodeLayout> layouts,
-            Map<String, Answer<HostEvidence>> found,
+            Map<String, HostReply<HostEvidence>> found,
             SettingComparison compared)
             throws InterruptedException {
         List<NodeLayout> answering = readable(found, layouts);
@@ -172,7 +172,7 @@ public record EvidenceCollector(
                 .toList();
         try (var load = Pending.of(true, () -> endpoints.load(assessed, answering, compared, clock));
                 var closer = HostAnswers.ask(broken, working, layout -> files.of(layout, answer(found, layout)))) {
-            Map<String, Answer<MemberFindings>> findings = closer.within(TIMEOUT);
+            Map<String, HostReply<MemberFindings>> findings = closer.within(TIMEOUT);
             var list = new MemberMatching(endpoints, layouts);
             List<MemberEvidence> members = layouts.stream()
                     .map(layout -> layout.member().name())
@@ -192,7 +192,7 @@ public record EvidenceCollector(
             AssessedCluster assessed,
             EndpointAnswers endpoints,
             List<NodeLayout> layouts,
-            Map<String, Answer<HostEvidence>> found,
+            Map<String, HostReply<HostEvidence>> found,
             List<MemberEvidence> members)
             throws InterruptedException {
         List<NodeLayout> answering = readable(found, layouts);
@@ -210,7 +210,8 @@ public record EvidenceCollector(
                         cluster.hasNewAddresses() ? List.of() : members,
                         name -> assessed.client().isEmpty() || endpoints.hides(name),
                         working),
-                new RunProbe(clock, working).of(cluster.spec(), layouts, endpoints, found, members),
+                new RunProbe(clock, working, new SeenRevision(cluster.clusterDirectory()).missingDisks())
+                        .of(cluster.spec(), layouts, endpoints, found, members),
                 V2Loss.of(layouts, answering),
                 served(endpoints, known));
     }
@@ -223,16 +224,14 @@ public record EvidenceCollector(
                 .filter(layout -> alone && serves(endpoints, layout))
                 .toList();
         Map<String, Integrity> served = new TreeMap<>();
-        try (var checks = HostAnswers.ask(only, working, layout -> MemberData.served(layout.node()))) {
-            checks.within(TIMEOUT)
-                    .forEach((name, answer) -> served.put(
-                            name, answer.value().orElse(new Integrity.NotChecked("could not be read in time"))));
-        }
+        HostAnswers.await(only, working, TIMEOUT, layout -> MemberData.served(layout.node()))
+                .forEach((name, answer) ->
+                        served.put(name, answer.value().orElse(new Integrity.NotChecked("could not be read in time"))));
         return served;
     }
 
     /** A host that accepts connections is slow, not gone, and its member must not be given up. */
-    private static Map<String, Answer<HostEvidence>> await(
+    private static Map<String, HostReply<HostEvidence>> await(
             HostAnswers<HostEvidence> asked,
             AssessedCluster assessed,
             EndpointAnswers endpoints,
@@ -245,7 +244,7 @@ public record EvidenceCollector(
             return asked.within(runtime.site().connectTimeout());
         }
         Duration distance = assessed.client().orElseThrow().distanceAllowance();
-        Map<String, Answer<HostEvidence>> found =
+        Map<String, HostReply<HostEvidence>> found =
                 asked.within(assessed.settings().timeouts().dial().plus(LOGIN).plus(distance));
         List<Endpoint> late = layouts.stream()
                 .filter(layout -> answer(found, layout).value().isEmpty())
@@ -359,9 +358,7 @@ public record EvidenceCollector(
         Optional<ResponseHeader> leader =
                 state.leader().flatMap(MemberState::status).map(EndpointStatus::header);
         return assessed.revisionDirectory()
-                .flatMap(directory -> leader.flatMap(header -> new SeenRevision(directory).contradicting(header, asked))
-                        .or(() -> RevisionRecord.of(directory)
-                                .map(record -> record.highest(sizes.of(state.clusterId()), asked))))
+                .flatMap(directory -> new SeenRevision(directory).highest(leader, sizes.of(state.clusterId()), asked))
                 .or(() -> assessed.unknown().flatMap(_ -> history.revisionOnHosts(state.clusterId())));
     }
 

@@ -42,10 +42,8 @@ final class HashesOverSsh {
                 .filter(layout -> names.contains(layout.member().name()))
                 .toList();
         Map<String, String> answers = new HashMap<>();
-        try (var asked = HostAnswers.ask(hosts, working, layout -> ask(layout, revision))) {
-            asked.within(TIMEOUT)
-                    .forEach((name, answer) -> answers.put(name, answer.value().orElse("")));
-        }
+        HostAnswers.await(hosts, working, TIMEOUT, layout -> ask(layout, revision))
+                .forEach((name, answer) -> answers.put(name, answer.value().orElse("")));
         return compared(voters, answers);
     }
 

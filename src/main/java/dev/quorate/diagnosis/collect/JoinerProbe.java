@@ -7,11 +7,13 @@ import dev.quorate.adapter.remote.ReadOnlyHost;
 import dev.quorate.adapter.remote.ssh.SshSettings;
 import dev.quorate.adoption.EtcdOnHost;
 import dev.quorate.adoption.HostAdopter;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.hosts.ClusterHosts;
-import dev.quorate.cluster.hosts.HostReply;
 import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.HostSettings;
 import dev.quorate.cluster.node.LogReason;
+import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.RecentErrors;
 import dev.quorate.cluster.node.UnmanagedMember;
 import dev.quorate.diagnosis.evidence.AddedMembers;
@@ -21,6 +23,9 @@ import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.session.health.ClusterState;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,53 +39,72 @@ import java.util.Optional;
  */
 public record JoinerProbe(ClusterHosts hosts, TrustedHosts trusted) {
 
+    /** For the login, and for reading the settings, the data and the log. */
+    private static final Duration TIMEOUT = MemberRuntime.SSH_TIMEOUT.plusSeconds(20);
+
     /** Asks no host. */
     @FunctionalInterface
     public interface TrustedHosts {
         boolean knows(SshSettings host) throws InterruptedException;
     }
 
-    /** By the ID of the member. A host that cannot be inspected has no fact, so the advice says how to try that again. */
-    Map<String, List<HostFact>> of(ClusterEvidence evidence, ClusterSpec cluster) throws InterruptedException {
-        var added = new AddedMembers(evidence);
-        Map<String, List<HostFact>> facts = new HashMap<>();
-        for (Member member : added.all()) {
-            String address = new Endpoint(member.peerUrls().getFirst()).host();
-            NodeSpec node = NodeSpec.of(address, address);
-            if (cluster.members().stream().noneMatch(known -> known.isAt(address))
+    /** By the ID of the member. */
+    Map<String, List<HostFact>> of(ClusterEvidence evidence, ClusterSpec cluster, Clock working)
+            throws InterruptedException {
+        List<Member> inspected = new ArrayList<>();
+        for (Member member : new AddedMembers(evidence).all()) {
+            NodeSpec node = node(member);
+            if (cluster.members().stream().noneMatch(known -> known.isAt(node.address()))
                     && trusted.knows(HostSettings.of(cluster, node))) {
-                HostReply.of(address, node, at -> inspect(evidence, cluster, at, member))
-                        .value()
-                        .flatMap(fact -> fact)
-                        .ifPresent(fact -> facts.put(member.hexId(), List.of(fact)));
+                inspected.add(member);
             }
+        }
+        Map<String, List<HostFact>> facts = new HashMap<>();
+        try (var asked =
+                HostAnswers.ask(inspected, Member::hexId, working, member -> inspect(evidence, cluster, member))) {
+            asked.within(TIMEOUT)
+                    .forEach((id, reply) -> facts.put(
+                            id,
+                            reply.value()
+                                    .orElseGet(() -> List.of(HostFact.of(HostFact.Kind.UNKNOWN, reply.problem())))));
         }
         return facts;
     }
 
-    /** Empty if it has the data of this cluster, and so only has not announced itself yet. */
-    private Optional<HostFact> inspect(ClusterEvidence evidence, ClusterSpec cluster, NodeSpec node, Member added)
+    private static NodeSpec node(Member added) {
+        String address = new Endpoint(added.peerUrls().getFirst()).host();
+        return NodeSpec.of(address, address);
+    }
+
+    /** Nothing if it has the data of this cluster, and so only has not announced itself yet. */
+    private List<HostFact> inspect(ClusterEvidence evidence, ClusterSpec cluster, Member added)
             throws InterruptedException {
+        NodeSpec node = node(added);
         try (ClusterHosts.Hosts open = hosts.open(cluster.withMembers(List.of(node)))) {
             Host host = new ReadOnlyHost(open.of(node));
             EtcdOnHost found = EtcdOnHost.of(new HostAdopter(_ -> host, Optional.empty(), cluster.ssh()), node);
             String list = UnmanagedMember.of(found.name(), added).initialCluster(members(evidence));
-            Optional<DataDirectory> foreign =
-                    found.data().filter(data -> !evidence.clusterId().equals(Optional.of(data.clusterId())));
             boolean runs = host.services().status(found.unit()).alive();
-            if (foreign.isPresent()) {
-                return Optional.of(HostFact.of(
-                        runs ? "joiner-runs-alone" : "joiner-has-other-data",
-                        node.address(),
-                        list,
-                        found.directory(),
-                        Long.toHexString(foreign.get().clusterId()),
-                        foreign.get().revision()));
+            if (found.data().isPresent()) {
+                DataDirectory data = found.data().get();
+                long own = evidence.clusterId()
+                        .orElseThrow(() -> OperatorException.of(
+                                ExitCode.ERROR,
+                                "it has data, which cannot be compared, because the ID of the cluster is not known"));
+                return data.clusterId() == own
+                        ? List.of()
+                        : List.of(HostFact.of(
+                                runs ? "joiner-runs-alone" : "joiner-has-other-data",
+                                node.address(),
+                                list,
+                                found.directory(),
+                                Long.toHexString(data.clusterId()),
+                                data.revision()));
             }
             Optional<String> reason = LogReason.fatal(host.services().logTail(found.unit(), RecentErrors.LINES));
-            return found.data().isPresent() || (runs && reason.isEmpty())
-                    ? Optional.empty()
-                    : Optional.of(HostFact.of(
+            return runs && reason.isEmpty()
+                    ? List.of()
+                    : List.of(HostFact.of(
                             reason.isPresent() ? "joiner-fails" : "joiner-stopped",
                             node.address(),
                             list,

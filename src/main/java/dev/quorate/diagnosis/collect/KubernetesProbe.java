@@ -3,9 +3,9 @@ package dev.quorate.diagnosis.collect;
 import dev.quorate.adapter.remote.ExpiredKubelet;
 import dev.quorate.change.kubernetes.ApiServers;
 import dev.quorate.change.kubernetes.NodeCertificates;
+import dev.quorate.cluster.hosts.HostReply;
 import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.node.NodeLayout;
-import dev.quorate.diagnosis.collect.HostAnswers.Answer;
 import dev.quorate.diagnosis.evidence.ExpiredCertificate;
 import dev.quorate.diagnosis.evidence.KubernetesEvidence;
 import dev.quorate.model.spec.ClusterSpec;
@@ -32,19 +32,12 @@ record KubernetesProbe(Clock clock, Clock working) {
         List<ExpiredCertificate> expired = new ArrayList<>();
         Map<String, String> unread = new TreeMap<>();
         Map<String, ExpiredKubelet> kubelets = new TreeMap<>();
-        try (var asked = HostAnswers.ask(answering, working, layout -> ask(layout, kubeadm))) {
-            Map<String, Answer<OnHost>> answers = new TreeMap<>(asked.within(TIMEOUT));
-            answers.forEach((name, answer) -> {
-                if (answer.value().isEmpty()) {
-                    unread.put(name, answer.problem());
-                    return;
-                }
-                if (answer.value().get().stopped()) {
-                    stopped.add(name);
-                }
-                expired.addAll(answer.value().get().expired());
-                answer.value().get().kubelet().ifPresent(kubelet -> kubelets.put(name, kubelet));
-            });
+        for (HostReply<OnHost> reply : HostAnswers.await(answering, working, TIMEOUT, layout -> ask(layout, kubeadm))
+                .values()) {
+            reply.failure().ifPresent(failure -> unread.put(reply.member(), failure.what()));
+            reply.value().filter(OnHost::stopped).ifPresent(_ -> stopped.add(reply.member()));
+            reply.value().map(OnHost::expired).ifPresent(expired::addAll);
+            reply.value().flatMap(OnHost::kubelet).ifPresent(kubelet -> kubelets.put(reply.member(), kubelet));
         }
         return new KubernetesEvidence(
                 kubeadm ? Optional.of(cluster) : Optional.empty(), stopped, expired, unread, kubelets);

@@ -8,7 +8,6 @@ import dev.quorate.base.time.Sleeper;
 import dev.quorate.cluster.hosts.HostReply;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
-import dev.quorate.diagnosis.collect.HostAnswers.Answer;
 import dev.quorate.diagnosis.load.ClientPaths;
 import dev.quorate.diagnosis.load.HostLoad;
 import dev.quorate.diagnosis.load.LoadEvidence;
@@ -162,14 +161,14 @@ record LoadProbe(EtcdClient client, EtcdSettings settings, List<NodeLayout> layo
         try (var asked = HostAnswers.ask(hosts, clock, this::onHost)) {
             Sleeper.real().sleep(PERIOD);
             Map<Target, Reading> second = read(List.copyOf(first.keySet()), fullTimeout());
-            Map<String, Answer<OnHost>> answers = asked.within(HOST_TIMEOUT);
+            Map<String, HostReply<OnHost>> answers = asked.within(HOST_TIMEOUT);
             List<MemberLoad> loads = new ArrayList<>();
             second.forEach((target, after) -> {
                 Reading before = Objects.requireNonNull(first.get(target));
                 var period = new MetricsPeriod(
                         before.metrics(), after.metrics(), Duration.ofNanos(after.time() - before.time()));
-                Optional<Answer<OnHost>> answer = Optional.ofNullable(answers.get(target.name()));
-                Optional<OnHost> host = answer.flatMap(Answer::value);
+                Optional<HostReply<OnHost>> answer = Optional.ofNullable(answers.get(target.name()));
+                Optional<OnHost> host = answer.flatMap(HostReply::value);
                 loads.add(new MemberLoad(
                         target.name(),
                         slow.test(target),
@@ -183,7 +182,7 @@ record LoadProbe(EtcdClient client, EtcdSettings settings, List<NodeLayout> layo
         }
     }
 
-    private Optional<Observation> unchecked(String member, Optional<Answer<OnHost>> answer) {
+    private Optional<Observation> unchecked(String member, Optional<HostReply<OnHost>> answer) {
         if (answer.isEmpty()) {
             return Optional.of(Observation.skipped(
                     Subject.LOAD_ON_HOST, layouts.isEmpty() ? "" : member, "that needs access to the hosts"));

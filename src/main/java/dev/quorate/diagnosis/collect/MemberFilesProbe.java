@@ -4,9 +4,9 @@ import dev.quorate.backup.salvage.BaseSnapshots;
 import dev.quorate.backup.salvage.CombinedData;
 import dev.quorate.backup.salvage.SalvageSource;
 import dev.quorate.change.step.member.MemberOnHost;
+import dev.quorate.cluster.hosts.HostReply;
 import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.NodeLayout;
-import dev.quorate.diagnosis.collect.HostAnswers.Answer;
 import dev.quorate.diagnosis.evidence.HostEvidence;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.evidence.MemberFindings;
@@ -27,7 +27,7 @@ import java.util.Optional;
 record MemberFilesProbe(AssessedCluster assessed, EndpointAnswers endpoints, List<NodeLayout> answering, Clock clock) {
 
     /** What a member answers comes from the directory that its process uses, whatever the cluster file says. */
-    MemberFindings of(NodeLayout layout, Answer<HostEvidence> host) throws InterruptedException {
+    MemberFindings of(NodeLayout layout, HostReply<HostEvidence> host) throws InterruptedException {
         boolean answers =
                 endpoints.member(layout.name()).flatMap(MemberState::status).isPresent();
         Optional<HostFact> moved = answers ? new MemberOnHost(layout).movedData() : Optional.empty();

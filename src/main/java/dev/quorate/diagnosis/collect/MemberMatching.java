@@ -1,8 +1,8 @@
 package dev.quorate.diagnosis.collect;
 
+import dev.quorate.cluster.hosts.HostReply;
 import dev.quorate.cluster.node.JoiningMember;
 import dev.quorate.cluster.node.NodeLayout;
-import dev.quorate.diagnosis.collect.HostAnswers.Answer;
 import dev.quorate.diagnosis.evidence.HostEvidence;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.evidence.MemberFindings;
@@ -18,16 +18,16 @@ import java.util.stream.Stream;
  */
 record MemberMatching(EndpointAnswers endpoints, List<NodeLayout> layouts) {
 
-    MemberEvidence member(String name, Answer<HostEvidence> host, Optional<Answer<MemberFindings>> findings) {
+    MemberEvidence member(String name, HostReply<HostEvidence> host, Optional<HostReply<MemberFindings>> findings) {
         Optional<MemberState> state = endpoints.member(name);
-        Optional<MemberFindings> found = findings.flatMap(Answer::value);
+        Optional<MemberFindings> found = findings.flatMap(HostReply::value);
         boolean renamed = notInFile().anyMatch(entry -> isOf(entry, found.flatMap(MemberFindings::data)));
         return new MemberEvidence(
                 name,
                 state,
                 state.isPresent() || renamed || endpoints.state().isEmpty(),
                 host.value(),
-                findings.map(Answer::problem).filter(text -> !text.isEmpty()).orElse(host.problem()),
+                findings.map(HostReply::problem).filter(text -> !text.isEmpty()).orElse(host.problem()),
                 found);
     }
 

@@ -15,21 +15,26 @@ import dev.quorate.diagnosis.reading.MemberReadings;
 import dev.quorate.session.EndpointQuery;
 import dev.quorate.session.Reply;
 import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.MemberQuotas;
 import dev.quorate.session.health.MemberState;
 import dev.quorate.session.health.Metrics;
 import dev.quorate.session.health.MetricsPeriod;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Reads the metrics of the members twice, and what else each says about itself. */
-record MemberProbe(EtcdClient client, EtcdSettings.Timeouts timeouts, ClusterState state, Depth depth) {
+/** Reads the metrics of the members, and what else each says about itself. */
+public record MemberProbe(EtcdClient client, EtcdSettings.Timeouts timeouts, ClusterState state, Depth depth) {
+
+    /** The metrics that {@code status} shows. */
+    private static final List<String> BRIEF = List.of(MemberQuotas.METRIC, MemberReadings.START_TIME);
+
+    private static final List<String> ALL = List.of("");
 
     private static final int MAX_PERIODS = 4;
     private static final Duration PERIOD = Duration.ofSeconds(1);
@@ -49,16 +54,35 @@ record MemberProbe(EtcdClient client, EtcdSettings.Timeouts timeouts, ClusterSta
         }
     }
 
+    /** One brief reading of the members that answer. On a distant link, the questions are asked at the same time. */
+    public List<MemberReadings> readOnce(Duration deadline) throws InterruptedException {
+        Duration forReadiness = timeouts.dial().multipliedBy(2).plus(client.distanceAllowance());
+        try (var pages = Pending.of(
+                        client.isDistant(),
+                        () -> EndpointQuery.values(state.answering(), deadline.multipliedBy(2), client::metrics));
+                var readiness = Pending.of(
+                        client.isDistant(),
+                        () -> EndpointQuery.values(
+                                serving(), forReadiness, at -> client.readiness(at, timeouts.dial())))) {
+            var certificates = EndpointQuery.values(state.answering(), deadline, client::serverCertificate);
+            return readings(
+                    new Pages(Map.of(), pages.get(), Duration.ZERO),
+                    BRIEF,
+                    new Details(Map.of(), certificates, readiness.get()));
+        }
+    }
+
     /** The repair of a member that is down does not wait for a period of metrics. */
     Result read() throws InterruptedException {
         if (!depth.routine() && !state.allServe()) {
-            return new Result(readings(new Pages(Map.of(), Map.of(), Duration.ZERO), details(List.of())), Map.of());
+            return new Result(
+                    readings(new Pages(Map.of(), Map.of(), Duration.ZERO), ALL, details(List.of())), Map.of());
         }
         List<Reply<String>> first = ask(client::metrics);
         long start = System.nanoTime();
         try (var details = Pending.of(true, () -> details(first))) {
             Pages pages = until(
-                    values(first),
+                    EndpointQuery.values(first),
                     start,
                     state.allServe() ? Collections.max(List.of(PERIOD, depth.period())) : depth.period());
             for (int periods = 1;
@@ -66,13 +90,13 @@ record MemberProbe(EtcdClient client, EtcdSettings.Timeouts timeouts, ClusterSta
                     periods++) {
                 pages = until(pages.before(), start, pages.length().plus(PERIOD));
             }
-            return new Result(readings(pages, details.get()), traffic(pages));
+            return new Result(readings(pages, ALL, details.get()), traffic(pages));
         }
     }
 
     private Pages until(Map<Endpoint, String> before, long start, Duration end) throws InterruptedException {
         Sleeper.real().sleep(end.minusNanos(System.nanoTime() - start));
-        Map<Endpoint, String> after = values(ask(client::metrics));
+        Map<Endpoint, String> after = EndpointQuery.values(ask(client::metrics));
         return new Pages(before, after, Duration.ofNanos(System.nanoTime() - start));
     }
 
@@ -94,24 +118,28 @@ record MemberProbe(EtcdClient client, EtcdSettings.Timeouts timeouts, ClusterSta
 
     /** @param metrics show which members serve no HTTP pages at their client URL; none if only the certificates are wanted */
     private Details details(List<Reply<String>> metrics) throws InterruptedException {
-        Map<Endpoint, Optional<X509Certificate>> certificates = values(ask(client::serverCertificate));
+        Map<Endpoint, Optional<X509Certificate>> certificates = EndpointQuery.values(ask(client::serverCertificate));
         if (metrics.isEmpty()) {
             return new Details(Map.of(), certificates, Map.of());
         }
-        Map<Endpoint, Readiness> readiness = values(ask(endpoint -> client.readiness(endpoint, timeouts.dial())));
+        Map<Endpoint, Readiness> readiness =
+                EndpointQuery.values(ask(endpoint -> client.readiness(endpoint, timeouts.dial())));
         metrics.stream()
                 .filter(reply -> reply.failedWith(Refusal.ONLY_GRPC))
                 .forEach(reply -> readiness.put(reply.endpoint(), Readiness.ONLY_GRPC));
         return new Details(
-                values(ask(endpoint -> client.at(endpoint).membership().list(false))), certificates, readiness);
+                EndpointQuery.values(
+                        ask(endpoint -> client.at(endpoint).membership().list(false))),
+                certificates,
+                readiness);
     }
 
-    private List<MemberReadings> readings(Pages pages, Details details) {
+    private List<MemberReadings> readings(Pages pages, List<String> lines, Details details) {
         return state.members().stream()
                 .map(member -> member.endpoint()
                         .map(endpoint -> new MemberReadings(
                                 member,
-                                pages.of(endpoint, List.of("")),
+                                pages.of(endpoint, lines),
                                 details.certificates()
                                         .getOrDefault(endpoint, Optional.empty())
                                         .map(found -> KnownCertificate.of(member.name(), Optional.empty(), found)),
@@ -123,16 +151,14 @@ record MemberProbe(EtcdClient client, EtcdSettings.Timeouts timeouts, ClusterSta
 
     /** A repair depends on the log of a member without a leader, so it gets no connection that it could log. */
     private <T> List<Reply<T>> ask(Function<Endpoint, T> question) throws InterruptedException {
-        List<Endpoint> endpoints = state.members().stream()
-                .filter(member -> depth.routine() ? member.status().isPresent() : member.healthy())
-                .flatMap(member -> member.endpoint().stream())
-                .toList();
-        return EndpointQuery.ask(endpoints, timeouts.dial().plus(timeouts.command()), question);
+        return EndpointQuery.ask(
+                depth.routine() ? state.answering() : serving(), timeouts.dial().plus(timeouts.command()), question);
     }
 
-    private static <T> Map<Endpoint, T> values(List<Reply<T>> replies) {
-        Map<Endpoint, T> answers = new HashMap<>();
-        replies.forEach(reply -> reply.value().ifPresent(answer -> answers.put(reply.endpoint(), answer)));
-        return answers;
+    private List<Endpoint> serving() {
+        return state.members().stream()
+                .filter(MemberState::healthy)
+                .flatMap(member -> member.endpoint().stream())
+                .toList();
     }
 }

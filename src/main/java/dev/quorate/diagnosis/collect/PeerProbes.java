@@ -100,12 +100,9 @@ final class PeerProbes {
     private static PeerNetwork attempts(List<NodeLayout> answering, Map<String, Endpoint> urls, Clock working)
             throws InterruptedException {
         List<PeerLink> links = new ArrayList<>();
-        try (var asked = HostAnswers.ask(
-                answering, working, layout -> HostPeerProbe.from(layout.member().name(), layout.host(), urls))) {
-            asked.within(TIMEOUT)
-                    .forEach((from, answer) ->
-                            links.addAll(answer.value().orElseGet(() -> unknown(from, urls, answer.problem()))));
-        }
+        HostAnswers.await(answering, working, TIMEOUT, layout -> HostPeerProbe.from(layout.name(), layout.host(), urls))
+                .forEach((from, answer) ->
+                        links.addAll(answer.value().orElseGet(() -> unknown(from, urls, answer.problem()))));
         return new PeerNetwork(links);
     }
 

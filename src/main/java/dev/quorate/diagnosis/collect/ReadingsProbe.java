@@ -13,7 +13,6 @@ import dev.quorate.change.runner.OperationRunner;
 import dev.quorate.cluster.clients.ClientCertificate;
 import dev.quorate.cluster.clients.ClientSurvey;
 import dev.quorate.cluster.clients.RefusedClient;
-import dev.quorate.cluster.hosts.HostReply;
 import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.NodeLayout;
@@ -37,7 +36,6 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,17 +50,21 @@ public final class ReadingsProbe implements AutoCloseable {
 
     private static final int LEASES_CHECKED = 50;
 
+    /** For the files and the log of one host, once it has answered. */
+    private static final Duration HOST_TIMEOUT = Duration.ofMinutes(1);
+
     private final Sources sources;
     private final Session session;
     private final AssessedCluster assessed;
     private final Depth depth;
     private final Clock clock;
+    private final Clock working;
     private final List<Pending<?>> begun = new ArrayList<>();
     private Optional<Pending<Readings.Backups>> backups = Optional.empty();
     private Optional<Pending<Readings.Store>> store = Optional.empty();
     private Optional<Pending<Map<String, List<HostFact>>>> allDifferences = Optional.empty();
-    private final Map<String, Pending<HostReply<Readings.HostFiles>>> files = new LinkedHashMap<>();
-    private final Map<String, Pending<HostReply<List<RefusedClient>>>> refusals = new LinkedHashMap<>();
+    private HostAnswers<Readings.HostFiles> files;
+    private HostAnswers<List<RefusedClient>> refusals;
     private Readings.Hosts hosts = Readings.Hosts.NONE;
 
     /**
@@ -76,29 +78,36 @@ public final class ReadingsProbe implements AutoCloseable {
             ContinuousBackups backups,
             BiFunction<String, Long, Optional<LastSnapshot>> snapshots) {}
 
-    ReadingsProbe(Sources sources, AssessedCluster assessed, Depth depth, Clock clock) {
+    ReadingsProbe(Sources sources, AssessedCluster assessed, Depth depth, Clock clock, Clock working) {
         this.sources = sources;
         this.session = sources.sessions().current();
         this.assessed = assessed;
         this.depth = depth;
         this.clock = clock;
+        this.working = working;
+        this.files = HostAnswers.none(working);
+        this.refusals = HostAnswers.none(working);
     }
 
     /** The files of a pod can be read only by starting another pod, which a repair of something else does not justify. */
     void beginOnHosts(List<NodeLayout> layouts, HostAnswers<HostEvidence> asked) {
-        for (NodeLayout layout : depth.routine() || !createsHosts() ? layouts : List.<NodeLayout>of()) {
-            files.put(
-                    layout.name(),
-                    begin(() -> HostReply.of(layout.name(), layout, at -> files(at, asked.await(at.name())))));
-            if (depth.routine()) {
-                refusals.put(
-                        layout.name(),
-                        begin(() -> HostReply.of(
-                                layout.name(),
-                                layout,
-                                at -> at.joins() ? List.of() : ClientSurvey.refusedBy(at.node(), clock.instant()))));
-            }
+        if (depth.routine() || !createsHosts()) {
+            files = HostAnswers.ask(
+                    layouts,
+                    working,
+                    layout -> files(
+                            layout, asked.of(layout.name(), hostTimeout(layout)).orThrow()));
         }
+        if (depth.routine()) {
+            refusals = HostAnswers.ask(
+                    layouts,
+                    working,
+                    layout -> layout.joins() ? List.of() : ClientSurvey.refusedBy(layout.node(), clock.instant()));
+        }
+    }
+
+    private static Duration hostTimeout(NodeLayout layout) {
+        return layout.runtime().site().connectTimeout().plus(HOST_TIMEOUT);
     }
 
     void beginWith(ClusterState state) {
@@ -116,12 +125,12 @@ public final class ReadingsProbe implements AutoCloseable {
                 .map(state -> begin(() -> store(assessed.client().orElseThrow(), state)));
     }
 
-    /** @param reached the members whose hosts answer; only {@code doctor} waits for the others, to say why they do not */
-    void awaitHosts(List<String> reached) throws InterruptedException {
-        if (!depth.routine()) {
-            files.keySet().retainAll(reached);
-        }
-        hosts = new Readings.Hosts(await(files), await(refusals), Map.of());
+    /** @param members only {@code doctor} waits for hosts that do not answer, to say why they do not */
+    void awaitHosts(List<NodeLayout> members) throws InterruptedException {
+        hosts = new Readings.Hosts(
+                List.copyOf(files.of(members, HOST_TIMEOUT).values()),
+                List.copyOf(refusals.of(members, HOST_TIMEOUT).values()),
+                Map.of());
         if (depth.routine() && assessed.clusterDirectory().isPresent()) {
             SeenSchedule.keep(
                     assessed.clusterDirectory().get(),
@@ -245,14 +254,6 @@ public final class ReadingsProbe implements AutoCloseable {
         return found;
     }
 
-    private static <T> List<T> await(Map<String, Pending<T>> pending) throws InterruptedException {
-        List<T> results = new ArrayList<>();
-        for (Pending<T> each : pending.values()) {
-            results.add(each.get());
-        }
-        return results;
-    }
-
     /** Another thread does not inherit the session of the command. */
     private <T> Pending<T> begin(Pending.Work<T> work) {
         Pending<T> pending = Pending.of(true, () -> sources.sessions().under(session, work::run));
@@ -263,5 +264,7 @@ public final class ReadingsProbe implements AutoCloseable {
     @Override
     public void close() {
         begun.forEach(Pending::close);
+        files.close();
+        refusals.close();
     }
 }

@@ -1,6 +1,7 @@
 package dev.quorate.diagnosis.collect;
 
 import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.records.RevisionRecord;
 import dev.quorate.cluster.records.SeenRevision;
 import dev.quorate.diagnosis.evidence.EvidenceObservations;
@@ -13,12 +14,14 @@ import dev.quorate.diagnosis.rules.Assessment;
 import dev.quorate.diagnosis.rules.DiagnosisRules;
 import dev.quorate.kernel.finding.Severity;
 import dev.quorate.session.health.ClusterState;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Records what {@code status} and the prompt cannot find out by themselves. */
 public record RememberedFindings(Assessment assessment, ClusterDirectory clusterDirectory) {
@@ -52,13 +55,13 @@ public record RememberedFindings(Assessment assessment, ClusterDirectory cluster
         if (assessment.diagnosis().conditions().contains(ClusterCondition.DISK_MISSING)) {
             earlier.filter(record -> record.broken() != RevisionRecord.Break.NONE
                             || assessment.evidence().fallenFrom().isPresent())
-                    .ifPresent(record -> seen.mark(record, RevisionRecord.Break.HIDDEN));
+                    .ifPresent(record -> seen.mark(record, RevisionRecord.Break.HIDDEN, missingDisks()));
             return;
         }
-        if (assessment.evidence().examined() && assessment.evidence().quorum()) {
-            // The disk is back: either the data is too, or it is lost after all.
+        if (assessment.evidence().hasDisksAgain()) {
+            // Either the data is back too, or it is lost after all.
             earlier.filter(record -> record.broken() == RevisionRecord.Break.HIDDEN)
-                    .ifPresent(record -> seen.mark(record, RevisionRecord.Break.NONE));
+                    .ifPresent(record -> seen.mark(record, RevisionRecord.Break.NONE, List.of()));
         }
         if (assessment.diagnosis().conditions().contains(ClusterCondition.OLDER_DATA)) {
             assessment.evidence().fallenFrom().ifPresent(seen::markFallen);
@@ -73,6 +76,20 @@ public record RememberedFindings(Assessment assessment, ClusterDirectory cluster
                                 .filter(last -> last.time().isAfter(due))
                                 .isEmpty())
                 .ifPresent(seen::raiseTo);
+    }
+
+    /** Those on record stay, because {@code status} only remembers that a disk is missing, and does not see which. */
+    private List<String> missingDisks() {
+        Stream<String> found = assessment.evidence().members().stream()
+                .flatMap(member -> assessment.evidence().runProblems(member).stream())
+                .filter(fact -> fact.is(HostFact.Kind.MISSING_DISK))
+                .map(fact -> fact.details().getFirst());
+        return Stream.concat(
+                        new SeenRevision(clusterDirectory)
+                                .missingDisks().stream().map(Path::toString),
+                        found)
+                .distinct()
+                .toList();
     }
 
     /** @param shown what the endpoints alone show */

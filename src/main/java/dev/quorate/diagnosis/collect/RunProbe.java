@@ -1,9 +1,11 @@
 package dev.quorate.diagnosis.collect;
 
+import dev.quorate.adapter.remote.HostQueries;
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
+import dev.quorate.cluster.hosts.HostReply;
 import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.ImageScript;
 import dev.quorate.cluster.node.MemberRuntime;
@@ -31,8 +33,12 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/** Collects the {@link RunEvidence}. Kubernetes can also explain a member whose files are out of reach. */
-record RunProbe(Clock clock, Clock working) {
+/**
+ * Collects the {@link RunEvidence}. Kubernetes can also explain a member whose files are out of reach.
+ *
+ * @param awaitedDisks the mount points that were missing when the cluster lost its data
+ */
+record RunProbe(Clock clock, Clock working, List<Path> awaitedDisks) {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration LOG_TIMEOUT = Duration.ofSeconds(10);
     private static final long FEW_WRITES = 10_000;
@@ -41,7 +47,7 @@ record RunProbe(Clock clock, Clock working) {
             ClusterSpec cluster,
             List<NodeLayout> all,
             EndpointAnswers endpoints,
-            Map<String, HostAnswers.Answer<HostEvidence>> hosts,
+            Map<String, HostReply<HostEvidence>> hosts,
             List<MemberEvidence> members)
             throws InterruptedException {
         List<NodeLayout> down = all.stream()
@@ -67,7 +73,7 @@ record RunProbe(Clock clock, Clock working) {
         addOtherData(problems, endpoints, members, probing);
         List<NodeLayout> serving =
                 probing.stream().filter(layout -> !down.contains(layout)).toList();
-        search(problems, serving, LOG_TIMEOUT, HostFact.Kind.UNKNOWN, RunProbe::missingDisks);
+        search(problems, serving, LOG_TIMEOUT, HostFact.Kind.UNKNOWN, this::disks);
         if (down.isEmpty()
                 && logs.values().stream().anyMatch(log -> !log.errors().isEmpty())) {
             addHidden(problems, probing);
@@ -77,25 +83,17 @@ record RunProbe(Clock clock, Clock working) {
 
     /** @param discards receives the command that discards the volume of each member, where there is one */
     private Map<String, List<HostFact>> reported(
-            List<NodeLayout> asked, Map<String, HostAnswers.Answer<HostEvidence>> hosts, Map<String, String> discards)
+            List<NodeLayout> asked, Map<String, HostReply<HostEvidence>> hosts, Map<String, String> discards)
             throws InterruptedException {
         Map<String, List<HostFact>> problems = new HashMap<>();
-        try (var answers = HostAnswers.ask(asked, working, layout -> {
+        search(problems, asked, TIMEOUT, HostFact.Kind.UNKNOWN, layout -> {
             layout.runtime()
                     .data()
                     .discardVolume(layout.node())
-                    .ifPresent(command -> discards.put(layout.member().name(), command));
-            return problems(
-                    layout.node(), EvidenceCollector.answer(hosts, layout).refusal());
-        })) {
-            answers.within(TIMEOUT)
-                    .forEach((name, answer) -> problems.put(name, orUnknown(answer, HostFact.Kind.UNKNOWN)));
-        }
+                    .ifPresent(command -> discards.put(layout.name(), command));
+            return problems(layout.node(), EvidenceCollector.answer(hosts, layout));
+        });
         return problems;
-    }
-
-    private static List<HostFact> orUnknown(HostAnswers.Answer<List<HostFact>> answer, HostFact.Kind unknown) {
-        return answer.value().orElseGet(() -> List.of(HostFact.of(unknown, answer.problem())));
     }
 
     private static void add(Map<String, List<HostFact>> problems, String member, List<HostFact> more) {
@@ -163,17 +161,25 @@ record RunProbe(Clock clock, Clock working) {
             HostFact.Kind unknown,
             ParallelWork.Work<NodeLayout, List<HostFact>> search)
             throws InterruptedException {
-        try (var answers = HostAnswers.ask(members, working, search)) {
-            answers.within(timeout).forEach((name, answer) -> add(problems, name, orUnknown(answer, unknown)));
-        }
+        HostAnswers.await(members, working, timeout, search)
+                .forEach((name, answer) -> add(
+                        problems,
+                        name,
+                        answer.value().orElseGet(() -> List.of(HostFact.of(unknown, answer.problem())))));
     }
 
     /** etcd starts without its disk, and creates an empty store in the directory below the mount point. */
-    private static List<HostFact> missingDisks(NodeLayout layout) throws InterruptedException {
-        return StorageProblem.of(layout.node()).stream()
+    private List<HostFact> disks(NodeLayout layout) throws InterruptedException {
+        List<HostFact> facts = new ArrayList<>();
+        StorageProblem.of(layout.node()).stream()
                 .filter(StorageProblem::hidesData)
-                .map(StorageProblem::fact)
-                .toList();
+                .forEach(problem -> facts.add(problem.fact()));
+        for (Path disk : facts.isEmpty() ? awaitedDisks : List.<Path>of()) {
+            if (new HostQueries(layout.host()).isMountPoint(disk)) {
+                facts.add(HostFact.of(HostFact.Kind.DISK_MOUNTED, disk + " is mounted again"));
+            }
+        }
+        return facts;
     }
 
     private static List<HostFact> ofAdoptedUnit(NodeLayout layout) throws InterruptedException {
@@ -204,7 +210,7 @@ record RunProbe(Clock clock, Clock working) {
     }
 
     /** Such a member probably serves, so the errors of its last start explain nothing. */
-    private static boolean isSpared(HostAnswers.Answer<HostEvidence> host) {
+    private static boolean isSpared(HostReply<HostEvidence> host) {
         return host.value()
                 .flatMap(HostEvidence::unread)
                 .filter(why -> why.refusal() == Refusal.VOLUME_IN_USE)
@@ -246,26 +252,26 @@ record RunProbe(Clock clock, Clock working) {
     /** An empty log proves nothing, because etcd may be writing to a file. */
     private Map<String, RecentErrors> logs(List<NodeLayout> down, List<NodeLayout> answering)
             throws InterruptedException {
-        Map<String, RecentErrors> logs = new ConcurrentHashMap<>();
-        try (var answers = HostAnswers.ask(answering, working, layout -> {
-            List<String> log = layout.node().services().logTail(layout.node().service(), RecentErrors.LINES);
-            if (!log.isEmpty()) {
-                logs.put(
-                        layout.member().name(),
-                        down.contains(layout)
-                                ? RecentErrors.ofFailing(log, clock.instant())
-                                : RecentErrors.ofServing(log, clock.instant()));
-            }
-            return log;
-        })) {
-            answers.within(LOG_TIMEOUT);
-        }
-        return Map.copyOf(logs);
+        Map<String, RecentErrors> logs = new HashMap<>();
+        List<String> failing = down.stream().map(NodeLayout::name).toList();
+        HostAnswers.await(answering, working, LOG_TIMEOUT, RunProbe::logTail)
+                .forEach((name, answer) -> answer.value()
+                        .filter(log -> !log.isEmpty())
+                        .ifPresent(log -> logs.put(
+                                name,
+                                failing.contains(name)
+                                        ? RecentErrors.ofFailing(log, clock.instant())
+                                        : RecentErrors.ofServing(log, clock.instant()))));
+        return logs;
     }
 
-    private static List<HostFact> problems(Node node, Refusal ofHost) throws InterruptedException {
+    private static List<String> logTail(NodeLayout layout) throws InterruptedException {
+        return layout.node().services().logTail(layout.node().service(), RecentErrors.LINES);
+    }
+
+    private static List<HostFact> problems(Node node, HostReply<HostEvidence> host) throws InterruptedException {
         List<HostFact> problems = new ArrayList<>(node.runtime().lifeCycle().runProblems(node));
-        if (ofHost == Refusal.NO_NODE) {
+        if (host.failure().filter(why -> why.refusal() == Refusal.NO_NODE).isPresent()) {
             if (problems.stream().noneMatch(problem -> problem.kind() == HostFact.Kind.DATA_OUT_OF_REACH)) {
                 problems.add(HostFact.of("no-node"));
             }

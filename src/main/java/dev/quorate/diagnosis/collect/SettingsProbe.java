@@ -9,6 +9,7 @@ import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.Sha256;
+import dev.quorate.cluster.hosts.HostReply;
 import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
@@ -193,7 +194,7 @@ public final class SettingsProbe {
             AssessedCluster assessed,
             EndpointAnswers endpoints,
             List<NodeLayout> layouts,
-            Map<String, HostAnswers.Answer<Optional<ObservedSettings>>> hosts)
+            Map<String, HostReply<Optional<ObservedSettings>>> hosts)
             throws InterruptedException {
         return new SettingComparison(
                 members(
@@ -205,7 +206,7 @@ public final class SettingsProbe {
     }
 
     private static List<ObservedSettings> members(
-            Map<String, HostAnswers.Answer<Optional<ObservedSettings>>> hosts,
+            Map<String, HostReply<Optional<ObservedSettings>>> hosts,
             Optional<ClusterState> state,
             Optional<EtcdClient> client,
             Duration deadline)

@@ -141,7 +141,7 @@ final class DataDetectors {
         }
         return evidence.past()
                 .highest()
-                .flatMap(earlier -> sign(earlier, evidence.examined()).map(sign -> {
+                .flatMap(earlier -> sign(earlier, evidence.hasDisksAgain()).map(sign -> {
                     String text = "the cluster had reached revision %d at %s, and %s"
                             .formatted(earlier.revision(), AdviceText.time(earlier.time()), sign);
                     List<Cause> causes = List.of(Cause.fact(Cause.Kind.DATA_REPLACED, text));
@@ -171,14 +171,16 @@ final class DataDetectors {
                 .map(MemberEvidence::name);
     }
 
-    /** @param examined whether the hosts were checked, so that a disk that is still missing has its own problem */
-    private static Optional<String> sign(RevisionRecord earlier, boolean examined) {
+    private static Optional<String> sign(RevisionRecord earlier, boolean hasDisksAgain) {
         return switch (earlier.broken()) {
             case NONE -> Optional.empty();
             case FELL ->
                 Optional.of(
                         "was later seen at a lower revision; Quorate cannot determine whether that data has come back since, or new writes have raised the revision");
-            case HIDDEN -> examined ? Optional.empty() : Optional.of("was later seen running without its disk");
+            case HIDDEN ->
+                hasDisksAgain
+                        ? Optional.empty()
+                        : Optional.of("was later seen running without its disk, which has not been seen mounted since");
             case OTHER_ID -> Optional.of("has another cluster ID now, as after a restore or a start without data");
             case LOWER_TERM -> Optional.of("has a lower raft term now, as after a restore or a start without data");
         };

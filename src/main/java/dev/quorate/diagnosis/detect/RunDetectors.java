@@ -44,10 +44,7 @@ final class RunDetectors {
 
     /** A minority without its disks has got the data again from the others, so it is only reported. */
     static Optional<Problem> missingDisks(ClusterEvidence evidence, ClusterState state) {
-        List<String> names = MemberEvidence.names(evidence.members().stream()
-                .filter(member -> evidence.site().runs().of(member).stream()
-                        .anyMatch(fact -> fact.is(HostFact.Kind.MISSING_DISK)))
-                .toList());
+        List<String> names = evidence.reporting(HostFact.Kind.MISSING_DISK);
         List<Cause> causes = MemberCauses.ofFiles(evidence).stream()
                 .filter(cause -> names.contains(cause.member()))
                 .toList();

@@ -239,6 +239,20 @@ public record ClusterEvidence(
                 members.stream().filter(member -> member.has(kind)).toList());
     }
 
+    /** The members of which their runtime or their process shows one of these. */
+    public List<String> reporting(HostFact.Kind kind) {
+        return MemberEvidence.names(members.stream()
+                .filter(member -> runProblems(member).stream().anyMatch(fact -> fact.is(kind)))
+                .toList());
+    }
+
+    /** Whether a quorum serves from the disks that were missing. That none is reported as missing does not show this. */
+    public boolean hasDisksAgain() {
+        return quorum()
+                && reporting(HostFact.Kind.DISK_MOUNTED).size()
+                        >= state().orElseThrow().votes().needed();
+    }
+
     /** The errors in its log, without those that have not recurred since the last plan: that plan has caused or repaired them. */
     public Optional<RecentErrors> log(MemberEvidence member) {
         Duration ahead = member.host().map(HostEvidence::ahead).orElse(Duration.ZERO);

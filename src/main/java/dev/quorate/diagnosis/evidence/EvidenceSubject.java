@@ -2,6 +2,7 @@ package dev.quorate.diagnosis.evidence;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The cluster that a diagnosis is about.
@@ -18,8 +19,14 @@ public record EvidenceSubject(
         this(name, scope, known, unknown, List.of());
     }
 
-    public EvidenceSubject with(List<String> given) {
-        return new EvidenceSubject(name, scope, known, unknown, given);
+    /** With more options. */
+    public EvidenceSubject with(List<String> more) {
+        return new EvidenceSubject(
+                name,
+                scope,
+                known,
+                unknown,
+                Stream.concat(options.stream(), more.stream()).toList());
     }
 
     /** How much this machine knows of a cluster. */

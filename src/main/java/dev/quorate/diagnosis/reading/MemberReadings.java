@@ -6,6 +6,8 @@ import dev.quorate.adapter.etcd.Readiness;
 import dev.quorate.session.health.MemberQuotas;
 import dev.quorate.session.health.MemberState;
 import dev.quorate.session.health.MetricsPeriod;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -20,6 +22,8 @@ public record MemberReadings(
         Optional<KnownCertificate> certificate,
         Optional<MemberList> memberList,
         Readiness readiness) {
+
+    public static final String START_TIME = "process_start_time_seconds";
 
     /** The readings of a member if only its state is known. */
     public static MemberReadings of(MemberState state) {
@@ -42,5 +46,11 @@ public record MemberReadings(
     /** Maximum size of its database in bytes, from its status since etcd 3.6, else from its metrics. */
     public Optional<Long> quota() {
         return MemberQuotas.of(state, metrics.map(MetricsPeriod::after));
+    }
+
+    /** By the member's clock at its start and this machine's {@code now}; zero if the member's is ahead. */
+    public Optional<Duration> uptime(Instant now) {
+        return metrics.flatMap(period -> period.after().value(START_TIME))
+                .map(start -> Duration.ofSeconds(Math.max(0, now.getEpochSecond() - start.longValue())));
     }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.diagnosis.reading;
 
+import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.backup.destination.BackupProgress;
 import dev.quorate.backup.schedule.ScheduleStatus;
 import dev.quorate.cluster.clients.ClientCertificate;
@@ -29,10 +30,19 @@ public record Readings(
         Hosts hosts,
         List<ClientCertificate> clientCertificates) {
 
-    public static final Readings NONE = of(Backups.NONE);
+    public static final Readings NONE = of(List.of(), Backups.NONE);
 
-    public static Readings of(Backups backups) {
-        return new Readings(List.of(), Store.NONE, backups, Hosts.NONE, List.of());
+    /** What {@code status} reads. */
+    public static Readings of(List<MemberReadings> members, Backups backups) {
+        return new Readings(members, Store.NONE, backups, Hosts.NONE, List.of());
+    }
+
+    /** The maximum size of the database at each endpoint, as far as it is known. */
+    public Map<Endpoint, Long> quotas() {
+        Map<Endpoint, Long> quotas = new LinkedHashMap<>();
+        members.forEach(member -> member.quota()
+                .ifPresent(quota -> quotas.put(member.state().endpoint().orElseThrow(), quota)));
+        return quotas;
     }
 
     /**

@@ -4,7 +4,6 @@ import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.session.EndpointQuery;
-import dev.quorate.session.Reply;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,18 +21,16 @@ public final class MemberQuotas {
     /** The maximum size in bytes for each endpoint, without the members that do not report it. */
     public static Map<Endpoint, Long> of(EtcdClient client, ClusterState state, Duration deadline)
             throws InterruptedException {
-        Map<Endpoint, Long> quotas = new LinkedHashMap<>();
-        state.members()
-                .forEach(member -> said(member)
-                        .ifPresent(quota -> member.endpoint().ifPresent(endpoint -> quotas.put(endpoint, quota))));
         List<Endpoint> silent = state.members().stream()
-                .filter(member -> member.status().isPresent())
+                .filter(member -> member.status().isPresent() && said(member).isEmpty())
                 .flatMap(member -> member.endpoint().stream())
-                .filter(endpoint -> !quotas.containsKey(endpoint))
                 .toList();
-        for (Reply<Optional<Long>> reply :
-                EndpointQuery.ask(silent, deadline, endpoint -> inMetrics(client.metrics(endpoint)))) {
-            reply.value().flatMap(found -> found).ifPresent(quota -> quotas.put(reply.endpoint(), quota));
+        Map<Endpoint, Metrics> metrics =
+                EndpointQuery.values(silent, deadline, at -> Metrics.parse(client.metrics(at), List.of(METRIC)));
+        Map<Endpoint, Long> quotas = new LinkedHashMap<>();
+        for (MemberState member : state.members()) {
+            of(member, member.endpoint().map(metrics::get))
+                    .ifPresent(quota -> quotas.put(member.endpoint().orElseThrow(), quota));
         }
         return quotas;
     }
@@ -47,11 +44,7 @@ public final class MemberQuotas {
         return said(member).or(() -> metrics.flatMap(MemberQuotas::in));
     }
 
-    static Optional<Long> inMetrics(String page) {
-        return in(Metrics.parse(page, List.of(METRIC)));
-    }
-
-    private static Optional<Long> in(Metrics metrics) {
+    static Optional<Long> in(Metrics metrics) {
         return metrics.value(METRIC).map(Double::longValue).filter(quota -> quota > 0);
     }
 }

@@ -4,9 +4,7 @@ import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.session.EndpointQuery;
-import dev.quorate.session.Reply;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,10 +35,7 @@ public final class RaftMembership {
         if (state.members().size() < 2 || state.behindProxy()) {
             return state;
         }
-        Map<Endpoint, Report> reports = new HashMap<>();
-        for (Reply<Report> reply : EndpointQuery.ask(state.answering(), deadline, at -> report(client, at))) {
-            reply.value().ifPresent(report -> reports.put(reply.endpoint(), report));
-        }
+        Map<Endpoint, Report> reports = EndpointQuery.values(state.answering(), deadline, at -> report(client, at));
         // A member that was forced into a cluster of its own leads too, and knows nothing about the votes of the
         // others.
         Set<String> replicated = state.leader()

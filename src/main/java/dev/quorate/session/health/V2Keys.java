@@ -52,12 +52,8 @@ public record V2Keys(List<String> topLevel, Optional<Failure> failure) {
 
     /** Asks every member that answers, because the v2 API can be enabled on only some of them. */
     public static V2Keys of(EtcdClient client, ClusterState state, Duration timeout) throws InterruptedException {
-        List<Endpoint> answering = state.members().stream()
-                .filter(member -> member.status().isPresent())
-                .flatMap(member -> member.endpoint().stream())
-                .toList();
         V2Keys result = NONE;
-        for (Reply<V2Keys> reply : EndpointQuery.ask(answering, timeout, endpoint -> at(client, endpoint))) {
+        for (Reply<V2Keys> reply : EndpointQuery.ask(state.answering(), timeout, endpoint -> at(client, endpoint))) {
             V2Keys found = reply.value().orElseGet(() -> new V2Keys(List.of(), reply.failure()));
             if (!found.topLevel().isEmpty()) {
                 return found;

@@ -116,7 +116,8 @@ class EvidenceCollectorIT {
                     Auditors.in(home),
                     null,
                     afterStart,
-                    null);
+                    null,
+                    List.of());
 
             try (EtcdClient client = other.connect()) {
                 assertThat(assessments.of(assessed(other, client)).condition()).isEqualTo(ClusterCondition.HEALTHY);

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.cluster.hosts.HostReply;
 import dev.quorate.cluster.node.NodeLayout;
-import dev.quorate.diagnosis.collect.HostAnswers.Answer;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.MemberSettings.State;
 import dev.quorate.model.spec.NodeSpec;
@@ -45,7 +45,7 @@ class HostAnswersTest {
             }
             return "late";
         })) {
-            Map<String, Answer<String>> answers = asked.within(TIMEOUT);
+            Map<String, HostReply<String>> answers = asked.within(TIMEOUT);
 
             assertThat(answers.get("etcd1").value()).hasValue("here");
             assertThat(answers.get("etcd2").problem()).isEqualTo("no response within 0.2 s");

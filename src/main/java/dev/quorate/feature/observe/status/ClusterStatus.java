@@ -3,25 +3,20 @@ package dev.quorate.feature.observe.status;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdSettings.Timeouts;
-import dev.quorate.base.concurrent.Pending;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
+import dev.quorate.diagnosis.collect.MemberProbe;
+import dev.quorate.diagnosis.evidence.Depth;
+import dev.quorate.diagnosis.reading.MemberReadings;
 import dev.quorate.diagnosis.reading.Readings;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.session.EndpointQuery;
 import dev.quorate.session.OwnCertificate;
-import dev.quorate.session.Reply;
 import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
-import dev.quorate.session.health.MemberQuotas;
-import dev.quorate.session.health.MemberState;
-import dev.quorate.session.health.Metrics;
 import dev.quorate.session.health.ProbeResult;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,8 +32,6 @@ import java.util.stream.Stream;
  * @param backups of a cluster, by its name and ID
  */
 public record ClusterStatus(SharedServices shared, BiFunction<String, Long, KnownBackups> backups) {
-
-    private static final String START_TIME = "process_start_time_seconds";
 
     /** Uses the session as later lines will see it, unless only this line has a login for the same cluster. */
     StatusReport probeFromNowOn() throws Exception {
@@ -98,25 +91,17 @@ public record ClusterStatus(SharedServices shared, BiFunction<String, Long, Know
             case ClusterState state -> {
                 shared.sizes().add(state);
                 Duration deadline = timeForDetails(timeouts, taken).plus(client.distanceAllowance());
-                try (var metrics =
-                                Pending.of(client.isDistant(), () -> metrics(client, state, deadline.multipliedBy(2)));
-                        var unready = Pending.of(client.isDistant(), () -> unready(client, state, timeouts.dial()))) {
-                    Map<Endpoint, Long> days = certificateDays(client, state, deadline);
-                    Map<Endpoint, Long> quotas = quotas(state, metrics.get());
-                    Map<Endpoint, Duration> uptimes = uptimes(metrics.get());
-                    shared.diagnosis().noteStarts(state, uptimes);
-                    KnownBackups known = backups(cluster, state);
-                    yield new MembersReport(
-                            cluster,
-                            state,
-                            days,
-                            quotas,
-                            unready.get(),
-                            uptimes,
-                            known,
-                            shared.diagnosis()
-                                    .of(state, quotas, asked, new Readings.Backups(known.saved(), known.continuous())));
-                }
+                List<MemberReadings> members =
+                        new MemberProbe(client, timeouts, state, Depth.ENDPOINTS).readOnce(deadline);
+                KnownBackups known = backups(cluster, state);
+                Readings readings = Readings.of(members, new Readings.Backups(known.saved(), known.continuous()));
+                yield new MembersReport(
+                        cluster,
+                        state,
+                        readings,
+                        shared.clock().instant(),
+                        known,
+                        shared.diagnosis().of(state, readings, asked));
             }
         };
     }
@@ -146,70 +131,6 @@ public record ClusterStatus(SharedServices shared, BiFunction<String, Long, Know
                             : failure.withHint(
                                     "status requires a user with the root role; add --user root to the command"));
         });
-    }
-
-    /** The problems reported by the health checks of members that otherwise answer normally. */
-    private static Map<Endpoint, String> unready(EtcdClient client, ClusterState state, Duration timeout)
-            throws InterruptedException {
-        List<Endpoint> healthy = state.members().stream()
-                .filter(MemberState::healthy)
-                .flatMap(member -> member.endpoint().stream())
-                .toList();
-        Map<Endpoint, String> complaints = new LinkedHashMap<>();
-        for (Reply<Optional<String>> reply : EndpointQuery.ask(
-                healthy,
-                timeout.multipliedBy(2).plus(client.distanceAllowance()),
-                endpoint -> client.readiness(endpoint, timeout).problem())) {
-            reply.value().flatMap(found -> found).ifPresent(found -> complaints.put(reply.endpoint(), found));
-        }
-        return complaints;
-    }
-
-    /** The whole days until the certificate of each answering member expires; negative if it has expired. */
-    private Map<Endpoint, Long> certificateDays(EtcdClient client, ClusterState state, Duration deadline)
-            throws InterruptedException {
-
-        Map<Endpoint, Long> days = new LinkedHashMap<>();
-        for (Reply<Optional<X509Certificate>> reply :
-                EndpointQuery.ask(state.answering(), deadline, client::serverCertificate)) {
-            reply.value().flatMap(found -> found).ifPresent(found -> days.put(reply.endpoint(), daysLeft(found)));
-        }
-        return days;
-    }
-
-    private long daysLeft(X509Certificate certificate) {
-        Duration left = Duration.between(
-                shared.clock().instant(), certificate.getNotAfter().toInstant());
-        return Math.floorDiv(left.toSeconds(), ChronoUnit.DAYS.getDuration().toSeconds());
-    }
-
-    private static Map<Endpoint, Metrics> metrics(EtcdClient client, ClusterState state, Duration deadline)
-            throws InterruptedException {
-        Map<Endpoint, Metrics> metrics = new LinkedHashMap<>();
-        for (Reply<String> reply : EndpointQuery.ask(state.answering(), deadline, client::metrics)) {
-            reply.value()
-                    .ifPresent(page -> metrics.put(
-                            reply.endpoint(), Metrics.parse(page, List.of(MemberQuotas.METRIC, START_TIME))));
-        }
-        return metrics;
-    }
-
-    private static Map<Endpoint, Long> quotas(ClusterState state, Map<Endpoint, Metrics> metrics) {
-        Map<Endpoint, Long> quotas = new LinkedHashMap<>();
-        for (MemberState member : state.members()) {
-            MemberQuotas.of(member, member.endpoint().map(metrics::get))
-                    .ifPresent(quota -> member.endpoint().ifPresent(endpoint -> quotas.put(endpoint, quota)));
-        }
-        return quotas;
-    }
-
-    /** By the member's clock at its start and this machine's now; zero if the member's is ahead. */
-    private Map<Endpoint, Duration> uptimes(Map<Endpoint, Metrics> metrics) {
-        Map<Endpoint, Duration> uptimes = new LinkedHashMap<>();
-        long now = shared.clock().instant().getEpochSecond();
-        metrics.forEach((endpoint, found) -> found.value(START_TIME)
-                .ifPresent(start -> uptimes.put(endpoint, Duration.ofSeconds(Math.max(0, now - start.longValue())))));
-        return uptimes;
     }
 
     private Optional<Instant> ownCertificateExpiry() {

@@ -4,48 +4,56 @@ import dev.quorate.adapter.etcd.Alarm;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.base.failure.Failure;
+import dev.quorate.diagnosis.reading.MemberReadings;
 import dev.quorate.kernel.output.ByteSize;
+import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberState;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/**
- * What {@code status} shows of one member.
- *
- * @param lag number of raft entries behind the highest index of any member
- * @param certificateDays days until its certificate expires
- * @param quota maximum size of its database, in bytes
- * @param unready why it is not ready to serve clients, though it answers
- */
-record MemberRow(
-        MemberState state,
-        Optional<Long> lag,
-        List<Alarm> alarms,
-        Optional<Long> certificateDays,
-        Optional<Long> quota,
-        Optional<String> unready) {
+/** What {@code status} shows of one member of {@code cluster}. */
+record MemberRow(MemberReadings readings, ClusterState cluster, Instant now) {
 
     static final List<String> COLUMNS =
             List.of("name", "endpoint", "role", "version", "db size", "in use", "lag", "latency", "alarms", "cert");
 
     private static final String NONE = "-";
 
-    static MemberRow of(MemberState member, MembersReport report) {
-        long highest = report.state().raftIndex().orElse(0);
-        return new MemberRow(
-                member,
-                member.status().map(status -> highest - status.raftIndex()),
-                report.state().alarmsOf(member),
-                report.certificateDays(member),
-                report.quota(member),
-                report.unready(member));
+    MemberState state() {
+        return readings.state();
+    }
+
+    /** The number of raft entries behind the highest index of any member. */
+    Optional<Long> lag() {
+        return readings.status().map(status -> cluster.raftIndex().orElse(0) - status.raftIndex());
+    }
+
+    List<Alarm> alarms() {
+        return cluster.alarmsOf(state());
+    }
+
+    /** The whole days until its certificate expires; negative if it has expired. */
+    Optional<Long> certificateDays() {
+        return readings.certificate()
+                .map(certificate -> Duration.between(now, certificate.expires()))
+                .map(left -> Math.floorDiv(left.toSeconds(), Duration.ofDays(1).toSeconds()));
+    }
+
+    /** Why it does not answer, or is not ready to serve clients. */
+    Optional<String> problem() {
+        return state().failure()
+                .map(Failure::what)
+                .or(() -> readings.readiness().problem().map(why -> "not ready: " + why))
+                .map(problem -> readings.name() + ": " + problem);
     }
 
     List<String> cells() {
+        MemberState state = state();
         return List.of(
                 state.name(),
                 state.endpoint().map(Endpoint::authority).orElse(NONE),
@@ -53,22 +61,22 @@ record MemberRow(
                 of(EndpointStatus::version),
                 of(status -> ByteSize.text(status.dbSize())),
                 of(status -> ByteSize.text(status.dbSizeInUse())),
-                lag.map(String::valueOf).orElse(NONE),
+                lag().map(String::valueOf).orElse(NONE),
                 of(status -> milliseconds(state.latency())),
                 alarmNames(),
-                certificateDays.map(MemberRow::days).orElse(NONE));
+                certificateDays().map(MemberRow::days).orElse(NONE));
     }
 
     String endpoint() {
-        return state.endpoint().map(Endpoint::text).orElse(NONE);
+        return state().endpoint().map(Endpoint::text).orElse(NONE);
     }
 
     private String of(Function<EndpointStatus, String> property) {
-        return state.status().map(property).orElse(NONE);
+        return readings.status().map(property).orElse(NONE);
     }
 
     private String alarmNames() {
-        return alarms.stream().map(alarm -> alarm.type().name()).collect(Collectors.joining(" "));
+        return alarms().stream().map(alarm -> alarm.type().name()).collect(Collectors.joining(" "));
     }
 
     private static String days(long days) {
@@ -77,10 +85,5 @@ record MemberRow(
 
     private static String milliseconds(Duration latency) {
         return String.format(Locale.ROOT, "%.1f ms", latency.toNanos() / 1e6);
-    }
-
-    /** Why it does not answer; empty if it does. */
-    String error() {
-        return state.failure().map(Failure::what).orElse("");
     }
 }

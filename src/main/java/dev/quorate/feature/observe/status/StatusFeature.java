@@ -2,7 +2,6 @@ package dev.quorate.feature.observe.status;
 
 import dev.quorate.backup.schedule.SeenSchedule;
 import dev.quorate.cluster.home.ClusterDirectory;
-import dev.quorate.cluster.records.RecordWarnings;
 import dev.quorate.feature.Feature;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.kernel.command.CommandGroup;
@@ -23,9 +22,7 @@ public record StatusFeature(SharedServices shared, BiFunction<String, Long, Opti
 
     @Override
     public List<CommandGroup> commands() {
-        return List.of(new StatusCommands(
-                status(),
-                new RecordWarnings(shared.stateDirectory(), shared.sessions(), shared.sizes(), shared.clock())));
+        return List.of(new StatusCommands(status(), shared.diagnosis().records()));
     }
 
     /** Prints the status of the cluster that later lines will use. */

@@ -3,6 +3,7 @@ package dev.quorate.feature.observe.status;
 import dev.quorate.adapter.etcd.Alarm;
 import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.Quorum;
+import dev.quorate.diagnosis.reading.MemberReadings;
 import dev.quorate.kernel.output.ByteSize;
 import dev.quorate.kernel.output.GoText;
 import dev.quorate.kernel.output.LineSink;
@@ -61,11 +62,11 @@ record StatusView(MembersReport report, List<MemberRow> rows) implements View {
                 .put("role", state.role().toString())
                 .put("healthy", state.healthy());
         state.status().ifPresent(status -> put(status, row, fields));
-        row.quota().ifPresent(quota -> fields.put("db_quota", quota));
-        report.uptime(state).ifPresent(time -> fields.put("uptime_seconds", time.toSeconds()));
-        row.unready().ifPresent(why -> fields.put("not_ready", why));
+        row.readings().quota().ifPresent(quota -> fields.put("db_quota", quota));
+        row.readings().uptime(report.now()).ifPresent(time -> fields.put("uptime_seconds", time.toSeconds()));
+        row.readings().readiness().problem().ifPresent(why -> fields.put("not_ready", why));
         row.certificateDays().ifPresent(days -> fields.put("certificate_days", days));
-        fields.putUnlessEmpty("error", row.error());
+        state.failure().ifPresent(failure -> fields.put("error", failure.what()));
         return fields.build();
     }
 
@@ -172,13 +173,12 @@ record StatusView(MembersReport report, List<MemberRow> rows) implements View {
         /** Empty if no member answers. */
         static Optional<DatabaseSpace> of(MembersReport report) {
             ClusterState state = report.state();
-            List<MemberState> answering = state.members().stream()
-                    .filter(member -> member.status().isPresent())
-                    .toList();
-            Optional<QuotaUse> fullest = QuotaUse.fullest(state, report.quotas());
-            List<String> unknown = answering.stream()
-                    .filter(member -> report.quota(member).isEmpty())
-                    .map(MemberState::name)
+            Optional<QuotaUse> fullest =
+                    QuotaUse.fullest(state, report.readings().quotas());
+            List<String> unknown = report.readings().members().stream()
+                    .filter(member ->
+                            member.status().isPresent() && member.quota().isEmpty())
+                    .map(MemberReadings::name)
                     .toList();
             boolean exceeded = state.raised(Alarm.Type.NOSPACE);
             return state.statuses()

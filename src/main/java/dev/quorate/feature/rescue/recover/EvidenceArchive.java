@@ -13,11 +13,11 @@ import dev.quorate.base.files.PrivateFiles;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.hosts.ClusterHosts;
 import dev.quorate.cluster.hosts.ClusterHosts.Hosts;
+import dev.quorate.cluster.hosts.HostReply;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.diagnosis.collect.AssessedCluster;
 import dev.quorate.diagnosis.collect.HostAnswers;
-import dev.quorate.diagnosis.collect.HostAnswers.Answer;
 import dev.quorate.diagnosis.rules.Assessment;
 import dev.quorate.format.snapshot.TarFile;
 import dev.quorate.kernel.output.OutputFormat;
@@ -58,7 +58,7 @@ record EvidenceArchive(ClusterHosts hosts, Clock clock, Clock working) {
 
     /** Writes the archive. A host that does not answer is left out; its file says why. */
     void save(AssessedCluster cluster, Assessment assessment, Path file) throws InterruptedException {
-        Map<String, Answer<MemberDiagnostics>> diagnostics =
+        Map<String, HostReply<MemberDiagnostics>> diagnostics =
                 cluster.known().isPresent() ? diagnostics(cluster.known().get()) : Map.of();
         Instant now = clock.instant();
         try {
@@ -78,25 +78,23 @@ record EvidenceArchive(ClusterHosts hosts, Clock clock, Clock working) {
         }
     }
 
-    private Map<String, Answer<MemberDiagnostics>> diagnostics(KnownCluster cluster) throws InterruptedException {
+    private Map<String, HostReply<MemberDiagnostics>> diagnostics(KnownCluster cluster) throws InterruptedException {
         try (Hosts open = hosts.open(cluster.spec())) {
             List<NodeLayout> layouts = cluster.layouts(member -> new ReadOnlyHost(open.of(member)));
-            try (var asked = HostAnswers.ask(layouts, working, MemberDiagnostics::of)) {
-                return asked.within(TIMEOUT);
-            }
+            return HostAnswers.await(layouts, working, TIMEOUT, MemberDiagnostics::of);
         }
     }
 
     private static void write(
-            TarFile archive, Assessment assessment, Map<String, Answer<MemberDiagnostics>> diagnostics)
+            TarFile archive, Assessment assessment, Map<String, HostReply<MemberDiagnostics>> diagnostics)
             throws IOException {
         View view = new AssessmentView(assessment);
         archive.add("version.txt", text(ProgramVersion.description()));
         archive.add("assessment.txt", written(view, OutputFormat.TABLE));
         archive.add("assessment.json", written(view, OutputFormat.JSON));
         archive.add("evidence.json", written(new EvidenceView(assessment.evidence()), OutputFormat.JSON));
-        for (Map.Entry<String, Answer<MemberDiagnostics>> member : diagnostics.entrySet()) {
-            Answer<MemberDiagnostics> answer = member.getValue();
+        for (Map.Entry<String, HostReply<MemberDiagnostics>> member : diagnostics.entrySet()) {
+            HostReply<MemberDiagnostics> answer = member.getValue();
             MemberDiagnostics found = answer.value().orElseGet(() -> MemberDiagnostics.missing(answer.problem()));
             for (Map.Entry<String, byte[]> each : found.files().entrySet()) {
                 archive.add(member.getKey() + "/" + each.getKey(), each.getValue());

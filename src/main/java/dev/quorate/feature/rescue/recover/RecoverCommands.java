@@ -16,14 +16,17 @@ import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.ValueType;
 import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.kernel.command.Values;
 import dev.quorate.session.passphrase.SudoFlags;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** {@code recover} and {@code recover collect}. */
-record RecoverCommands(AssessedClusters clusters, Assessments assessments, EvidenceArchive archive, Clock clock)
+record RecoverCommands(
+        AssessedClusters clusters, Function<Values, Assessments> assessments, EvidenceArchive archive, Clock clock)
         implements CommandGroup {
 
     private static final Flag<Optional<Path>> TO = Flag.optional(
@@ -64,7 +67,8 @@ record RecoverCommands(AssessedClusters clusters, Assessments assessments, Evide
 
     private CommandSpec.Builder command(String words, String summary) {
         return CommandSpec.named(words, summary)
-                .explainedBy(invocation -> clusters.with(invocation, assessments.collector()::of))
+                .explainedBy(invocation ->
+                        clusters.with(invocation, assessments.apply(invocation).collector()::of))
                 .group("Recovery")
                 .arguments(ClusterChoice.NAME)
                 .flags(ClusterChoice.FILE, UnknownCluster.HOSTS, UnknownCluster.SSH_USER, UnknownCluster.UNIT)
@@ -78,7 +82,8 @@ record RecoverCommands(AssessedClusters clusters, Assessments assessments, Evide
     }
 
     private void assess(Invocation invocation) throws Exception {
-        Assessment assessment = clusters.with(invocation, cluster -> assessments.of(cluster, invocation.get(SNAPSHOT)));
+        Assessment assessment = clusters.with(
+                invocation, cluster -> assessments.apply(invocation).of(cluster, invocation.get(SNAPSHOT)));
         invocation.print(new AssessmentView(assessment));
         if (!assessment.diagnosis().healthy()) {
             throw OperatorException.of(ExitCode.ERROR, assessment.evidence().cluster() + " is not healthy");
@@ -89,7 +94,7 @@ record RecoverCommands(AssessedClusters clusters, Assessments assessments, Evide
         Path file = clusters.with(invocation, cluster -> {
             Path target = invocation.get(TO).orElseGet(() -> named(cluster)).toAbsolutePath();
             EvidenceArchive.requireNew(target);
-            archive.save(cluster, assessments.of(cluster), target);
+            archive.save(cluster, assessments.apply(invocation).of(cluster), target);
             return target;
         });
         invocation.print(new CollectedView(file));

@@ -17,8 +17,10 @@ import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandParser;
 import dev.quorate.kernel.command.CompletionKind;
 import dev.quorate.kernel.command.DryRuns;
+import dev.quorate.kernel.command.Values;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.session.audit.AuditFile;
+import dev.quorate.session.passphrase.SudoFlags;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,7 +48,7 @@ public record RecoverFeature(
     public List<CommandGroup> commands() {
         AssessedClusters clusters = new AssessedClusters(shared);
         return List.of(
-                new RecoverCommands(clusters, assessments(), archive(), shared.clock()),
+                new RecoverCommands(clusters, this::assessments, archive(), shared.clock()),
                 new RunbookCommands(new ClusterChoice(shared.stateDirectory(), shared.sessions())),
                 new TimelineCommands(shared.stateDirectory(), shared.sessions(), shared.clock()));
     }
@@ -59,12 +61,12 @@ public record RecoverFeature(
     }
 
     /** The diagnosis of the cluster that the session is connected to. */
-    public Assessment diagnose(Depth depth) throws InterruptedException {
+    public Assessment diagnose(Values command, Depth depth) throws InterruptedException {
         return new AssessedClusters(shared)
-                .inUse(depth.hosts(), cluster -> assessments().asRoutine(cluster, depth));
+                .inUse(depth.hosts(), cluster -> assessments(command).asRoutine(cluster, depth));
     }
 
-    private Assessments assessments() {
+    private Assessments assessments(Values command) {
         var directory = new SnapshotDirectory(shared.stateDirectory(), shared.sessions(), shared.clock());
         return new Assessments(
                 collector(),
@@ -73,7 +75,8 @@ public record RecoverFeature(
                 shared.auditor(),
                 parser,
                 dryRuns,
-                shared.diagnosis());
+                shared.diagnosis(),
+                SudoFlags.given(command));
     }
 
     private EvidenceArchive archive() {

@@ -5,6 +5,7 @@ import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.Depth;
 import dev.quorate.diagnosis.evidence.LocalRecords;
 import dev.quorate.diagnosis.evidence.ServingEvidence;
+import dev.quorate.diagnosis.reading.MemberReadings;
 import dev.quorate.diagnosis.reading.Readings;
 import dev.quorate.diagnosis.result.Diagnosis;
 import dev.quorate.diagnosis.rules.DiagnosisRules;
@@ -16,7 +17,6 @@ import dev.quorate.session.health.ProbeResult;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -40,8 +40,8 @@ public final class StatusOutput {
                 ServingEvidence.of(MemberHashes.NONE, all.client().serving().quotas()),
                 all.past().highest().filter(_ -> all.quorum()),
                 records);
-        return DiagnosisRules.assess(
-                        seen.with(Depth.ENDPOINTS, Readings.of(all.readings().backups())))
+        return DiagnosisRules.assess(seen.with(
+                        Depth.ENDPOINTS, Readings.of(List.of(), all.readings().backups())))
                 .diagnosis();
     }
 
@@ -52,10 +52,9 @@ public final class StatusOutput {
                 .<StatusReport>map(state -> new MembersReport(
                         Optional.empty(),
                         state,
-                        Map.of(),
-                        all.client().serving().quotas(),
-                        Map.of(),
-                        Map.of(),
+                        Readings.of(
+                                state.members().stream().map(MemberReadings::of).toList(), Readings.Backups.NONE),
+                        all.records().now(),
                         backups,
                         diagnosis))
                 .orElse(new UnreachableReport(Optional.empty(), List.of(), diagnosis, Optional.empty()));

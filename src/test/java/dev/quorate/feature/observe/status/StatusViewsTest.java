@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EndpointStatus.DowngradeInfo;
 import dev.quorate.adapter.etcd.EndpointStatus.Storage;
+import dev.quorate.adapter.etcd.Readiness;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.Hint;
@@ -15,12 +16,18 @@ import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.LocalRecords;
 import dev.quorate.diagnosis.evidence.MassDeletion;
 import dev.quorate.diagnosis.evidence.ServingEvidence;
+import dev.quorate.diagnosis.reading.KnownCertificate;
+import dev.quorate.diagnosis.reading.MemberReadings;
+import dev.quorate.diagnosis.reading.Readings;
 import dev.quorate.diagnosis.rules.DiagnosisRules;
 import dev.quorate.session.Reply;
 import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberHashes;
+import dev.quorate.session.health.MemberQuotas;
 import dev.quorate.session.health.MemberState;
+import dev.quorate.session.health.Metrics;
+import dev.quorate.session.health.MetricsPeriod;
 import dev.quorate.session.health.ProbeResult;
 import dev.quorate.testing.FakeCluster;
 import dev.quorate.testing.ViewGolden;
@@ -33,6 +40,8 @@ import org.junit.jupiter.api.Test;
 
 class StatusViewsTest {
 
+    private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
+    private static final Map<String, Integer> CERTIFICATE_DAYS = Map.of("etcd1", 89, "etcd2", -1);
     private static final String A = "https://10.0.0.1:2379";
     private static final String B = "https://10.0.0.2:2379";
     private static final String C = "https://10.0.0.3:2379";
@@ -68,8 +77,8 @@ class StatusViewsTest {
         var downgrade = Optional.of(new DowngradeInfo(true, "3.6.0"));
         FakeCluster cluster = three().answering(A, 1, 2, 98)
                 .answering(B, 2, 2, 100)
-                .storing(A, new Storage("3.6.0", 25_000, downgrade))
-                .storing(B, new Storage("3.7.0", 25_000, downgrade));
+                .storing(A, new Storage("3.6.0", 2_147_483_648L, downgrade))
+                .storing(B, new Storage("3.7.0", 0, downgrade));
 
         check(
                 "downgraded",
@@ -92,21 +101,19 @@ class StatusViewsTest {
     void namesTheMembersThatWereStartedWithinTheLastHour() throws Exception {
         ClusterState state = (ClusterState) ClusterProbe.probe(
                 three().answering(A, 1, 2, 98).answering(B, 2, 2, 100).answering(C, 3, 2, 100), Duration.ofSeconds(2));
-        Map<Endpoint, Duration> uptimes = Map.of(
-                new Endpoint(A),
-                Duration.ofSeconds(59),
-                new Endpoint(B),
-                Duration.ofHours(1),
-                new Endpoint(C),
-                Duration.ofMinutes(12));
+        Map<String, Integer> uptimes = Map.of("etcd1", 59, "etcd2", 3600, "etcd3", 720);
+        List<MemberReadings> members = state.members().stream()
+                .map(member -> readings(
+                        member,
+                        MemberReadings.START_TIME + " " + (NOW.getEpochSecond() - uptimes.get(member.name())),
+                        Readiness.READY))
+                .toList();
 
         assertThat(new MembersReport(
                                 Optional.empty(),
                                 state,
-                                Map.of(),
-                                Map.of(),
-                                Map.of(),
-                                uptimes,
+                                Readings.of(members, Readings.Backups.NONE),
+                                NOW,
                                 KnownBackups.NONE,
                                 DiagnosisRules.diagnose(state))
                         .recentStarts())
@@ -137,10 +144,8 @@ class StatusViewsTest {
                 new MembersReport(
                         Optional.of("prod"),
                         atOneSpeed(state),
-                        Map.of(new Endpoint(A), 89L, new Endpoint(B), -1L),
-                        quotas,
-                        unready,
-                        Map.of(),
+                        readings(atOneSpeed(state), quotas, unready),
+                        NOW,
                         KnownBackups.NONE,
                         DiagnosisRules.assess(ClusterEvidence.ofEndpoints(
                                         state,
@@ -156,6 +161,34 @@ class StatusViewsTest {
                                 .diagnosis());
         };
         ViewGolden.of(StatusViewsTest.class).check(name, report.view());
+    }
+
+    private static Readings readings(ClusterState state, Map<Endpoint, Long> quotas, Map<Endpoint, String> unready) {
+        return Readings.of(
+                state.members().stream()
+                        .map(member -> readings(
+                                member,
+                                member.endpoint()
+                                        .map(quotas::get)
+                                        .map(quota -> MemberQuotas.METRIC + " " + quota)
+                                        .orElse(""),
+                                member.endpoint()
+                                        .map(unready::get)
+                                        .map(Readiness::notReady)
+                                        .orElse(Readiness.READY)))
+                        .toList(),
+                Readings.Backups.NONE);
+    }
+
+    private static MemberReadings readings(MemberState member, String metrics, Readiness readiness) {
+        return new MemberReadings(
+                member,
+                Optional.of(new MetricsPeriod(Metrics.NONE, Metrics.parse(metrics), Duration.ZERO)),
+                Optional.ofNullable(CERTIFICATE_DAYS.get(member.name()))
+                        .map(days -> new KnownCertificate(
+                                member.name(), Optional.empty(), "1", NOW.plus(Duration.ofDays(days)))),
+                Optional.empty(),
+                readiness);
     }
 
     private static ClusterState atOneSpeed(ClusterState state) {
