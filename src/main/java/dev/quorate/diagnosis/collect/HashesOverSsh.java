@@ -1,13 +1,16 @@
 package dev.quorate.diagnosis.collect;
 
 import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberHashes;
 import dev.quorate.session.health.MemberState;
 import dev.quorate.session.health.RevisionGap;
+import dev.quorate.session.health.UncomparedMember;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -27,7 +30,7 @@ final class HashesOverSsh {
 
     private HashesOverSsh() {}
 
-    /** Nothing is compared unless all of them answer: etcdctl has no login, which a cluster with authentication requires. */
+    /** Nothing is compared unless all of them answer. etcdctl has no login, so with authentication the comparison counts as failed. */
     static MemberHashes of(List<NodeLayout> layouts, ClusterState state, Clock working) throws InterruptedException {
         List<MemberState> voters =
                 state.members().stream().filter(MemberState::votes).toList();
@@ -42,14 +45,31 @@ final class HashesOverSsh {
                 .filter(layout -> names.contains(layout.member().name()))
                 .toList();
         Map<String, String> answers = new HashMap<>();
+        List<UncomparedMember> refused = new ArrayList<>();
         HostAnswers.await(hosts, working, TIMEOUT, layout -> ask(layout, revision))
-                .forEach((name, answer) -> answers.put(name, answer.value().orElse("")));
-        return compared(voters, answers);
+                .forEach((name, reply) -> {
+                    answers.put(name, reply.value().orElse(""));
+                    if (reply.failure()
+                            .filter(why -> why.refusal().isAboutLogin())
+                            .isPresent()) {
+                        refused.add(new UncomparedMember(
+                                name, UncomparedMember.Reason.FAILED, "only root can compare the data"));
+                    }
+                });
+        return refused.isEmpty() ? compared(voters, answers) : new MemberHashes(0, Map.of(), RevisionGap.NONE, refused);
     }
 
     /** A linearizable read tells a member that lacks writes from one that is only late. */
     static String ask(NodeLayout layout, String revision) throws InterruptedException {
-        String read = StatusOverSsh.ask(layout, "get", "health", "--keys-only", "--write-out=fields");
+        String read = StatusOverSsh.ask(
+                layout,
+                why -> {
+                    throw new OperatorException(why);
+                },
+                "get",
+                "health",
+                "--keys-only",
+                "--write-out=fields");
         return read.isEmpty()
                 ? ""
                 : read

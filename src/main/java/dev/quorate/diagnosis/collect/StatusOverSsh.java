@@ -41,6 +41,7 @@ final class StatusOverSsh {
     private static final ShellScript ASK = ShellScript.file("ask-member", "ask the member for its status");
     private static final int NOT_FOUND = 127;
     private static final Pattern TLS_ERROR = Pattern.compile("(x509|remote error: tls): [^\"\\\\(\\n]*\\w");
+    private static final Pattern NO_LOGIN = Pattern.compile("etcdserver: (user name is empty|permission denied)");
     private static final Pattern FIELD = Pattern.compile("(?m)^\"(\\w+)\" : \"?(.*?)\"?$");
 
     private static final Pattern MEMBER =
@@ -79,6 +80,13 @@ final class StatusOverSsh {
                     ExitCode.BAD_CONNECTION,
                     Refusal.TLS_FAILED));
         }
+        if (NO_LOGIN.matcher(result.errorText()).find()) {
+            return Optional.of(new Failure(
+                    "authentication is enabled, and etcdctl on the host of %s has no login".formatted(member),
+                    "add --user root",
+                    ExitCode.ERROR,
+                    Refusal.NOT_LOGGED_IN));
+        }
         return result.status() == NOT_FOUND
                 ? Optional.of(Failure.of(
                         ExitCode.ERROR,
@@ -92,8 +100,7 @@ final class StatusOverSsh {
         return ask(layout, _ -> {}, arguments);
     }
 
-    private static String ask(NodeLayout layout, Consumer<Failure> unasked, String... arguments)
-            throws InterruptedException {
+    static String ask(NodeLayout layout, Consumer<Failure> unasked, String... arguments) throws InterruptedException {
         List<Object> words = new ArrayList<>(List.of(layout.node().programs().directory()));
         words.add(layout.runtime().isolation().networkProcess(layout));
         words.addAll(new ClusterCertificates(layout.spec()).etcdctlFlags(layout.member()));

@@ -5,15 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.PeerUrls;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.HashVerdict;
 import dev.quorate.session.health.MemberState;
 import dev.quorate.session.health.Role;
+import dev.quorate.session.health.UncomparedMember;
 import dev.quorate.testing.LocalCluster;
 import dev.quorate.testing.Waits;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -58,6 +61,15 @@ class HashesOverSshIT {
             assertThat(HashesOverSsh.compared(voters, Map.of("etcd1", good, "etcd2", ""))
                             .verdict())
                     .isInstanceOf(HashVerdict.NotCompared.class);
+
+            StatusOverSsh.ask(layouts.getFirst(), "user", "add", "root:password");
+            StatusOverSsh.ask(layouts.getFirst(), "auth", "enable");
+            Waits.await("both members to require a login")
+                    .untilAsserted(() -> assertThat(HashesOverSsh.of(
+                                            layouts, new ClusterState(1, voters, Optional.empty()), Clock.systemUTC())
+                                    .uncompared())
+                            .extracting(UncomparedMember::reason)
+                            .containsExactly(UncomparedMember.Reason.FAILED, UncomparedMember.Reason.FAILED));
         }
     }
 }

@@ -179,13 +179,13 @@ final class AssessedClusters {
     }
 
     /** A password of the session or the environment is meant for another cluster, so only that of the command is sent. */
-    private EtcdSettings forFoundCluster() {
+    EtcdSettings forFoundCluster() {
         EtcdSettings given = choice.connectionTo(freeName());
         boolean own = sessions.current().layers().line().has(SettingName.USER);
         return new EtcdSettings(
                 given.endpoints(),
                 given.tls(),
-                own ? given.credentials() : Optional.empty(),
+                own ? shared.connections().login().map(EtcdSettings.Identity.class::cast) : Optional.empty(),
                 given.timeouts(),
                 given.keepAlive());
     }
