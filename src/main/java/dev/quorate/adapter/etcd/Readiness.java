@@ -18,7 +18,7 @@ public record Readiness(State state, String reason) {
     public enum State {
         READY,
         NOT_READY,
-        /** The member has no such checks: it is older than etcd 3.4.29 or 3.5.11. */
+        /** The member has no such checks: it is older than etcd 3.4.29 or 3.5.11, or runs with {@code enable-v2}. */
         NOT_OFFERED,
         /** The member serves all its HTTP pages on another port. */
         ONLY_GRPC,
