@@ -211,7 +211,9 @@ public enum CheckInput {
                 cluster, member -> member.readiness().state() != Readiness.State.UNKNOWN, "/readyz cannot be read");
         boolean offered = cluster.members().stream()
                 .noneMatch(member -> member.readiness().equals(Readiness.NOT_OFFERED));
-        return gaps.isEmpty() && !offered ? List.of(CheckGap.skipped("etcd does not offer /readyz, as in old releases or with enable-v2")) : gaps;
+        return gaps.isEmpty() && !offered
+                ? List.of(CheckGap.skipped("etcd does not offer /readyz, as in old releases or with enable-v2"))
+                : gaps;
     }
 
     private static List<CheckGap> requestMetrics(ExaminedCluster cluster) {

@@ -38,11 +38,7 @@ final class DamageDetectors {
         boolean pods = evidence.site().kubernetes().pods().isPresent();
         List<String> names = MemberEvidence.names(evidence.members().stream()
                 .filter(MemberEvidence::mayBeSalvaged)
-                .filter(member -> runsOrRestarts(member)
-                        || (pods
-                                && member.host()
-                                        .filter(host -> host.service() == State.DEAD)
-                                        .isPresent()))
+                .filter(member -> runsOrRestarts(member) || (pods && member.is(State.DEAD)))
                 .toList());
         String how = pods
                 ? ". On the node, run: mv %s %s"
@@ -54,9 +50,6 @@ final class DamageDetectors {
 
     private static boolean runsOrRestarts(MemberEvidence member) {
         return member.hasProcess()
-                || member.findings()
-                        .flatMap(found -> found.installation().lastExit())
-                        .filter(ProcessExit::retrying)
-                        .isPresent();
+                || member.lastExit().filter(ProcessExit::retrying).isPresent();
     }
 }

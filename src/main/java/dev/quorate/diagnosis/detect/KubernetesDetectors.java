@@ -84,9 +84,7 @@ final class KubernetesDetectors {
     }
 
     static Optional<Problem> reinstalled(ClusterEvidence evidence) {
-        List<String> names = MemberEvidence.names(evidence.members().stream()
-                .filter(member -> isReinstalled(evidence, member))
-                .toList());
+        List<String> names = evidence.names(member -> isReinstalled(evidence, member));
         return Problem.ifAny(
                 ProblemKind.NODE_REINSTALLED,
                 facts(Cause.Kind.HOST_OBSTACLE, names, "the node has no etcd manifest and no data"),

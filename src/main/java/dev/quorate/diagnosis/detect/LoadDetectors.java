@@ -88,10 +88,7 @@ final class LoadDetectors {
                         allRun && !remedies.isEmpty(),
                         ProblemKind.DISK_STALLS,
                         Repair.each(Action.REMOVE_OBSTACLE, remedies))
-                .map(problem ->
-                        evidence.state().filter(ClusterState::writesHang).isPresent()
-                                ? problem
-                                : problem.named(ClusterCondition.OVERLOADED));
+                .map(problem -> evidence.writesHang() ? problem : problem.named(ClusterCondition.OVERLOADED));
     }
 
     /** A member that is receiving the database looks like one that is cut off. */

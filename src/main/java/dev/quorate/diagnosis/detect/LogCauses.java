@@ -8,7 +8,6 @@ import dev.quorate.cluster.node.RecentErrors.Repeated;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.MemberCondition;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
-import dev.quorate.diagnosis.evidence.MemberFindings;
 import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.kernel.output.ByteSize;
 import java.util.ArrayList;
@@ -116,7 +115,7 @@ final class LogCauses {
 
     private static List<Cause> lastEntry(MemberEvidence member) {
         String name = member.name();
-        String line = member.findings().map(MemberFindings::reason).orElse("");
+        String line = member.lastError();
         if (line.isEmpty()) {
             return List.of();
         }

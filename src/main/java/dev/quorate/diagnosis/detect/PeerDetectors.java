@@ -11,7 +11,6 @@ import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.evidence.PeerLink;
 import dev.quorate.diagnosis.repair.Repair;
 import dev.quorate.diagnosis.result.Cause;
-import dev.quorate.session.health.ClusterState;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -130,7 +129,7 @@ final class PeerDetectors {
      */
     static Optional<Problem> stalledConnections(ClusterEvidence evidence) {
         List<PeerLink> links = only(evidence.site().peers().links(), link -> link.result() == PeerLink.Result.STALLED);
-        boolean unexplained = evidence.state().filter(ClusterState::writesHang).isPresent()
+        boolean unexplained = evidence.writesHang()
                 || evidence
                         .members(condition ->
                                 condition == MemberCondition.NO_LEADER || condition == MemberCondition.RUNS)
@@ -152,9 +151,7 @@ final class PeerDetectors {
 
     /** The others also lose a member whenever it restarts, so its own log must agree if it can be read. */
     static Optional<Problem> unstableLinks(ClusterEvidence evidence) {
-        List<String> names = MemberEvidence.names(evidence.members().stream()
-                .filter(member -> comesAndGoes(evidence, member))
-                .toList());
+        List<String> names = evidence.names(member -> comesAndGoes(evidence, member));
         return Problem.ifAny(
                 ProblemKind.LINK_UNSTABLE,
                 names.stream()

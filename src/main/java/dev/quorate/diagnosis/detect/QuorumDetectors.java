@@ -75,9 +75,7 @@ final class QuorumDetectors {
         if (evidence.created()) {
             return Optional.empty();
         }
-        List<String> used = MemberEvidence.names(evidence.members().stream()
-                .filter(member -> member.data().isPresent())
-                .toList());
+        List<String> used = evidence.names(member -> member.data().isPresent());
         if (used.isEmpty()) {
             return Optional.of(Problem.of(ProblemKind.NOT_CREATED, Repair.of(Action.CREATE_CLUSTER, List.of())));
         }

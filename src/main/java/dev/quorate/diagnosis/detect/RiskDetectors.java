@@ -9,7 +9,6 @@ import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.EvidenceObservations;
 import dev.quorate.diagnosis.evidence.MemberCondition;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
-import dev.quorate.diagnosis.evidence.MemberFindings;
 import dev.quorate.diagnosis.repair.Repair;
 import dev.quorate.diagnosis.repair.Repairs;
 import dev.quorate.diagnosis.result.Cause;
@@ -171,8 +170,7 @@ final class RiskDetectors {
     /** Other rules have the advice for a member that is down with a fatal error. */
     static Optional<Problem> crashes(ClusterEvidence evidence) {
         List<Cause> causes = evidence.members().stream()
-                .filter(member ->
-                        member.findings().map(MemberFindings::reason).orElse("").isEmpty())
+                .filter(member -> member.lastError().isEmpty())
                 .flatMap(member -> evidence
                         .log(member)
                         .map(RecentErrors::recurring)

@@ -81,8 +81,7 @@ final class RunDetectors {
     }
 
     private static Optional<Cause> cause(MemberEvidence member, HostFact problem) {
-        boolean quoted =
-                member.findings().filter(found -> !found.reason().isEmpty()).isPresent();
+        boolean quoted = !member.lastError().isEmpty();
         Optional<Cause.Kind> kind = switch (problem.kind()) {
             case STOPPED, HUNG -> Optional.of(Cause.Kind.NOT_RUNNING);
             case EXITED, OUT_OF_MEMORY, PROBE_FAILED -> Optional.of(Cause.Kind.PROCESS_EXIT);

@@ -47,9 +47,8 @@ final class ServingDetectors {
         }
         String leader = state.leader().map(MemberState::name).orElseThrow();
         // A log that is older than its database would have made the member a damaged one.
-        boolean read = evidence.members().stream()
-                .anyMatch(member -> member.name().equals(leader)
-                        && member.data().filter(DataDirectory::startable).isPresent());
+        boolean read =
+                evidence.members().stream().anyMatch(member -> member.name().equals(leader) && member.hasUsableData());
         String why = "probably the disk of %s hangs%s; see runbook writes-hang"
                 .formatted(
                         leader,

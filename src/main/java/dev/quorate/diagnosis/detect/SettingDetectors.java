@@ -65,15 +65,12 @@ final class SettingDetectors {
     /** In a larger cluster, an outdated list is usual. */
     static Optional<Problem> neverGrown(ClusterEvidence evidence, ClusterState state) {
         if (evidence.members().size() > 1
-                || evidence.client().endpoints().stream()
-                        .flatMap(endpoint -> endpoint.cluster().stream())
-                        .anyMatch(EndpointEvidence.Identity::hasDefaultMembership)) {
+                || evidence.client().identities().anyMatch(EndpointEvidence.Identity::hasDefaultMembership)) {
             return Optional.empty();
         }
         String member = state.members().getFirst().name();
         return evidence.settings()
-                .of(member)
-                .flatMap(found -> found.effective(Setting.INITIAL_CLUSTER.flag()))
+                .effective(member, Setting.INITIAL_CLUSTER)
                 .filter(entry -> Stream.of(entry.value().split(","))
                                 .map(each -> each.replaceFirst("=.*", ""))
                                 .distinct()

@@ -20,7 +20,6 @@ import dev.quorate.diagnosis.repair.Repair;
 import dev.quorate.diagnosis.repair.Repairs;
 import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.diagnosis.result.ClusterCondition;
-import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberState;
 import java.util.ArrayList;
@@ -133,8 +132,7 @@ final class SplitDetectors {
 
     private static boolean runs(MemberEvidence member) {
         return member.state().filter(MemberState::healthy).isPresent()
-                || (member.hasProcess()
-                        && member.data().filter(DataDirectory::startable).isPresent());
+                || (member.hasProcess() && member.hasUsableData());
     }
 
     private static Problem fromOtherData(ClusterEvidence evidence, List<MemberEvidence> others, List<Cause> causes) {

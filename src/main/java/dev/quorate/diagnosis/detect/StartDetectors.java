@@ -70,8 +70,7 @@ final class StartDetectors {
                                             && other.host().isPresent()))
                     .findFirst();
             Optional<SettingEntry> ownName = evidence.settings()
-                    .of(owner.name())
-                    .flatMap(found -> found.effective(Setting.NAME.flag()))
+                    .effective(owner.name(), Setting.NAME)
                     .filter(name -> copy.equals(Optional.of(name.value())));
             if (ownName.isPresent()) {
                 return Optional.of(misnamed(owner.name(), ownName.get()));
@@ -130,9 +129,7 @@ final class StartDetectors {
     }
 
     private static List<String> rejecting(ClusterEvidence evidence) {
-        return MemberEvidence.names(evidence.members().stream()
-                .filter(member -> member.rejectsSetting() && keepsSetting(evidence, member))
-                .toList());
+        return evidence.names(member -> member.rejectsSetting() && keepsSetting(evidence, member));
     }
 
     /** A member that joins again gets a new initial-cluster, but keeps its other settings. */
@@ -229,8 +226,7 @@ final class StartDetectors {
 
     /** With a cluster file, the dry run of its repair finds this. */
     private static Optional<HostFact> tooOldToJoin(ClusterEvidence evidence, MemberEvidence member) {
-        Optional<EtcdVersion> own =
-                member.findings().flatMap(found -> found.installation().version());
+        Optional<EtcdVersion> own = member.program();
         if (evidence.subject().unknown().isEmpty() || member.data().isPresent() || own.isEmpty()) {
             return Optional.empty();
         }

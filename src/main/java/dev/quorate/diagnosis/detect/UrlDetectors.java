@@ -83,12 +83,8 @@ final class UrlDetectors {
                 Cause.Kind.WARNING,
                 "the peer URL has https on %s, but http on %s, as in an unfinished change of TLS"
                         .formatted(String.join(", ", secure), String.join(", ", plain))));
-        List<String> distrusting = MemberEvidence.names(evidence.members().stream()
-                .filter(member -> plain.contains(member.name())
-                        && evidence.log(member)
-                                .filter(RecentErrors::rejectsAuthority)
-                                .isPresent())
-                .toList());
+        List<String> distrusting = evidence.names(member -> plain.contains(member.name())
+                && evidence.log(member).filter(RecentErrors::rejectsAuthority).isPresent());
         return Optional.of(
                 distrusting.isEmpty()
                         ? Problem.of(ProblemKind.PEER_SCHEMES_DIFFER, causes, Repair.NONE)
@@ -157,8 +153,7 @@ final class UrlDetectors {
 
     private static boolean isClientPort(ClusterEvidence evidence, PeerLink link) {
         return evidence.settings()
-                .of(link.to())
-                .flatMap(found -> found.effective(Setting.LISTEN_CLIENT_URLS.flag()))
+                .effective(link.to(), Setting.LISTEN_CLIENT_URLS)
                 .filter(entry -> hasPort(entry, link.url()))
                 .isPresent();
     }
@@ -182,8 +177,7 @@ final class UrlDetectors {
                                 .isPresent())
                 .findFirst()
                 .flatMap(member -> evidence.settings()
-                        .of(member.name())
-                        .flatMap(found -> found.effective(Setting.INITIAL_ADVERTISE_PEER_URLS.flag()))
+                        .effective(member.name(), Setting.INITIAL_ADVERTISE_PEER_URLS)
                         .filter(own ->
                                 !member.misconfigured() && own.value().startsWith("http") && !own.sameValue(listed))
                         .map(own -> Problem.of(
@@ -255,14 +249,13 @@ final class UrlDetectors {
 
     /** A package that starts etcd when it is installed has this result, and so has a restore without flags. */
     static Optional<Problem> createdWithDefaults(ClusterEvidence evidence) {
-        List<Cause> causes = evidence.client().endpoints().stream()
-                .flatMap(endpoint -> endpoint.cluster().stream())
+        List<Cause> causes = evidence.client()
+                .identities()
                 .filter(EndpointEvidence.Identity::hasDefaultMembership)
                 .map(EndpointEvidence.Identity::member)
                 .filter(name -> evidence.members().size() > 1
                         || evidence.settings()
-                                .of(name)
-                                .flatMap(found -> found.effective(Setting.INITIAL_CLUSTER.flag()))
+                                .effective(name, Setting.INITIAL_CLUSTER)
                                 .filter(entry -> entry.value().contains(","))
                                 .isPresent())
                 .map(

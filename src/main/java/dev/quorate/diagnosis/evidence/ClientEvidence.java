@@ -7,6 +7,7 @@ import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.ProbeResult;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What a client on this machine sees of a cluster.
@@ -40,6 +41,11 @@ public record ClientEvidence(
 
     public ClientEvidence with(LoadEvidence other) {
         return new ClientEvidence(state, refusal, silence, endpoints, expired, serving, other);
+    }
+
+    /** What the endpoints that answer say about themselves. */
+    public Stream<EndpointEvidence.Identity> identities() {
+        return endpoints.stream().flatMap(endpoint -> endpoint.cluster().stream());
     }
 
     /** Why no endpoint has answered. A member that has said that it has no leader tells more than those that are down. */

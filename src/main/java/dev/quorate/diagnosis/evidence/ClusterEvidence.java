@@ -157,20 +157,24 @@ public record ClusterEvidence(
 
     /** The names of the members that answer at their client port. */
     public List<String> answering() {
-        return MemberEvidence.names(
-                members.stream().filter(MemberEvidence::answers).toList());
+        return names(MemberEvidence::answers);
+    }
+
+    public List<String> names(Predicate<MemberEvidence> wanted) {
+        return MemberEvidence.names(members.stream().filter(wanted).toList());
+    }
+
+    public boolean writesHang() {
+        return state().filter(ClusterState::writesHang).isPresent();
     }
 
     /** Also those that wait for a quorum before they answer. etcd opens its peer port first. */
     public List<String> running() {
-        return MemberEvidence.names(members.stream()
-                .filter(member -> member.answers()
-                        || (conditionOf(member) == MemberCondition.RUNS
-                                && !member.misconfigured()
-                                && member.findings()
-                                        .filter(found -> found.reason().isEmpty())
-                                        .isPresent()))
-                .toList());
+        return names(member -> member.answers()
+                || (conditionOf(member) == MemberCondition.RUNS
+                        && !member.misconfigured()
+                        && member.findings().isPresent()
+                        && member.lastError().isEmpty()));
     }
 
     /** Why etcd refuses this user. Empty if too few members run, because no login works without a quorum. */
@@ -196,8 +200,7 @@ public record ClusterEvidence(
         if (copies().isRetired(member)) {
             return MemberCondition.FOREIGN;
         }
-        if (state().filter(ClusterState::writesHang).isPresent()
-                && member.data().filter(data -> !data.startable()).isPresent()) {
+        if (writesHang() && member.data().filter(data -> !data.startable()).isPresent()) {
             return MemberCondition.DAMAGED;
         }
         if (member.hasCopiedData() && quorum()) { // without a quorum, the copy may be the best data that is left
@@ -235,15 +238,12 @@ public record ClusterEvidence(
 
     /** The members that one of these keeps from starting. */
     public List<String> having(HostFact.Kind kind) {
-        return MemberEvidence.names(
-                members.stream().filter(member -> member.has(kind)).toList());
+        return names(member -> member.has(kind));
     }
 
     /** The members of which their runtime or their process shows one of these. */
     public List<String> reporting(HostFact.Kind kind) {
-        return MemberEvidence.names(members.stream()
-                .filter(member -> runProblems(member).stream().anyMatch(fact -> fact.is(kind)))
-                .toList());
+        return names(member -> runProblems(member).stream().anyMatch(fact -> fact.is(kind)));
     }
 
     /** Whether a quorum serves from the disks that were missing. That none is reported as missing does not show this. */

@@ -87,7 +87,7 @@ public record ClusterSides(ClusterEvidence evidence) {
     }
 
     private Stream<Identity> answering() {
-        return evidence.client().endpoints().stream().flatMap(endpoint -> endpoint.cluster().stream());
+        return evidence.client().identities();
     }
 
     /** The members that a recovery has excluded, and that answer again. */

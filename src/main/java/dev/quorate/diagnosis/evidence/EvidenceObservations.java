@@ -78,8 +78,7 @@ public record EvidenceObservations(ClusterEvidence evidence) {
         Predicate<MemberEvidence> matters = subject == Subject.DATA_HASHES
                 ? MemberEvidence::votes
                 : member -> evidence.conditionOf(member) == MemberCondition.SERVES;
-        List<String> names =
-                MemberEvidence.names(evidence.members().stream().filter(matters).toList());
+        List<String> names = evidence.names(matters);
         List<Observation> relevant = all().stream()
                 .filter(each -> each.subject() == subject)
                 .filter(each -> each.member().isEmpty() || names.contains(each.member()))

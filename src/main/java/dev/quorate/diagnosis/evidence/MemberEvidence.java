@@ -1,6 +1,7 @@
 package dev.quorate.diagnosis.evidence;
 
 import dev.quorate.adapter.etcd.EndpointStatus;
+import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.etcd.KnownLogLine;
 import dev.quorate.adapter.remote.ProcessExit;
 import dev.quorate.adapter.remote.ServiceStatus.State;
@@ -90,7 +91,11 @@ public record MemberEvidence(
     }
 
     public boolean hasProcess() {
-        return host.filter(found -> found.service() == State.RUNNING).isPresent();
+        return is(State.RUNNING);
+    }
+
+    public boolean is(State service) {
+        return host.filter(found -> found.service() == service).isPresent();
     }
 
     boolean answers() {
@@ -110,6 +115,24 @@ public record MemberEvidence(
 
     public Optional<DataDirectory> data() {
         return findings.flatMap(MemberFindings::data);
+    }
+
+    public boolean hasUsableData() {
+        return data().filter(DataDirectory::startable).isPresent();
+    }
+
+    /** See {@link MemberFindings#reason}. */
+    public String lastError() {
+        return findings.map(MemberFindings::reason).orElse("");
+    }
+
+    public Optional<ProcessExit> lastExit() {
+        return findings.flatMap(found -> found.installation().lastExit());
+    }
+
+    /** The version of etcd that it would start. */
+    public Optional<EtcdVersion> program() {
+        return findings.flatMap(found -> found.installation().version());
     }
 
     /** What its last log line means. Empty if that line reports a fault that was checked now and is gone. */
@@ -148,9 +171,7 @@ public record MemberEvidence(
 
     /** Whether its last start has failed because of a setting. */
     public boolean failedOnSetting() {
-        return settingRemedy().isPresent()
-                || findings.filter(found -> LogReason.isRefusedSetting(found.reason()))
-                        .isPresent();
+        return settingRemedy().isPresent() || LogReason.isRefusedSetting(lastError());
     }
 
     /** How to correct that setting, if its error is a known one. */
@@ -162,16 +183,15 @@ public record MemberEvidence(
 
     /** Whether it is restarted automatically, and has exited with an error again. */
     public boolean keepsFailing() {
-        boolean logged = !diskWasFull()
-                && findings.filter(found -> !found.reason().isEmpty()).isPresent();
-        return findings.flatMap(found -> found.installation().lastExit())
+        boolean logged = !diskWasFull() && !lastError().isEmpty();
+        return lastExit()
                 .filter(exit -> exit.retrying() && (exit.isBeforeProgram() || (logged && exit.restarts() > 0)))
                 .isPresent();
     }
 
     /** How often it has been restarted automatically, if that goes on and it has again exited by itself. */
     public int failedRestarts() {
-        return findings.flatMap(found -> found.installation().lastExit())
+        return lastExit()
                 .filter(exit -> exit.retrying() && exit.kind() == ProcessExit.Kind.STATUS && !exit.isBeforeProgram())
                 .map(ProcessExit::restarts)
                 .orElse(0);
@@ -224,8 +244,7 @@ public record MemberEvidence(
     public Optional<String> version() {
         return state.flatMap(MemberState::status)
                 .map(EndpointStatus::version)
-                .or(() -> findings.flatMap(found -> found.installation().version())
-                        .map(String::valueOf));
+                .or(() -> program().map(String::valueOf));
     }
 
     /** Whether it has a database, but no file of its write-ahead log. */

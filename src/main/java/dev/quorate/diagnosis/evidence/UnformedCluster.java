@@ -35,10 +35,8 @@ public record UnformedCluster(ClusterEvidence evidence) {
 
     /** The members whose log has no entry at all. */
     public List<String> blank() {
-        return MemberEvidence.names(evidence.members().stream()
-                .filter(member ->
-                        member.data().filter(data -> data.lastIndex() == 0).isPresent())
-                .toList());
+        return evidence.names(
+                member -> member.data().filter(data -> data.lastIndex() == 0).isPresent());
     }
 
     /** The number of cluster IDs in the data of the members. */

@@ -84,10 +84,7 @@ public record Substitutes(Planner planner) {
      */
     public RepairOptions rebuilds(Optional<String> error) {
         List<String> names = MemberEvidence.names(stopped()
-                .filter(member -> evidence().quorum()
-                        && member.host()
-                                .filter(host -> host.service() == ServiceStatus.State.DEAD)
-                                .isPresent())
+                .filter(member -> evidence().quorum() && member.is(ServiceStatus.State.DEAD))
                 .filter(member -> member.findings()
                         .map(MemberFindings::reason)
                         .filter(reason -> !reason.isEmpty())

@@ -193,8 +193,7 @@ public record MemberAdvice(Repairs repairs, ClusterEvidence evidence) {
 
     /** Advice to start the stopped members. It says so if {@code cluster up} will fail for others. */
     public Advice startStopped() {
-        List<String> others = MemberEvidence.names(
-                evidence.members().stream().filter(this::joinsAgain).toList());
+        List<String> others = evidence.names(this::joinsAgain);
         String rest = others.isEmpty() ? "" : ", then reports an error about " + String.join(", ", others);
         return repairs.step(
                 Action.START_MEMBERS, evidence.names(MemberCondition.STOPPED), rest, notLasting() + rewriting());
@@ -214,8 +213,7 @@ public record MemberAdvice(Repairs repairs, ClusterEvidence evidence) {
     /** Says if the start does not remove what has stopped a member. */
     private String notLasting() {
         return evidence.members(MemberCondition.STOPPED::equals).stream()
-                .flatMap(member -> member.findings().stream())
-                .flatMap(found -> found.installation().lastExit().stream())
+                .flatMap(member -> member.lastExit().stream())
                 .flatMap(exit -> exit.recurrence().stream())
                 .distinct()
                 .map("; "::concat)

@@ -16,7 +16,6 @@ import dev.quorate.diagnosis.result.Observation;
 import dev.quorate.kernel.command.DryRunResult;
 import dev.quorate.session.audit.AuditEvent;
 import dev.quorate.session.audit.AuditNote;
-import dev.quorate.session.health.ClusterState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -67,8 +66,7 @@ public record Assessment(
      * completes writes again once the log has caught up, and its recovery is then refused.
      */
     public boolean mayBeOutdated() {
-        boolean needless = (evidence.records().dryRuns().containsValue(DryRunResult.NO_CHANGE)
-                        || evidence.state().filter(ClusterState::writesHang).isPresent())
+        boolean needless = (evidence.records().dryRuns().containsValue(DryRunResult.NO_CHANGE) || evidence.writesHang())
                 && diagnosis.causes().stream().anyMatch(cause -> cause.kind() == Cause.Kind.REPAIR_REFUSED);
         boolean incomplete = diagnosis.unchecked().stream()
                 .anyMatch(each -> each.subject() == Observation.Subject.BLOCKERS && each.preventsHealthy());

@@ -7,6 +7,7 @@ import dev.quorate.kernel.finding.Findings;
 import dev.quorate.kernel.finding.Location;
 import dev.quorate.kernel.finding.Severity;
 import dev.quorate.kernel.output.Tree;
+import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.nodeconfig.SettingEntry;
 import dev.quorate.model.nodeconfig.WrittenSettings;
 import java.util.ArrayList;
@@ -39,6 +40,11 @@ public record SettingComparison(List<ObservedSettings> members, Map<String, Endp
 
     public Optional<ObservedSettings> of(String member) {
         return members.stream().filter(each -> each.member().equals(member)).findFirst();
+    }
+
+    /** See {@link ObservedSettings#effective}. */
+    public Optional<SettingEntry> effective(String member, Setting setting) {
+        return of(member).flatMap(found -> found.effective(setting.flag()));
     }
 
     public List<PeerProxy> proxies() {

@@ -63,8 +63,7 @@ public record DryRunCheck(Planner planner, List<Cause> causes) {
     private static boolean mayHaveRestarted(ClusterEvidence evidence, Advice step) {
         return step.action() == Action.START_MEMBERS
                 && evidence.members(MemberCondition.STOPPED::equals).stream()
-                        .flatMap(member -> member.findings().stream())
-                        .flatMap(found -> found.installation().lastExit().stream())
+                        .flatMap(member -> member.lastExit().stream())
                         .anyMatch(exit -> exit.retrying() || exit.restarts() > 0);
     }
 
