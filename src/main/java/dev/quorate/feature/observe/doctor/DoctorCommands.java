@@ -67,12 +67,8 @@ public record DoctorCommands(SharedServices shared, AssessmentSource assessments
     private void examine(Invocation invocation) throws InterruptedException {
         requireHostsToMeasure(invocation);
         shared.connections().client(); // asks for the password, or fails if there is nothing to connect with
-        Assessment diagnosed = assessments.diagnose(
-                invocation,
-                Depth.of(
-                        invocation.get(NO_HOSTS) ? Depth.Level.MEMBERS : Depth.Level.EVERYTHING,
-                        invocation.get(PERIOD),
-                        timeouts()));
+        Depth.Level level = invocation.get(NO_HOSTS) ? Depth.Level.MEMBERS : Depth.Level.EVERYTHING;
+        Assessment diagnosed = assessments.diagnose(invocation, Depth.of(level, invocation.get(PERIOD), timeouts()));
         if (invocation.format() == OutputFormat.PROMETHEUS) {
             invocation.print(view(invocation, diagnosed));
             return;
