@@ -4,7 +4,10 @@ import dev.quorate.base.concurrent.Daemons;
 import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.concurrent.ParallelWork.Work;
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Refusal;
 import dev.quorate.cluster.hosts.HostReply;
 import dev.quorate.cluster.node.NodeLayout;
 import java.time.Clock;
@@ -85,9 +88,9 @@ public record HostAnswers<T>(ExecutorService threads, Map<String, Future<T>> ans
                 return answer.get(POLL_MILLISECONDS, TimeUnit.MILLISECONDS);
             } catch (TimeoutException _) {
                 if (begun.plus(timeout).isBefore(clock.instant())) {
-                    throw OperatorException.of(
-                            ExitCode.BAD_CONNECTION,
-                            String.format(Locale.ROOT, "no response within %.1f s", timeout.toMillis() / 1e3));
+                    String what = String.format(Locale.ROOT, "no response within %.1f s", timeout.toMillis() / 1e3);
+                    throw new OperatorException(
+                            new Failure(what, Hint.NONE, ExitCode.BAD_CONNECTION, Refusal.UNANSWERED));
                 }
             } catch (ExecutionException e) {
                 throw ParallelWork.failure(e);

@@ -152,8 +152,8 @@ final class RiskDetectors {
     }
 
     /**
-     * A learner whose join is on record as unfinished, as after {@code member replace} was interrupted. One that was adopted or added
-     * with {@code member add} may be meant to stay a learner.
+     * A learner whose join is on record as unfinished, as after {@code member replace} was interrupted. One that was adopted, or is not in
+     * the cluster file, may be meant to stay a learner.
      */
     static Optional<Problem> unfinishedJoin(ClusterEvidence evidence, ClusterState state) {
         return state.members().stream()

@@ -1,6 +1,7 @@
 package dev.quorate.diagnosis.evidence;
 
 import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.Refusal;
 import dev.quorate.cluster.node.HostFact;
 import dev.quorate.diagnosis.load.PathTrial;
 import dev.quorate.diagnosis.load.Traffic;
@@ -132,7 +133,13 @@ public record EvidenceObservations(ClusterEvidence evidence) {
                     ? Observation.skipped(subject, name, why.what())
                     : Observation.unknown(subject, name, "no temporary pod can run"));
         }
-        String unread = evidence.site().kubernetes().unread().getOrDefault(name, member.problem());
+        String unread = evidence.readings().hosts().files().stream()
+                .filter(reply -> reply.member().equals(name))
+                .flatMap(reply -> reply.failure().stream())
+                .filter(why -> why.refusal() == Refusal.UNANSWERED)
+                .map(Failure::what)
+                .findFirst()
+                .orElse(evidence.site().kubernetes().unread().getOrDefault(name, member.problem()));
         return List.of(
                 host.knowsFree()
                         ? Observation.of(Subject.FREE_SPACE, name, !host.diskFull())
