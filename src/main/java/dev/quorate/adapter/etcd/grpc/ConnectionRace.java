@@ -90,6 +90,6 @@ final class ConnectionRace {
     }
 
     private static boolean failed(ReadyChannel runner) {
-        return is(runner, ConnectivityState.TRANSIENT_FAILURE) || is(runner, ConnectivityState.SHUTDOWN);
+        return EndpointChannel.isFailure(runner.channel().getState(false));
     }
 }

@@ -6,8 +6,9 @@ import io.grpc.ManagedChannel;
 import java.util.function.Supplier;
 
 /**
- * Keeps the channel of one endpoint. After a failed connection the channel is replaced when it is needed again: gRPC
- * would first wait for its back-off, and would report the old failure until a new connection is established.
+ * Keeps the channel of one endpoint. After a failed connection the channel is closed, and replaced when it is needed again. gRPC
+ * would keep connecting in the background, which fills etcd's log if etcd rejects the handshake. It would also wait for its
+ * back-off, and would report the old failure until a new connection is established.
  */
 final class EndpointChannel {
 
@@ -18,7 +19,26 @@ final class EndpointChannel {
     EndpointChannel(Endpoint endpoint, Supplier<ManagedChannel> maker) {
         this.endpoint = endpoint;
         this.maker = maker;
-        this.channel = maker.get();
+        this.channel = open(maker);
+    }
+
+    private static ManagedChannel open(Supplier<ManagedChannel> maker) {
+        ManagedChannel opened = maker.get();
+        closeOnFailure(opened);
+        return opened;
+    }
+
+    private static void closeOnFailure(ManagedChannel watched) {
+        ConnectivityState state = watched.getState(false);
+        if (isFailure(state)) {
+            watched.shutdown();
+        } else {
+            watched.notifyWhenStateChanged(state, () -> closeOnFailure(watched));
+        }
+    }
+
+    static boolean isFailure(ConnectivityState state) {
+        return state == ConnectivityState.TRANSIENT_FAILURE || state == ConnectivityState.SHUTDOWN;
     }
 
     Endpoint endpoint() {
@@ -28,9 +48,9 @@ final class EndpointChannel {
     /** Starts to connect unless connected, and runs {@code onChange} once when the connection's state changes. */
     synchronized ReadyChannel connecting(Runnable onChange) {
         ConnectivityState state = channel.getState(true);
-        if (state == ConnectivityState.TRANSIENT_FAILURE || state == ConnectivityState.SHUTDOWN) {
+        if (isFailure(state)) {
             channel.shutdownNow();
-            channel = maker.get();
+            channel = open(maker);
             state = channel.getState(true);
         }
         channel.notifyWhenStateChanged(state, onChange);
@@ -42,7 +62,7 @@ final class EndpointChannel {
     }
 
     synchronized boolean failed() {
-        return channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE;
+        return isFailure(channel.getState(false));
     }
 
     synchronized ReadyChannel current() {

@@ -1,6 +1,7 @@
 package dev.quorate.adapter.etcd.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.quorate.adapter.etcd.Bytes;
@@ -20,6 +21,9 @@ import dev.quorate.testing.etcd.EtcdCluster;
 import dev.quorate.testing.etcd.TestCertificates;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -61,6 +65,20 @@ final class ConnectionDiagnosisIT {
                 .isEqualTo("cannot connect to " + free + ": nothing is listening on this port (connection refused)");
         assertThat(failure.hint()).startsWith("check that etcd is running");
         assertThat(failure.exitCode()).isEqualTo(ExitCode.BAD_CONNECTION);
+    }
+
+    /** etcd logs each handshake that it rejects, and a diagnosis would take those lines for a client's. */
+    @Test
+    void anUnusedClientDoesNotKeepConnecting() throws IOException {
+        int port = TestPorts.next("127.0.0.1");
+        try (EtcdClient client = client(EtcdSettings.Tls.NONE, List.of(new Endpoint("http://127.0.0.1:" + port)))) {
+            assertThatThrownBy(() -> client.membership().list(false)).isInstanceOf(OperatorException.class);
+
+            try (var later = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+                later.setSoTimeout(3000); // gRPC would try again after one second, and again 1.6 seconds later
+                assertThatThrownBy(later::accept).isInstanceOf(SocketTimeoutException.class);
+            }
+        }
     }
 
     @Test
