@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -260,13 +261,13 @@ final class FailoverIT {
         etcd.endpoints().reversed().forEach(client.maintenance()::status);
         etcd.server(0).freeze();
         try {
-            Thread line = Thread.ofPlatform()
-                    .start(() -> assertThatThrownBy(() -> client.membership().list(false))
-                            .isInstanceOf(OperatorException.class));
+            var call = new FutureTask<>(() -> client.membership().list(false));
+            Thread line = Thread.ofPlatform().start(call);
             line.join(Duration.ofSeconds(2));
             line.interrupt();
             line.join();
 
+            assertThat(call.exceptionNow()).isInstanceOf(Interruption.class);
             assertThat(client.membership().list(false).members()).hasSize(3);
         } finally {
             etcd.server(0).thaw();
