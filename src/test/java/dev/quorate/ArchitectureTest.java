@@ -73,6 +73,9 @@ class ArchitectureTest {
     @Nested
     class Members extends MemberRules {}
 
+    @Nested
+    class DiagnosisStages extends DiagnosisStageRules {}
+
     @Test
     void packagesFormNoCycle() {
         slices().matching("dev.quorate.(**)")

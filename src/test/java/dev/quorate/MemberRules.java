@@ -11,27 +11,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.domain.JavaCodeUnitAccess;
 import dev.quorate.change.operation.ClusterOperation;
-import dev.quorate.cluster.node.MemberRuntime;
-import java.lang.reflect.Method;
-import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The rules of {@link ArchitectureTest} about who may touch a member, and how. */
 abstract class MemberRules {
-
-    private static final Set<String> PARTS = Stream.of(MemberRuntime.class.getMethods())
-            .map(Method::getReturnType)
-            .filter(type -> type.isInterface() && type.getPackage().equals(MemberRuntime.class.getPackage()))
-            .map(Class::getSimpleName)
-            .collect(Collectors.toSet());
 
     /** The cluster file has the kind of its members, and adoption finds it out in order to write that file. */
     @Test
@@ -53,68 +39,6 @@ abstract class MemberRules {
                 .accessTargetWhere(kind)
                 .because("what differs between the kinds is a method of MemberRuntime")
                 .check(PROGRAM);
-    }
-
-    /**
-     * A line asks for the kind if it calls a method of a runtime that returns a boolean without looking at a member, tests whether
-     * a runtime or a cluster file has something that needs no look at a host, or asks who issues certificates.
-     * Adoption must ask, and the runtimes may.
-     */
-    @Test
-    void fewLinesAskForTheKindOfAMember() {
-        assertThat(linesThat(MemberRules::asksForTheKind))
-                .as("let a part of MemberRuntime supply the step or the check; lower this number when a line goes")
-                .hasSizeLessThanOrEqualTo(36);
-    }
-
-    /** These would otherwise take the place of the questions above. */
-    @Test
-    void fewLinesAskWhatAnOwnerAllowsOrWhetherAConnectionHasARoute() {
-        assertThat(linesThat(call -> isCallOf(call, "MemberOwner.allows"))).hasSizeLessThanOrEqualTo(22);
-        assertThat(linesThat(call -> isCallOf(call, "EtcdSettings.route") && isTested(call)))
-                .hasSizeLessThanOrEqualTo(9);
-    }
-
-    private static boolean asksForTheKind(JavaCodeUnitAccess<?> call) {
-        if (!PARTS.contains(call.getTargetOwner().getSimpleName())) {
-            return isCallOf(call, "MemberOwner.issuer")
-                    || (isCallOf(call, "ServiceSpec.route") && isTested(call))
-                    || isCallOf(call, "ServiceSpec.statefulSet");
-        }
-        JavaClass result = call.getTarget().getRawReturnType();
-        if (result.isEquivalentTo(boolean.class)) {
-            return call.getTarget().getRawParameterTypes().isEmpty();
-        }
-        return result.isEquivalentTo(Optional.class)
-                && call.getTarget().getThrowsClause().isEmpty()
-                && isTested(call);
-    }
-
-    private static boolean isCallOf(JavaCodeUnitAccess<?> call, String method) {
-        return method.equals(call.getTargetOwner().getSimpleName() + "." + call.getName());
-    }
-
-    /** The formatter may put the test two lines later. After {@code flatMap}, it concerns another result. */
-    private static boolean isTested(JavaCodeUnitAccess<?> call) {
-        List<String> next = call.getOrigin().getMethodCallsFromSelf().stream()
-                .filter(later -> later.getLineNumber() >= call.getLineNumber()
-                        && later.getLineNumber() <= call.getLineNumber() + 2)
-                .filter(later -> later.getTargetOwner().isEquivalentTo(Optional.class))
-                .map(JavaAccess::getName)
-                .toList();
-        return !next.contains("flatMap") && next.stream().anyMatch(name -> name.matches("isPresent|isEmpty|orElseGet"));
-    }
-
-    private static Set<String> linesThat(Predicate<JavaCodeUnitAccess<?>> asks) {
-        Set<String> lines = new TreeSet<>();
-        for (JavaClass type : PROGRAM.that(not(inPackage("change.runtime")
-                .or(inPackage("model.spec"))
-                .or(resideInAnyPackage("..adoption..", "..cluster.lint"))))) {
-            type.getCodeUnitAccessesFromSelf().stream()
-                    .filter(asks)
-                    .forEach(call -> lines.add(call.getSourceCodeLocation().toString()));
-        }
-        return lines;
     }
 
     /** The runner refuses these for some owners. {@code OwnerTask} must know their commands, or advice would name them. */

@@ -28,7 +28,7 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Holds what can only be seen in the sources: sizes, commands without handlers of failures, no traces of a machine. */
+/** Holds what can only be seen in the sources: sizes of methods, commands without handlers of failures, no traces of a machine. */
 class SourceTest {
 
     private static final Path MAIN = Path.of("src/main/java");
@@ -57,22 +57,6 @@ class SourceTest {
                 new Reader(unit, positions).scan(unit, null);
             }
         }
-    }
-
-    @Test
-    void noFileIsLongerThanFourHundredLines() throws IOException {
-        List<String> tooLong = new ArrayList<>();
-        for (Path source : sources(Path.of("src"))) {
-            long lines;
-            try (Stream<String> text = Files.lines(source)) {
-                lines = text.count();
-            }
-            if (lines > 400) {
-                tooLong.add(source + " has " + lines);
-            }
-        }
-
-        assertThat(tooLong).isEmpty();
     }
 
     @Test

@@ -25,6 +25,7 @@ import dev.quorate.model.spec.ProfileSpec;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -132,6 +133,16 @@ public record NodeLayout(
     public NodeLayout withAdopted(boolean isAdopted) {
         return new NodeLayout(
                 spec, member, host, state, joined, initialCluster, former, unverified, isAdopted, workingDirectory);
+    }
+
+    /** The same layout for a member whose process uses {@code directory}, whatever the cluster file says. */
+    public NodeLayout withDataDirectory(String directory) {
+        var overrides = member.overrides();
+        Map<Setting, String> options = new HashMap<>(overrides.options());
+        options.put(Setting.DATA_DIR, directory);
+        NodeSpec actual = member.withOverrides(overrides.withOptions(options, overrides.unset()));
+        return new NodeLayout(
+                spec, actual, host, state, joined, initialCluster, Optional.empty(), unverified, adopted, workingDirectory);
     }
 
     /** How the member changes its place on the host; empty if it does not, or if it is not known where it was. */

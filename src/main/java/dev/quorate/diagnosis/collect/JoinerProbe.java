@@ -48,9 +48,12 @@ public record JoinerProbe(ClusterHosts hosts, TrustedHosts trusted) {
         boolean knows(SshSettings host) throws InterruptedException;
     }
 
-    /** By the ID of the member. */
+    /** By the ID of the member. Only on SSH hosts does the peer URL of a member lead to its files. */
     Map<String, List<HostFact>> of(ClusterEvidence evidence, ClusterSpec cluster, Clock working)
             throws InterruptedException {
+        if (!MemberRuntime.of(cluster).site().hasSshHosts()) {
+            return Map.of();
+        }
         List<Member> inspected = new ArrayList<>();
         for (Member member : new AddedMembers(evidence).all()) {
             NodeSpec node = node(member);

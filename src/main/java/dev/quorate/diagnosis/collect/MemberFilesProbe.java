@@ -11,7 +11,6 @@ import dev.quorate.diagnosis.evidence.HostEvidence;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.evidence.MemberFindings;
 import dev.quorate.format.datadir.DataDirectory;
-import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.session.health.MemberState;
 import java.time.Clock;
 import java.util.HashMap;
@@ -32,7 +31,7 @@ record MemberFilesProbe(AssessedCluster assessed, EndpointAnswers endpoints, Lis
                 endpoints.member(layout.name()).flatMap(MemberState::status).isPresent();
         Optional<HostFact> moved = answers ? new MemberOnHost(layout).movedData() : Optional.empty();
         NodeLayout actual = moved.map(
-                        fact -> withDataDirectory(layout, fact.details().getFirst()))
+                        fact -> layout.withDataDirectory(fact.details().getFirst()))
                 .orElse(layout);
         MemberFindings found = MemberFindings.of(
                         actual,
@@ -67,22 +66,5 @@ record MemberFilesProbe(AssessedCluster assessed, EndpointAnswers endpoints, Lis
                         .map(member::with)
                         .orElse(member))
                 .toList();
-    }
-
-    private static NodeLayout withDataDirectory(NodeLayout layout, String directory) {
-        var overrides = layout.member().overrides();
-        Map<Setting, String> options = new HashMap<>(overrides.options());
-        options.put(Setting.DATA_DIR, directory);
-        return new NodeLayout(
-                layout.spec(),
-                layout.member().withOverrides(overrides.withOptions(options, overrides.unset())),
-                layout.host(),
-                layout.state(),
-                layout.joined(),
-                layout.initialCluster(),
-                Optional.empty(),
-                layout.unverified(),
-                layout.adopted(),
-                layout.workingDirectory());
     }
 }

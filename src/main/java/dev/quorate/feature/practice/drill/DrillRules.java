@@ -10,7 +10,6 @@ import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.plan.Step;
-import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.file.ClusterFiles;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -88,9 +87,5 @@ final class DrillRules {
                 () -> member.move().isEmpty(),
                 "the cluster file has a new address, port or directory that is not in use yet",
                 "complete that change, or undo it in the cluster file");
-    }
-
-    static boolean hasSshHosts(ClusterSpec cluster) {
-        return MemberRuntime.of(cluster).site().hasSshHosts();
     }
 }

@@ -14,6 +14,7 @@ import dev.quorate.change.stages.RemovalStages;
 import dev.quorate.change.step.member.ReturningStep;
 import dev.quorate.change.step.member.StartMember;
 import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.RunningCluster;
@@ -123,7 +124,7 @@ record EndDrill(KnownCluster cluster, DrillRecord record, DrillTools tools) impl
 
     /** The lost hosts that the cluster no longer uses. The repair could not remove etcd there, so a reboot would start it. */
     private List<NodeLayout> abandoned(OperationContext context) {
-        if (!(record.drill().disaster() instanceof HostLoss) || !DrillRules.hasSshHosts(context.spec())) {
+        if (!(record.drill().disaster() instanceof HostLoss) || !MemberRuntime.of(context.spec()).site().hasSshHosts()) {
             return List.of();
         }
         return new DrillContext(context, record, tools)

@@ -5,6 +5,7 @@ import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.base.time.Polling;
 import dev.quorate.change.step.member.IfReachable;
+import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.plan.Stage;
@@ -25,7 +26,7 @@ record NetworkPartition() implements Disaster {
     private static final String ISOLATED = "unshare --user --net ";
 
     private static boolean onHosts(DrillContext drill) {
-        return DrillRules.hasSshHosts(drill.cluster().spec());
+        return MemberRuntime.of(drill.cluster().spec()).site().hasSshHosts();
     }
 
     @Override
@@ -126,7 +127,9 @@ record NetworkPartition() implements Disaster {
 
     @Override
     public Optional<String> hint(ClusterSpec cluster, DrillRecord record) {
-        return Optional.of("to repair the network, run this on the isolated host: nft delete table inet " + TABLE)
-                .filter(_ -> DrillRules.hasSshHosts(cluster));
+        if (!MemberRuntime.of(cluster).site().hasSshHosts()) {
+            return Optional.empty();
+        }
+        return Optional.of("to repair the network, run this on the isolated host: nft delete table inet " + TABLE);
     }
 }

@@ -16,8 +16,8 @@ import dev.quorate.kernel.command.DryRunResult;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
-/** Keeps the three stages of the diagnosis apart. */
-class DiagnosisArchitectureTest {
+/** The rules of {@link ArchitectureTest} that keep the three stages of the diagnosis apart. */
+abstract class DiagnosisStageRules {
 
     private static final String[] STAGES = {
         "..diagnosis.detect", "..diagnosis.repair", "..diagnosis.plan", "..diagnosis.vet", "..diagnosis.rules"
