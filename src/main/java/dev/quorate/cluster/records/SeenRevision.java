@@ -17,7 +17,6 @@ import dev.quorate.session.health.SizeLog;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
@@ -127,33 +126,16 @@ public record SeenRevision(ClusterDirectory cluster) {
     /** Records that the leader had less than {@code earlier}, so that new writes cannot hide the loss. */
     public void markFallen(RevisionRecord earlier) {
         if (in(earlier.file()).filter(entry -> entry.mark() == Break.NONE).isPresent()) {
-            mark(earlier, Break.FELL, List.of());
+            mark(earlier, Break.FELL, MissingDisks.NONE);
         }
-    }
-
-    /** The mount points whose return ends a loss that is marked as {@link Break#HIDDEN}. */
-    public List<Path> missingDisks() {
-        try {
-            return Files.readAllLines(disksFile()).stream().map(Path::of).toList();
-        } catch (IOException | InvalidPathException _) {
-            return List.of();
-        }
-    }
-
-    private Path disksFile() {
-        return cluster.revision().resolveSibling("missing-disks");
     }
 
     /** Replaces what is on record about a loss since {@code earlier}. */
-    public void mark(RevisionRecord earlier, Break found, List<String> missingDisks) {
+    public void mark(RevisionRecord earlier, Break found, MissingDisks disks) {
         Optional<Entry> seen = in(earlier.file()).filter(_ -> earlier.exact());
         try {
             if (seen.isPresent()) {
-                if (missingDisks.isEmpty()) {
-                    Files.deleteIfExists(disksFile());
-                } else {
-                    AtomicFile.write(disksFile(), String.join("\n", missingDisks) + "\n");
-                }
+                disks.write(cluster);
                 AtomicFile.write(earlier.file(), seen.get().line(found));
                 Files.setLastModifiedTime(
                         earlier.file(), FileTime.from(seen.get().time()));
@@ -190,7 +172,6 @@ public record SeenRevision(ClusterDirectory cluster) {
 
     /** Empty for a context without a cluster file, which may have been pointed at another cluster since. */
     private Optional<Entry> underLastId() {
-
         return RevisionRecord.of(cluster)
                 .flatMap(data -> files().flatMap(file -> in(file.toPath()).stream())
                         .filter(seen -> !seen.time().isBefore(data.time()))

@@ -18,6 +18,7 @@ import dev.quorate.cluster.hosts.ClusterHosts.Hosts;
 import dev.quorate.cluster.hosts.HostReply;
 import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.records.MissingDisks;
 import dev.quorate.cluster.records.RevisionRecord;
 import dev.quorate.cluster.records.SeenRevision;
 import dev.quorate.diagnosis.evidence.ClientEvidence;
@@ -92,16 +93,11 @@ public record EvidenceCollector(
                     ? ofEndpoints(assessed, depth, readings)
                     : ofHosts(assessed, depth, readings);
             ClusterEvidence evidence = found.evidence().with(depth, readings.finish(found.endpoints()));
-            Optional<ClusterSpec> onHosts =
-                    assessed.known().map(KnownCluster::spec).filter(EvidenceCollector::hasSshHosts);
-            return onHosts.isEmpty()
+            Optional<ClusterSpec> cluster = assessed.known().map(KnownCluster::spec);
+            return cluster.isEmpty()
                     ? evidence
-                    : evidence.with(evidence.site().with(joiners.of(evidence, onHosts.get(), working)));
+                    : evidence.with(evidence.site().with(joiners.of(evidence, cluster.get(), working)));
         }
-    }
-
-    private static boolean hasSshHosts(ClusterSpec cluster) {
-        return MemberRuntime.of(cluster).site().hasSshHosts();
     }
 
     private Collected ofEndpoints(AssessedCluster assessed, Depth depth, ReadingsProbe readings)
@@ -210,7 +206,7 @@ public record EvidenceCollector(
                         cluster.hasNewAddresses() ? List.of() : members,
                         name -> assessed.client().isEmpty() || endpoints.hides(name),
                         working),
-                new RunProbe(clock, working, new SeenRevision(cluster.clusterDirectory()).missingDisks())
+                new RunProbe(clock, working, MissingDisks.of(cluster.clusterDirectory()))
                         .of(cluster.spec(), layouts, endpoints, found, members),
                 V2Loss.of(layouts, answering),
                 served(endpoints, known));
@@ -240,7 +236,7 @@ public record EvidenceCollector(
         MemberRuntime runtime = layouts.getFirst().runtime();
         if (!endpoints.quorum()
                 || assessed.client().isEmpty()
-                || !hasSshHosts(layouts.getFirst().spec())) {
+                || !runtime.site().hasSshHosts()) {
             return asked.within(runtime.site().connectTimeout());
         }
         Duration distance = assessed.client().orElseThrow().distanceAllowance();

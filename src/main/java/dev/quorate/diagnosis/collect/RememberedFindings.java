@@ -2,8 +2,10 @@ package dev.quorate.diagnosis.collect;
 
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.node.HostFact;
+import dev.quorate.cluster.records.MissingDisks;
 import dev.quorate.cluster.records.RevisionRecord;
 import dev.quorate.cluster.records.SeenRevision;
+import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.EvidenceObservations;
 import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.diagnosis.result.ClusterCondition;
@@ -21,7 +23,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Records what {@code status} and the prompt cannot find out by themselves. */
 public record RememberedFindings(Assessment assessment, ClusterDirectory clusterDirectory) {
@@ -61,7 +62,7 @@ public record RememberedFindings(Assessment assessment, ClusterDirectory cluster
         if (assessment.evidence().hasDisksAgain()) {
             // Either the data is back too, or it is lost after all.
             earlier.filter(record -> record.broken() == RevisionRecord.Break.HIDDEN)
-                    .ifPresent(record -> seen.mark(record, RevisionRecord.Break.NONE, List.of()));
+                    .ifPresent(record -> seen.mark(record, RevisionRecord.Break.NONE, MissingDisks.NONE));
         }
         if (assessment.diagnosis().conditions().contains(ClusterCondition.OLDER_DATA)) {
             assessment.evidence().fallenFrom().ifPresent(seen::markFallen);
@@ -79,17 +80,15 @@ public record RememberedFindings(Assessment assessment, ClusterDirectory cluster
     }
 
     /** Those on record stay, because {@code status} only remembers that a disk is missing, and does not see which. */
-    private List<String> missingDisks() {
-        Stream<String> found = assessment.evidence().members().stream()
-                .flatMap(member -> assessment.evidence().runProblems(member).stream())
-                .filter(fact -> fact.is(HostFact.Kind.MISSING_DISK))
-                .map(fact -> fact.details().getFirst());
-        return Stream.concat(
-                        new SeenRevision(clusterDirectory)
-                                .missingDisks().stream().map(Path::toString),
-                        found)
-                .distinct()
-                .toList();
+    private MissingDisks missingDisks() {
+        ClusterEvidence evidence = assessment.evidence();
+        return MissingDisks.of(clusterDirectory)
+                .and(evidence.members().stream()
+                        .flatMap(member -> evidence.runProblems(member).stream()
+                                .filter(fact -> fact.is(HostFact.Kind.MISSING_DISK))
+                                .map(fact -> new MissingDisks.Mount(
+                                        member.name(), Path.of(fact.details().getFirst()))))
+                        .toList());
     }
 
     /** @param shown what the endpoints alone show */

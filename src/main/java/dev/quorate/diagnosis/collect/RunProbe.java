@@ -1,5 +1,6 @@
 package dev.quorate.diagnosis.collect;
 
+import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.HostQueries;
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.base.concurrent.ParallelWork;
@@ -14,6 +15,7 @@ import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.RecentErrors;
 import dev.quorate.cluster.node.RunReports;
 import dev.quorate.cluster.node.StorageProblem;
+import dev.quorate.cluster.records.MissingDisks;
 import dev.quorate.diagnosis.evidence.HostEvidence;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.evidence.RunEvidence;
@@ -36,9 +38,9 @@ import java.util.stream.Stream;
 /**
  * Collects the {@link RunEvidence}. Kubernetes can also explain a member whose files are out of reach.
  *
- * @param awaitedDisks the mount points that were missing when the cluster lost its data
+ * @param missingDisks those that were missing when the cluster lost its data
  */
-record RunProbe(Clock clock, Clock working, List<Path> awaitedDisks) {
+record RunProbe(Clock clock, Clock working, MissingDisks missingDisks) {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration LOG_TIMEOUT = Duration.ofSeconds(10);
     private static final long FEW_WRITES = 10_000;
@@ -62,6 +64,7 @@ record RunProbe(Clock clock, Clock working, List<Path> awaitedDisks) {
         Map<String, List<HostFact>> problems = reported(asked, hosts, discards);
         add(problems, all.getFirst().name(), ofCluster(all, endpoints));
         Map<String, RecentErrors> logs = logs(
+                problems,
                 down.stream()
                         .filter(layout -> !isSpared(EvidenceCollector.answer(hosts, layout)))
                         .toList(),
@@ -170,16 +173,23 @@ record RunProbe(Clock clock, Clock working, List<Path> awaitedDisks) {
 
     /** etcd starts without its disk, and creates an empty store in the directory below the mount point. */
     private List<HostFact> disks(NodeLayout layout) throws InterruptedException {
-        List<HostFact> facts = new ArrayList<>();
-        StorageProblem.of(layout.node()).stream()
+        List<HostFact> hiding = StorageProblem.of(layout.node()).stream()
                 .filter(StorageProblem::hidesData)
-                .forEach(problem -> facts.add(problem.fact()));
-        for (Path disk : facts.isEmpty() ? awaitedDisks : List.<Path>of()) {
-            if (new HostQueries(layout.host()).isMountPoint(disk)) {
-                facts.add(HostFact.of(HostFact.Kind.DISK_MOUNTED, disk + " is mounted again"));
+                .map(StorageProblem::fact)
+                .toList();
+        return hiding.isEmpty() ? mountedAgain(layout.host(), missingDisks.awaitedOn(layout.name())) : hiding;
+    }
+
+    /** Nothing unless all of {@code awaited} are mounted. */
+    static List<HostFact> mountedAgain(Host host, List<Path> awaited) throws InterruptedException {
+        for (Path disk : awaited) {
+            if (!new HostQueries(host).isMountPoint(disk)) {
+                return List.of();
             }
         }
-        return facts;
+        return awaited.stream()
+                .map(disk -> HostFact.of(HostFact.Kind.DISK_MOUNTED, disk + " is mounted again"))
+                .toList();
     }
 
     private static List<HostFact> ofAdoptedUnit(NodeLayout layout) throws InterruptedException {
@@ -249,19 +259,29 @@ record RunProbe(Clock clock, Clock working, List<Path> awaitedDisks) {
         }
     }
 
-    /** An empty log proves nothing, because etcd may be writing to a file. */
-    private Map<String, RecentErrors> logs(List<NodeLayout> down, List<NodeLayout> answering)
+    /**
+     * An empty log proves nothing, because etcd may be writing to a file.
+     *
+     * @param problems receives the reason if the log of a member that is down cannot be read
+     */
+    private Map<String, RecentErrors> logs(
+            Map<String, List<HostFact>> problems, List<NodeLayout> down, List<NodeLayout> answering)
             throws InterruptedException {
         Map<String, RecentErrors> logs = new HashMap<>();
         List<String> failing = down.stream().map(NodeLayout::name).toList();
-        HostAnswers.await(answering, working, LOG_TIMEOUT, RunProbe::logTail)
-                .forEach((name, answer) -> answer.value()
-                        .filter(log -> !log.isEmpty())
-                        .ifPresent(log -> logs.put(
-                                name,
-                                failing.contains(name)
-                                        ? RecentErrors.ofFailing(log, clock.instant())
-                                        : RecentErrors.ofServing(log, clock.instant()))));
+        HostAnswers.await(answering, working, LOG_TIMEOUT, RunProbe::logTail).forEach((name, answer) -> {
+            List<String> log = answer.value().orElse(List.of());
+            if (!log.isEmpty()) {
+                logs.put(
+                        name,
+                        failing.contains(name)
+                                ? RecentErrors.ofFailing(log, clock.instant())
+                                : RecentErrors.ofServing(log, clock.instant()));
+            } else if (answer.failure().isPresent() && failing.contains(name)) {
+                String why = "its log could not be read: " + answer.problem();
+                add(problems, name, List.of(HostFact.of(HostFact.Kind.UNKNOWN, why)));
+            }
+        });
         return logs;
     }
 

@@ -248,9 +248,9 @@ public record ClusterEvidence(
 
     /** Whether a quorum serves from the disks that were missing. That none is reported as missing does not show this. */
     public boolean hasDisksAgain() {
-        return quorum()
-                && reporting(HostFact.Kind.DISK_MOUNTED).size()
-                        >= state().orElseThrow().votes().needed();
+        List<String> mounted = reporting(HostFact.Kind.DISK_MOUNTED);
+        List<String> voters = names(member -> member.votes() && mounted.contains(member.name()));
+        return quorum() && voters.size() >= state().orElseThrow().votes().needed();
     }
 
     /** The errors in its log, without those that have not recurred since the last plan: that plan has caused or repaired them. */

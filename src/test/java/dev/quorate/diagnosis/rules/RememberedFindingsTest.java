@@ -122,6 +122,20 @@ class RememberedFindingsTest {
     }
 
     @Test
+    void aLearnerWithItsDiskDoesNotMakeAMajority() {
+        assertThat(withDisks(three().serving().asLearner(), "etcd1", "etcd2").hasDisksAgain())
+                .isTrue();
+        assertThat(withDisks(three().serving().asLearner(), "etcd1", "etcd4").hasDisksAgain())
+                .isFalse();
+    }
+
+    private static ClusterEvidence withDisks(BrokenCluster cluster, String one, String other) {
+        List<HostFact> mounted = List.of(HostFact.of(HostFact.Kind.DISK_MOUNTED, "/data is mounted again"));
+        cluster.runs = new RunEvidence(new RunReports(Map.of(one, mounted, other, mounted), Map.of()), Optional.empty());
+        return cluster.evidence();
+    }
+
+    @Test
     void aRestartOfAllMembersEndsEveryFindingButCorruption() {
         ClusterState state = three().evidence().state().orElseThrow();
 
