@@ -23,16 +23,16 @@ public enum Action {
     COMPARE_SLOWLY(
             onEither("recover --command-timeout {0}"), "gives the members more time to hash and compare their data"),
     COMPARE_AS_ROOT(
-            inContext("recover --user root"), "authentication is enabled, so only root can compare the members' data"),
-    DIAGNOSE_OVER_SSH(plain("recover{0}"), "checks the hosts and their data over SSH"),
-    LOG_IN(inContext("recover --user root"), "runs the diagnosis as root, and asks for the password"),
+            inContext("recover --user root").onHosts(), "authentication is enabled, so only root can compare the members' data"),
+    DIAGNOSE_OVER_SSH(plain("recover{0}").onHosts(), "checks the hosts and their data over SSH"),
+    LOG_IN(inContext("recover --user root").onHosts(), "runs the diagnosis as root, and asks for the password"),
     EXPLAIN_CONTEXT(plain("context explain"), "shows where the endpoints come from"),
     CHECK_HOSTS(
             inContext("host facts"),
             "tests the connection to each host, because {0}; if it fails, check the network and the SSH settings in the cluster file"),
     CHECK_TEMPORARY_PODS(
             "no temporary pod can read the volume of {members}, for the reason above; check your permissions, the namespace's LimitRange and ResourceQuota, and the helper image in the cluster file; then run recover again"),
-    READ_LOGS(inContext("host logs --explain{1}"), "{0}"),
+    READ_LOGS(inContext("host logs --explain{1}").onHosts(), "{0}"),
     READ_LOGS_ON_HOST("{0}"),
     SHOW_DRIFT(onCluster("cluster drift"), "shows the differences first"),
     COMPARE_HASHES(
@@ -40,11 +40,11 @@ public enum Action {
             "it is not known which member has the wrong data; if one differs from the majority,"
                     + " rebuild it with recover member; if there is no majority, restore a snapshot"),
     LIST_SNAPSHOTS(
-            inContext("snapshot list"),
+            inContext("snapshot list").onHosts(),
             "find a snapshot from before the data loss, on this machine or on the hosts, then run"
                     + " recover restore FILE"),
     FETCH_SNAPSHOT(
-            inContext("snapshot copy {member}:"),
+            inContext("snapshot copy {member}:").onHosts(),
             "fetches the newest scheduled snapshot, saved {0}; afterwards, run recover again"),
 
     // Only a person can do these.
@@ -127,7 +127,7 @@ public enum Action {
             onCluster("cluster up"),
             "rewrites the configuration of {members} from the cluster file, and restarts etcd; {loss}"),
     REPAIR_OWNER(
-            inContext("host exec --hosts {hosts} --sudo {0}"),
+            inContext("host exec --hosts {hosts} --sudo {0}").onHosts(),
             "gives the data files of {members} back to the user that runs etcd; {loss}"),
     REPLACE_MEMBER(
             onCluster("member replace {member}"), "{0}rebuilds {members} with data from the other members; {loss}"),
@@ -135,7 +135,7 @@ public enum Action {
     REBUILD_MEMBER(
             onCluster("recover member {member}").and("{0}"), "rebuilds {members} with data from the majority; {loss}"),
     ADOPT_NODES(
-            plain("cluster adopt {0} --force"),
+            plain("cluster adopt {0} --force").onHosts(),
             "rewrites the cluster file to include {members}; does not change the nodes"),
     REMOVE_MEMBER(inContext("member remove {member}"), "{0}; {loss}"),
     SHRINK_CLUSTER(
@@ -171,11 +171,11 @@ public enum Action {
 
     // Repair a cluster of which only the endpoints are known.
     REPLACE_THROUGH_API(
-            inContext("member replace {member}"),
+            inContext("member replace {member}").onHosts(),
             "saves a snapshot, removes {members}, adds it again as a learner, and waits for you to"
                     + " start it; {loss}"),
     CONTINUE_REPLACEMENT(
-            inContext("member replace {member}"),
+            inContext("member replace {member}").onHosts(),
             "continues the replacement, and shows how to start {members}; {loss}"),
     ADD_LEARNER(
             inContext("member add {member} --learner --peer-urls {0}"),
@@ -192,7 +192,7 @@ public enum Action {
             plain("snapshot save {0} --endpoints {1}{2}"),
             "saves the data of {members}; if that fails, copy its file member/snap/db and run 'recover --snapshot FILE'; {loss}"),
     NAME_SNAPSHOT(
-            inContext("recover --snapshot FILE"),
+            inContext("recover --snapshot FILE").onHosts(),
             "prints the restore command for each member; FILE is a snapshot or a copy of a member's member/snap/db; {loss}"),
     COPY_SNAPSHOT("copy {0} to the host or container of {members}, as the uncompressed file {1}; {loss}"),
     DISTRIBUTE_SNAPSHOT("copy {0} to the host or container of {members}"),

@@ -61,7 +61,10 @@ public record Advice(
                     && members.equals(other.members)
                     && (action != Action.FIX_BLOCKERS || arguments.getLast().equals(other.arguments.getLast()));
         }
-        return new AdviceText(this).filledCommand().equals(new AdviceText(other).filledCommand());
+        return new AdviceText(this)
+                .filledCommand()
+                .orElseThrow()
+                .repeats(new AdviceText(other).filledCommand().orElseThrow());
     }
 
     /** Whether this step does what {@code other} is for, as a part of its own work. */

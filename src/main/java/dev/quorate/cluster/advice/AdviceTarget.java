@@ -2,7 +2,6 @@ package dev.quorate.cluster.advice;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -16,22 +15,20 @@ import java.util.stream.Collectors;
  */
 public record AdviceTarget(
         String scope, String context, Optional<String> adoption, boolean connected, List<String> options) {
-    /** The commands that log in to hosts. The others have no flags for sudo. */
-    private static final Pattern REACHES_HOSTS = Pattern.compile(
-            "(recover|doctor|cluster|host (logs|exec)|member replace|kube restart|snapshot (copy|list))\\b");
 
     /** A cluster that commands reach with {@code flags}. */
     public static AdviceTarget of(String flags) {
         return new AdviceTarget(flags, flags, Optional.empty(), true, List.of());
     }
 
-    /** The {@link #options} that {@code command} accepts and does not have yet. */
-    String optionsBesides(String command) {
+    /** {@code command} for this cluster, with the {@link #options} that it accepts and does not have yet. */
+    String spell(AdvisedCommand command) {
+        String words = command.words() + text(command.scope());
+        String present = words + command.flags() + " ";
         return options.stream()
-                .filter(option -> !(command + " ").contains(" " + option.strip().split("[ =]")[0] + " "))
-                .filter(option -> !option.startsWith(" --sudo-")
-                        || REACHES_HOSTS.matcher(command).lookingAt())
-                .collect(Collectors.joining());
+                .filter(option -> !present.contains(" " + option.strip().split("[ =]")[0] + " "))
+                .filter(option -> command.usesHosts() || !option.startsWith(" --sudo-"))
+                .collect(Collectors.joining("", words, command.flags()));
     }
 
     /** Advice about the members {@code names}, or about the whole cluster if there are none. */
@@ -39,7 +36,7 @@ public record AdviceTarget(
         return new Advice(action, names, List.of(arguments), this, Loss.NONE, List.of());
     }
 
-    String text(AdvisedCommand.Scope needed) {
+    private String text(AdvisedCommand.Scope needed) {
         return switch (needed) {
             case NONE -> "";
             case CLUSTER_FILE -> scope;

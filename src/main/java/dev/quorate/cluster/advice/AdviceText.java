@@ -34,33 +34,21 @@ public record AdviceText(Advice advice) {
     }
 
     String command() {
+        AdviceTarget target = advice.target();
         return advice.needsAdoption()
-                ? withOptions("cluster adopt" + advice.target().adoption().orElseThrow(), "")
+                ? target.spell(AdvisedCommand.plain("cluster adopt" + target.adoption().orElseThrow())
+                        .onHosts())
                 : ownCommand();
-    }
-
-    /** @param flags stay last, because they may end with {@code --} and an argument */
-    private String withOptions(String words, String flags) {
-        return words + advice.target().optionsBesides(words + flags) + flags;
     }
 
     /** The command of the action, even if the cluster must be adopted first. */
     public String ownCommand() {
-        return advice.action()
-                .command()
-                .map(command -> withOptions(
-                        fill(command.words(), advice.members())
-                                + advice.target().text(command.scope()),
-                        fill(command.flags(), advice.members())))
-                .orElse("");
+        return filledCommand().map(advice.target()::spell).orElse("");
     }
 
     /** The command without the words that say which cluster is meant. */
     Optional<AdvisedCommand> filledCommand() {
-        return advice.action()
-                .command()
-                .map(command -> new AdvisedCommand(
-                        fill(command.words() + command.flags(), advice.members()), command.scope(), ""));
+        return advice.action().command().map(command -> command.filled(text -> fill(text, advice.members())));
     }
 
     String shell() {
@@ -112,8 +100,9 @@ public record AdviceText(Advice advice) {
             case "members" -> members.stream().map(ProperName::of).collect(Collectors.joining(", "));
             case "member" -> Quoting.of(members.getFirst());
             case "hosts" -> Quoting.of(String.join(",", members));
-            case "up" -> withOptions("cluster up" + target.scope(), "");
-            case "doctor", "space" -> withOptions(placeholder + target.context(), "");
+            case "up" -> target.spell(AdvisedCommand.onCluster("cluster up"));
+            case "doctor" -> target.spell(AdvisedCommand.inContext("doctor").onHosts());
+            case "space" -> target.spell(AdvisedCommand.inContext("space"));
             case "loss" -> advice.loss().text(value("members", advice.members()));
             default -> argument(Integer.parseInt(placeholder));
         };
