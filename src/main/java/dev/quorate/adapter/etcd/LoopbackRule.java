@@ -1,11 +1,12 @@
 package dev.quorate.adapter.etcd;
 
+import dev.quorate.base.environment.OwnAddresses;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.NetworkInterface;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Decides whether an address from a member list may be used from this machine. A loopback address, a wildcard address or a Unix socket
@@ -67,12 +68,7 @@ public record LoopbackRule(List<String> given) {
 
     private static boolean isThisMachine(String host) {
         try {
-            for (InetAddress address : InetAddress.getAllByName(host)) {
-                if (address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null) {
-                    return true;
-                }
-            }
-            return false;
+            return Stream.of(InetAddress.getAllByName(host)).anyMatch(OwnAddresses::include);
         } catch (IOException _) {
             return false;
         }

@@ -4,25 +4,19 @@ import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.backup.snapshot.VerifiedSnapshot;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.base.files.PrivateFiles;
 import dev.quorate.format.bolt.BoltDatabase;
-import dev.quorate.format.bolt.BoltWriter;
 import dev.quorate.format.bolt.DamagedException;
-import dev.quorate.format.bolt.Slice;
+import dev.quorate.format.changes.AmendedSnapshot;
 import dev.quorate.format.snapshot.SnapshotFaults;
 import dev.quorate.format.snapshot.SnapshotFile;
-import dev.quorate.format.store.StoredMessage;
 import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.ValueTypes;
 import dev.quorate.kernel.output.Quoting;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** The uncertain keys that the operator wants to omit from a salvaged database: those that have one of {@code prefixes}. */
 public record OmittedKeys(List<Bytes> prefixes) {
@@ -68,65 +62,14 @@ public record OmittedKeys(List<Bytes> prefixes) {
 
     /** Writes a salvaged snapshot again as the new file {@code target}, without the keys that {@code report} calls omitted. */
     public static VerifiedSnapshot remove(SnapshotFile snapshot, SalvageReport report, Path target) {
-        try (BoltDatabase database = snapshot.open();
-                var writer = new BoltWriter(PrivateFiles.open(target))) {
-            var copy = new Copy(writer, Set.copyOf(report.omitted()));
-            database.walk(copy);
-            copy.endBucket();
-            writer.finish();
+        try (BoltDatabase database = snapshot.open()) {
+            AmendedSnapshot.writeWithout(database, Set.copyOf(report.omitted()), target);
             LossList.append(report, target);
         } catch (DamagedException e) {
             throw SnapshotFaults.damaged(snapshot.shown(), e);
         } catch (IOException e) {
             throw SnapshotFaults.unwritable(target, e);
-        } catch (UncheckedIOException e) {
-            throw SnapshotFaults.unwritable(target, Objects.requireNonNull(e.getCause()));
         }
         return VerifiedSnapshot.completing(target);
-    }
-
-    /** Writes all entries but those of some keys. A salvaged database has no history, so no other entry depends on them. */
-    private static final class Copy implements BoltDatabase.Visitor {
-        private final BoltWriter writer;
-        private final Set<Bytes> omitted;
-        private BoltWriter.@Nullable BucketWriter bucket;
-        private boolean amongKeys;
-
-        Copy(BoltWriter writer, Set<Bytes> omitted) {
-            this.writer = writer;
-            this.omitted = omitted;
-        }
-
-        @Override
-        public void bucket(Slice name) {
-            endBucket();
-            bucket = writer.bucket(StoredMessage.bytes(name).unsafeArray());
-            amongKeys = name.is("key");
-        }
-
-        @Override
-        public void entry(Slice key, Slice value) throws DamagedException {
-            if (amongKeys && omitted.contains(StoredMessage.of(value).bytes(1))) {
-                return;
-            }
-            try {
-                Objects.requireNonNull(bucket)
-                        .put(
-                                StoredMessage.bytes(key).unsafeArray(),
-                                StoredMessage.bytes(value).unsafeArray());
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
-
-        void endBucket() {
-            try {
-                if (bucket != null) {
-                    bucket.end();
-                }
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
     }
 }

@@ -1,8 +1,8 @@
 package dev.quorate.cluster.clients;
 
+import dev.quorate.base.environment.OwnAddresses;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.NetworkInterface;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -66,9 +66,8 @@ final class OwnSockets {
     /** Whether a connection from {@code address} can come from this machine, directly or through an SSH tunnel. */
     static boolean isThisMachine(String address) {
         try {
-            InetAddress parsed = InetAddress.ofLiteral(address);
-            return parsed.isLoopbackAddress() || NetworkInterface.getByInetAddress(parsed) != null;
-        } catch (IllegalArgumentException | IOException _) {
+            return OwnAddresses.include(InetAddress.ofLiteral(address));
+        } catch (IllegalArgumentException _) {
             return false;
         }
     }

@@ -5,6 +5,7 @@ import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.x509.CertificateProfile;
 import dev.quorate.adapter.x509.CertificateRequest;
 import dev.quorate.adapter.x509.FileNames;
+import dev.quorate.base.environment.OwnAddresses;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.node.MemberRuntime;
@@ -17,8 +18,6 @@ import dev.quorate.model.spec.MemberUrls;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.TlsMode;
 import java.net.InetAddress;
-import java.net.NetworkInterface;
-import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -201,20 +200,12 @@ public final class ClientSettings {
                                 .isPresent());
         return onlyLoopback
                 || resolve(member.address())
-                        .map(ClientSettings::isOfThisMachine)
+                        .map(OwnAddresses::include)
                         .orElse(true);
     }
 
     private static boolean meansOwnMachine(InetAddress address) {
         return address.isLoopbackAddress() || address.isAnyLocalAddress();
-    }
-
-    private static boolean isOfThisMachine(InetAddress address) {
-        try {
-            return meansOwnMachine(address) || NetworkInterface.getByInetAddress(address) != null;
-        } catch (SocketException _) {
-            return false;
-        }
     }
 
     private static Optional<InetAddress> resolve(String host) {

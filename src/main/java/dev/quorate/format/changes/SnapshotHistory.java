@@ -5,6 +5,7 @@ import dev.quorate.adapter.etcd.WatchEvent;
 import dev.quorate.format.bolt.BoltDatabase;
 import dev.quorate.format.bolt.DamagedException;
 import dev.quorate.format.bolt.Slice;
+import dev.quorate.format.store.KeyChangeVisitor;
 import dev.quorate.format.store.StoredKeys;
 import dev.quorate.format.store.StoredMessage;
 import java.io.IOException;
@@ -12,9 +13,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Reads the history of a database as the events that a watch would have reported. */
-public final class SnapshotHistory implements BoltDatabase.Visitor {
+public final class SnapshotHistory extends KeyChangeVisitor {
     private final Consumer<WatchEvent> events;
-    private boolean amongKeys;
 
     private SnapshotHistory(Consumer<WatchEvent> events) {
         this.events = events;
@@ -26,15 +26,7 @@ public final class SnapshotHistory implements BoltDatabase.Visitor {
     }
 
     @Override
-    public void bucket(Slice name) {
-        amongKeys = name.is("key");
-    }
-
-    @Override
-    public void entry(Slice key, Slice value) throws DamagedException {
-        if (!amongKeys || StoredKeys.isRevisionMarker(value)) {
-            return;
-        }
+    protected void change(Slice key, Slice value) throws DamagedException {
         StoredMessage stored = StoredMessage.of(value);
         KeyValue changed = new KeyValue(
                 stored.bytes(1),

@@ -6,6 +6,7 @@ import dev.quorate.adapter.etcd.KeyValue;
 import dev.quorate.format.bolt.BoltDatabase;
 import dev.quorate.format.bolt.DamagedException;
 import dev.quorate.format.bolt.Slice;
+import dev.quorate.format.store.KeyChangeVisitor;
 import dev.quorate.format.store.StoredChange;
 import dev.quorate.format.store.StoredKey;
 import dev.quorate.format.store.StoredKeys;
@@ -42,28 +43,19 @@ public record SnapshotSample(OptionalLong count, Map<Bytes, Optional<KeyValue>> 
     }
 
     /** Entries come in the order of their revisions, so each map has the latest entry of the keys that it keeps. */
-    static final class Sampler implements BoltDatabase.Visitor {
+    static final class Sampler extends KeyChangeVisitor {
         private final BoltDatabase database;
         private final TreeMap<Bytes, Optional<StoredKey>> spread =
                 new TreeMap<>(Comparator.<Bytes>comparingInt(name -> Integer.reverse(name.hashCode()))
                         .thenComparing(Comparator.naturalOrder()));
         private final LinkedHashMap<Bytes, Optional<StoredKey>> newest = new LinkedHashMap<>();
-        private boolean amongKeys;
 
         Sampler(BoltDatabase database) {
             this.database = database;
         }
 
         @Override
-        public void bucket(Slice name) {
-            amongKeys = name.is("key");
-        }
-
-        @Override
-        public void entry(Slice key, Slice value) throws DamagedException {
-            if (!amongKeys || StoredKeys.isRevisionMarker(value)) {
-                return;
-            }
+        protected void change(Slice key, Slice value) throws DamagedException {
             Bytes name = StoredMessage.bytes(StoredChange.of(key, value).key());
             Optional<StoredKey> state = StoredKeys.isDeletion(key)
                     ? Optional.empty()

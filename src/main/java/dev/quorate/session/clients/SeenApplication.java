@@ -1,16 +1,15 @@
 package dev.quorate.session.clients;
 
-import dev.quorate.adapter.document.JsonReader;
-import dev.quorate.adapter.document.PlainValue;
 import dev.quorate.base.failure.Excerpt;
-import dev.quorate.base.failure.ExitCode;
-import dev.quorate.base.failure.OperatorException;
 import dev.quorate.kernel.output.Quoting;
 import dev.quorate.model.application.Application;
 import dev.quorate.model.application.FoundApplication;
+import dev.quorate.model.application.PatroniConfig;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Locale;
-import java.util.Map;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * An application whose keys a running cluster has.
@@ -24,31 +23,17 @@ public record SeenApplication(FoundApplication found, long leasedKeys, Duration 
     private static final int MAX_PREFIX = 80;
 
     /** Patroni accepts any number, but nobody would wait ten times as long as this. */
-    private static final long MAX_TTL_SECONDS = 3600;
+    private static final Duration MAX_TTL = Duration.ofHours(1);
 
     /** @param configuration the value of Patroni's key {@code config}; empty for other applications */
     static SeenApplication of(FoundApplication found, long leasedKeys, String configuration) {
-        PlainValue settings = parsed(configuration);
-        String ttl = settings.text("ttl");
+        Optional<PatroniConfig> settings = PatroniConfig.parse(configuration.getBytes(StandardCharsets.UTF_8));
+        Duration ttl = settings.map(PatroniConfig::ttl).orElse(Application.DEFAULT_TTL);
         return new SeenApplication(
                 found,
                 leasedKeys,
-                ttl.matches("\\d{1,9}")
-                        ? Duration.ofSeconds(Math.min(Long.parseLong(ttl), MAX_TTL_SECONDS))
-                        : Application.DEFAULT_TTL,
-                settings.text("pause").toLowerCase(Locale.ROOT).matches("true|on|yes|1"));
-    }
-
-    private static PlainValue parsed(String configuration) {
-        try {
-            return JsonReader.values(
-                            configuration, fault -> OperatorException.of(ExitCode.INVALID_INPUT, fault.message()))
-                    .stream()
-                    .findFirst()
-                    .orElseGet(() -> new PlainValue(Map.of()));
-        } catch (OperatorException _) {
-            return new PlainValue(Map.of());
-        }
+                Collections.min(List.of(ttl, MAX_TTL)),
+                settings.filter(PatroniConfig::paused).isPresent());
     }
 
     public Application application() {

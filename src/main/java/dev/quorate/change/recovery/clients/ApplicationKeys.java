@@ -6,6 +6,7 @@ import dev.quorate.adapter.etcd.KeyValue;
 import dev.quorate.format.bolt.BoltDatabase;
 import dev.quorate.format.bolt.DamagedException;
 import dev.quorate.format.bolt.Slice;
+import dev.quorate.format.store.KeyChangeVisitor;
 import dev.quorate.format.store.StoredChange;
 import dev.quorate.format.store.StoredClusterReader;
 import dev.quorate.format.store.StoredKey;
@@ -27,7 +28,7 @@ import java.util.SequencedSet;
 import java.util.stream.Stream;
 
 /** Collects {@link ApplicationData} in one walk of a database, without keeping the names of all keys. */
-final class ApplicationKeys implements BoltDatabase.Visitor {
+final class ApplicationKeys extends KeyChangeVisitor {
 
     /** A key is given to the finder only after so many others, so that it does not count if it is deleted meanwhile. */
     private static final int MAX_PENDING = 100_000;
@@ -38,8 +39,6 @@ final class ApplicationKeys implements BoltDatabase.Visitor {
 
     /** The keys whose values may be needed. */
     private final Map<Bytes, Kept> kept = new HashMap<>();
-
-    private boolean amongKeys;
 
     private record Kept(StoredKey key, long lease) {}
 
@@ -70,15 +69,7 @@ final class ApplicationKeys implements BoltDatabase.Visitor {
     }
 
     @Override
-    public void bucket(Slice name) {
-        amongKeys = name.is("key");
-    }
-
-    @Override
-    public void entry(Slice key, Slice value) throws DamagedException {
-        if (!amongKeys || StoredKeys.isRevisionMarker(value)) {
-            return;
-        }
+    protected void change(Slice key, Slice value) throws DamagedException {
         StoredChange change = StoredChange.of(key, value);
         Bytes name = StoredMessage.bytes(change.key());
         String word = name.word();

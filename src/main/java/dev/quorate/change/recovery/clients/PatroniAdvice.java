@@ -67,7 +67,7 @@ record PatroniAdvice(List<PatroniScope> scopes, boolean pauses) {
     }
 
     private List<String> steps(String scope) {
-        int ttl = scopes.stream().mapToInt(PatroniScope::ttl).max().orElseThrow();
+        long ttl = scopes.stream().mapToLong(PatroniScope::ttl).max().orElseThrow();
         String each = scopes.stream()
                 .map(found -> "'" + found.arguments() + "'")
                 .collect(Collectors.joining(", ", ", with each of ", " as SCOPE"));

@@ -1,15 +1,11 @@
 package dev.quorate.change.recovery.clients;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.adapter.etcd.KeyValue;
 import dev.quorate.adapter.etcd.WatchEvent;
 import dev.quorate.kernel.output.Quoting;
-import java.io.IOException;
+import dev.quorate.model.application.Application;
+import dev.quorate.model.application.PatroniConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,24 +22,13 @@ record PatroniScope(String prefix, Optional<KeyValue> config, Optional<KeyValue>
     static final String FAILOVER = "failover";
     static final String LEADER = "leader";
 
-    private static final String PAUSE = "pause";
-    private static final int DEFAULT_TTL = 30;
-
-    /** Numbers keep all their digits. */
-    private static final ObjectMapper JSON = JsonMapper.builder()
-            .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS, DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-            .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
-            .build();
-
     /** Whether {@code key} could be one of those that decide. */
     static boolean mayNeed(String key) {
         return key.endsWith("/" + CONFIG) || key.endsWith("/" + FAILOVER) || key.endsWith("/" + LEADER);
     }
 
     boolean hasUsualSettings() {
-        return settings()
-                .filter(found -> found.has("loop_wait") || found.has("retry_timeout"))
-                .isPresent();
+        return settings().filter(PatroniConfig::hasUsualSettings).isPresent();
     }
 
     /** A new {@code config} with only the pause would replace all settings of the cluster, so none is created. */
@@ -54,13 +39,13 @@ record PatroniScope(String prefix, Optional<KeyValue> config, Optional<KeyValue>
     /** The changes that pause it, as a transaction with this revision would make them. */
     List<WatchEvent> pause(long revision) {
         List<WatchEvent> changes = new ArrayList<>();
-        Optional<ObjectNode> settings = settings();
+        Optional<PatroniConfig> settings = settings();
         if (settings.isEmpty()) {
             return changes;
         }
-        if (!settings.get().path(PAUSE).booleanValue()) {
+        if (!settings.get().paused()) {
             KeyValue old = config.orElseThrow();
-            Bytes paused = Bytes.of(settings.get().put(PAUSE, true).toString());
+            Bytes paused = Bytes.of(settings.get().withPause());
             var changed =
                     new KeyValue(old.key(), paused, old.createRevision(), revision, old.version() + 1, old.lease());
             changes.add(new WatchEvent(WatchEvent.Type.PUT, changed, Optional.empty()));
@@ -71,18 +56,12 @@ record PatroniScope(String prefix, Optional<KeyValue> config, Optional<KeyValue>
     }
 
     /** The seconds after which the keys of a node that does not run are gone. */
-    int ttl() {
-        return settings().map(found -> found.path("ttl").asInt(DEFAULT_TTL)).orElse(DEFAULT_TTL);
+    long ttl() {
+        return settings().map(PatroniConfig::ttl).orElse(Application.DEFAULT_TTL).toSeconds();
     }
 
-    private Optional<ObjectNode> settings() {
-        try {
-            return config.isPresent() && JSON.readTree(config.get().value().unsafeArray()) instanceof ObjectNode object
-                    ? Optional.of(object)
-                    : Optional.empty();
-        } catch (IOException _) {
-            return Optional.empty();
-        }
+    private Optional<PatroniConfig> settings() {
+        return config.flatMap(key -> PatroniConfig.parse(key.value().unsafeArray()));
     }
 
     String shown() {
