@@ -19,10 +19,8 @@ import org.junit.jupiter.api.Test;
 
 class DryRunRulesTest {
 
-    private static final Failure NO_CA =
+    static final Failure NO_CA =
             new Failure("the CA is missing", Hint.fix("import it").thenRepeat(), ExitCode.ERROR);
-    private static final Failure CIRCULAR =
-            new Failure("it is not safe", Hint.diagnose("run 'recover prod'"), ExitCode.ERROR);
 
     private final BrokenCluster stopped =
             new BrokenCluster().serving().serving().stopped(2, 9);
@@ -100,31 +98,6 @@ class DryRunRulesTest {
         assertThat(assess(two, Map.of("cluster up prod", DryRunResult.NO_CHANGE))
                         .untriedCommands())
                 .containsExactly("member replace etcd3 prod");
-    }
-
-    /** Whatever the cluster and the refusal: nothing refused is offered, something is left to do, and no new step loses writes. */
-    @Test
-    void noRefusalLeadsInACircleOrToALoss() {
-        for (Assessment first : EveryAdviceTest.ALL) {
-            List<String> commands = first.untriedCommands();
-            for (Failure refusal : commands.isEmpty() ? List.<Failure>of() : List.of(NO_CA, CIRCULAR)) {
-                ClusterEvidence evidence = first.evidence();
-                Map<String, DryRunResult> results = Map.of(commands.getFirst(), DryRunResult.refused(refusal));
-                Diagnosis found = DiagnosisRules.assess(
-                                evidence.with(evidence.records().with(List.of(), results)))
-                        .diagnosis();
-
-                assertThat(found.options().all())
-                        .noneMatch(option -> results.containsKey(option.first().command()));
-                assertThat(found.steps())
-                        .isNotEmpty()
-                        .noneMatch(step -> step.effect().contains("command again"));
-                assertThat(found.steps())
-                        .filteredOn(
-                                step -> step.loss().writes() && !step.command().isEmpty())
-                        .allMatch(step -> first.diagnosis().steps().stream().anyMatch(step::repeats));
-            }
-        }
     }
 
     private static Map<String, DryRunResult> skipping(String member) {

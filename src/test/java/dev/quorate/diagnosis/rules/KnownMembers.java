@@ -3,7 +3,7 @@ package dev.quorate.diagnosis.rules;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** The known conditions of a member. They are not in {@link EveryAdviceTest}, which assesses thousands of clusters when it is loaded. */
+/** The known conditions of a member. */
 final class KnownMembers {
 
     static final List<UnaryOperator<BrokenCluster>> ALL = List.of(

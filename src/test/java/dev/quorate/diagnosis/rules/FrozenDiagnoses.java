@@ -5,7 +5,6 @@ import dev.quorate.change.recovery.RecoveryPhase;
 import dev.quorate.change.recovery.UnfinishedRecovery;
 import dev.quorate.cluster.advice.Advice;
 import dev.quorate.diagnosis.result.Diagnosis;
-import dev.quorate.testing.Golden;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,22 +18,21 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Test;
 
 /**
  * Records the diagnoses of all generated clusters, so that a change to the rules shows all its effects. Clusters whose diagnoses
  * differ only in the names of members share a line, which begins with their number.
  */
-class FrozenDiagnosesTest {
+final class FrozenDiagnoses {
     private static final List<UnaryOperator<BrokenCluster>> MEMBERS = List.of(
             BrokenCluster::serving, cluster -> cluster.stopped(2, 9), BrokenCluster::withoutData, BrokenCluster::off);
 
     private final Map<String, Integer> outcomes = new TreeMap<>();
     private final Set<String> sentences = new TreeSet<>();
 
-    @Test
-    void areAsRecorded() {
-        for (Assessment found : EveryAdviceTest.ALL) {
+    /** The text for {@code assessed} and for some variants of a smaller set of clusters. */
+    String of(List<Assessment> assessed) {
+        for (Assessment found : assessed) {
             add("recover", found.diagnosis());
             add("status", MemberFixtures.ofEndpoints(found.evidence()));
         }
@@ -57,7 +55,7 @@ class FrozenDiagnosesTest {
         List<String> lines = new ArrayList<>();
         outcomes.forEach((outcome, count) -> lines.add("%4d %s".formatted(count, outcome)));
         lines.addAll(sentences);
-        Golden.of(FrozenDiagnosesTest.class).check("diagnoses.txt", String.join("\n", lines) + "\n");
+        return String.join("\n", lines) + "\n";
     }
 
     private void vary(String variant, Function<BrokenCluster, Assessment> assess) {
@@ -76,7 +74,7 @@ class FrozenDiagnosesTest {
     private void add(String variant, Diagnosis found) {
         String advice = found.options().all().stream()
                 .map(option -> option.steps().stream()
-                        .map(FrozenDiagnosesTest::brief)
+                        .map(FrozenDiagnoses::brief)
                         .collect(Collectors.joining(" > ", " | ", "")))
                 .collect(Collectors.joining());
         String outcome = "%s: %s %s%s".formatted(variant, found.condition(), found.severityWord(), advice);

@@ -3,41 +3,57 @@ package dev.quorate.diagnosis.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.Catalogs;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.Hint;
 import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
 import dev.quorate.cluster.advice.Option;
 import dev.quorate.console.line.BindException;
 import dev.quorate.console.line.Binder;
 import dev.quorate.console.line.SourceText;
+import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.ExpiredCertificate;
 import dev.quorate.diagnosis.evidence.MemberCondition;
 import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.diagnosis.result.Diagnosis;
+import dev.quorate.kernel.command.DryRunResult;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Assesses every combination of three members in their known conditions. */
-class EveryAdviceTest {
+/** What must be true of the advice for any three members in their known conditions. A subclass chooses the clusters. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+abstract class AdviceInvariants {
 
     private static final Set<Action> REPAIRS = Set.of(Action.REPLACE_MEMBER, Action.REBUILD_MEMBER);
+    private static final Failure CIRCULAR =
+            new Failure("it is not safe", Hint.diagnose("run 'recover prod'"), ExitCode.ERROR);
 
-    static final List<Assessment> ALL = assessAll();
+    final List<Assessment> assessed;
 
-    private static List<Assessment> assessAll() {
-        List<Assessment> all = new ArrayList<>();
+    AdviceInvariants(List<Supplier<BrokenCluster>> clusters) {
+        assessed = clusters.stream().map(cluster -> cluster.get().assessment()).toList();
+    }
+
+    /** Every combination of three members, with and without an expired certificate on this machine. */
+    static List<Supplier<BrokenCluster>> everyCluster() {
+        var expired = new ExpiredCertificate("this machine", "ca.crt", Instant.EPOCH);
+        List<Supplier<BrokenCluster>> all = new ArrayList<>();
         for (var first : KnownMembers.ALL) {
             for (var second : KnownMembers.ALL) {
                 for (var third : KnownMembers.ALL) {
-                    BrokenCluster cluster = third.apply(second.apply(first.apply(new BrokenCluster())));
-                    all.add(cluster.assessment());
-                    all.add(cluster.expired(new ExpiredCertificate("this machine", "ca.crt", Instant.EPOCH))
-                            .assessment());
+                    Supplier<BrokenCluster> cluster = () -> third.apply(second.apply(first.apply(new BrokenCluster())));
+                    all.add(cluster);
+                    all.add(() -> cluster.get().expired(expired));
                 }
             }
         }
@@ -48,7 +64,7 @@ class EveryAdviceTest {
     void isALineThatRunsAsPrinted(@TempDir Path home) throws BindException {
         Binder binder = new Binder(Catalogs.real(home));
         Set<String> lines = new TreeSet<>();
-        ALL.forEach(found -> found.diagnosis().advice().forEach(advice -> lines.add(advice.command())));
+        assessed.forEach(found -> found.diagnosis().advice().forEach(advice -> lines.add(advice.command())));
         lines.remove("");
 
         assertThat(lines).hasSizeGreaterThan(30);
@@ -59,7 +75,7 @@ class EveryAdviceTest {
 
     @Test
     void agreesWithWhatTheEndpointsShow() {
-        for (Assessment found : ALL) {
+        for (Assessment found : assessed) {
             Diagnosis exact = found.diagnosis();
             Diagnosis seen = MemberFixtures.ofEndpoints(found.evidence());
 
@@ -74,7 +90,7 @@ class EveryAdviceTest {
 
     @Test
     void namesTheRepairOfEveryMemberThatLacksItsData() {
-        for (Assessment found : ALL) {
+        for (Assessment found : assessed) {
             if (Set.of(
                             ClusterCondition.STOPPED,
                             ClusterCondition.DEGRADED,
@@ -93,7 +109,7 @@ class EveryAdviceTest {
 
     @Test
     void givesUpNoHostWithoutConfirmation() {
-        for (Assessment found : ALL) {
+        for (Assessment found : assessed) {
             List<Advice> next = found.diagnosis().steps();
 
             assertThat(next).as("%s", found).noneMatch(Advice::conditional);
@@ -108,7 +124,7 @@ class EveryAdviceTest {
 
     @Test
     void putsAnOptionThatLosesNothingFirst() {
-        for (Assessment found : ALL) {
+        for (Assessment found : assessed) {
             List<Boolean> loses = found.diagnosis().options().all().stream()
                     .map(Option::first)
                     .filter(step -> !step.conditional())
@@ -116,6 +132,31 @@ class EveryAdviceTest {
                     .toList();
 
             assertThat(loses).as("%s", found).isSorted();
+        }
+    }
+
+    /** Whatever the cluster and the refusal: nothing refused is offered, something is left to do, and no new step loses writes. */
+    @Test
+    void noRefusalLeadsInACircleOrToALoss() {
+        for (Assessment first : assessed) {
+            List<String> commands = first.untriedCommands();
+            for (Failure refusal : commands.isEmpty() ? List.<Failure>of() : List.of(DryRunRulesTest.NO_CA, CIRCULAR)) {
+                ClusterEvidence evidence = first.evidence();
+                Map<String, DryRunResult> results = Map.of(commands.getFirst(), DryRunResult.refused(refusal));
+                Diagnosis found = DiagnosisRules.assess(
+                                evidence.with(evidence.records().with(List.of(), results)))
+                        .diagnosis();
+
+                assertThat(found.options().all())
+                        .noneMatch(option -> results.containsKey(option.first().command()));
+                assertThat(found.steps())
+                        .isNotEmpty()
+                        .noneMatch(step -> step.effect().contains("command again"));
+                assertThat(found.steps())
+                        .filteredOn(
+                                step -> step.loss().writes() && !step.command().isEmpty())
+                        .allMatch(step -> first.diagnosis().steps().stream().anyMatch(step::repeats));
+            }
         }
     }
 }
