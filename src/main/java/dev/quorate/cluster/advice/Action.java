@@ -23,7 +23,8 @@ public enum Action {
     COMPARE_SLOWLY(
             onEither("recover --command-timeout {0}"), "gives the members more time to hash and compare their data"),
     COMPARE_AS_ROOT(
-            inContext("recover --user root").onHosts(), "authentication is enabled, so only root can compare the members' data"),
+            inContext("recover --user root").onHosts(),
+            "authentication is enabled, so only root can compare the members' data"),
     DIAGNOSE_OVER_SSH(plain("recover{0}").onHosts(), "checks the hosts and their data over SSH"),
     LOG_IN(inContext("recover --user root").onHosts(), "runs the diagnosis as root, and asks for the password"),
     EXPLAIN_CONTEXT(plain("context explain"), "shows where the endpoints come from"),

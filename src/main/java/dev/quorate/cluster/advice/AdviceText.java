@@ -36,8 +36,9 @@ public record AdviceText(Advice advice) {
     String command() {
         AdviceTarget target = advice.target();
         return advice.needsAdoption()
-                ? target.spell(AdvisedCommand.plain("cluster adopt" + target.adoption().orElseThrow())
-                        .onHosts())
+                ? target.spell(
+                        AdvisedCommand.plain("cluster adopt" + target.adoption().orElseThrow())
+                                .onHosts())
                 : ownCommand();
     }
 

@@ -199,9 +199,7 @@ public final class ClientSettings {
                                 .filter(InetAddress::isLoopbackAddress)
                                 .isPresent());
         return onlyLoopback
-                || resolve(member.address())
-                        .map(OwnAddresses::include)
-                        .orElse(true);
+                || resolve(member.address()).map(OwnAddresses::include).orElse(true);
     }
 
     private static boolean meansOwnMachine(InetAddress address) {

@@ -142,7 +142,16 @@ public record NodeLayout(
         options.put(Setting.DATA_DIR, directory);
         NodeSpec actual = member.withOverrides(overrides.withOptions(options, overrides.unset()));
         return new NodeLayout(
-                spec, actual, host, state, joined, initialCluster, Optional.empty(), unverified, adopted, workingDirectory);
+                spec,
+                actual,
+                host,
+                state,
+                joined,
+                initialCluster,
+                Optional.empty(),
+                unverified,
+                adopted,
+                workingDirectory);
     }
 
     /** How the member changes its place on the host; empty if it does not, or if it is not known where it was. */

@@ -34,14 +34,16 @@ public record MissingDisks(List<Mount> disks) {
     /** None if the record cannot be read, so that the loss is still reported. */
     public static MissingDisks of(ClusterDirectory cluster) {
         try {
-            return new MissingDisks(Files.readAllLines(file(cluster)).stream().map(Mount::parse).toList());
+            return new MissingDisks(
+                    Files.readAllLines(file(cluster)).stream().map(Mount::parse).toList());
         } catch (IOException | InvalidPathException _) {
             return NONE;
         }
     }
 
     public MissingDisks and(List<Mount> more) {
-        return new MissingDisks(Stream.concat(disks.stream(), more.stream()).distinct().toList());
+        return new MissingDisks(
+                Stream.concat(disks.stream(), more.stream()).distinct().toList());
     }
 
     /**

@@ -74,7 +74,9 @@ public final class AmendedSnapshot implements BoltDatabase.Visitor {
 
     @Override
     public void entry(Slice key, Slice value) throws DamagedException {
-        if (amongKeys && !omitted.isEmpty() && omitted.contains(StoredMessage.of(value).bytes(1))) {
+        if (amongKeys
+                && !omitted.isEmpty()
+                && omitted.contains(StoredMessage.of(value).bytes(1))) {
             return;
         }
         try {

@@ -131,7 +131,8 @@ class RememberedFindingsTest {
 
     private static ClusterEvidence withDisks(BrokenCluster cluster, String one, String other) {
         List<HostFact> mounted = List.of(HostFact.of(HostFact.Kind.DISK_MOUNTED, "/data is mounted again"));
-        cluster.runs = new RunEvidence(new RunReports(Map.of(one, mounted, other, mounted), Map.of()), Optional.empty());
+        cluster.runs =
+                new RunEvidence(new RunReports(Map.of(one, mounted, other, mounted), Map.of()), Optional.empty());
         return cluster.evidence();
     }
 

@@ -57,7 +57,10 @@ record PatroniScope(String prefix, Optional<KeyValue> config, Optional<KeyValue>
 
     /** The seconds after which the keys of a node that does not run are gone. */
     long ttl() {
-        return settings().map(PatroniConfig::ttl).orElse(Application.DEFAULT_TTL).toSeconds();
+        return settings()
+                .map(PatroniConfig::ttl)
+                .orElse(Application.DEFAULT_TTL)
+                .toSeconds();
     }
 
     private Optional<PatroniConfig> settings() {

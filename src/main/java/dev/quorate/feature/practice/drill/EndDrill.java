@@ -124,7 +124,8 @@ record EndDrill(KnownCluster cluster, DrillRecord record, DrillTools tools) impl
 
     /** The lost hosts that the cluster no longer uses. The repair could not remove etcd there, so a reboot would start it. */
     private List<NodeLayout> abandoned(OperationContext context) {
-        if (!(record.drill().disaster() instanceof HostLoss) || !MemberRuntime.of(context.spec()).site().hasSshHosts()) {
+        if (!(record.drill().disaster() instanceof HostLoss)
+                || !MemberRuntime.of(context.spec()).site().hasSshHosts()) {
             return List.of();
         }
         return new DrillContext(context, record, tools)
