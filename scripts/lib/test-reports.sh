@@ -16,10 +16,12 @@ test_suites() {
         }'
 }
 
+# The $1 slowest classes. CpuTime has recorded the milliseconds of each.
 slowest_classes() {
-    test_suites '' | LC_ALL=C sort -rn | awk -v most="$1" '
-        NR == 1 { print "== Slowest classes:" }
-        NR <= most { sub(/^dev\.quorate\./, "", $5); printf "%7.1f s  %s\n", $1, $5 }'
+    test_suites '' | LC_ALL=C sort -rn | awk -v most="$1" -v times="$root/target/surefire-reports/cpu-times" '
+        BEGIN { while ((getline <times) > 0) cpu[$2] = $1 / 1000 }
+        NR == 1 { print "== Slowest classes, with the CPU time of their processes and hosts:" }
+        NR <= most { used = cpu[$5]; sub(/^dev\.quorate\./, "", $5); printf "%7d s %6d s CPU  %s\n", $1, used, $5 }'
 }
 
 # One line titled $1 for the classes whose names end in $2; fails if a test did.

@@ -5,7 +5,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
@@ -26,6 +28,7 @@ public final class TestHosts {
     private static final Path CHECKOUT = Path.of("").toAbsolutePath();
     private static final String SCRIPT =
             CHECKOUT.resolve("scripts/dev/testhosts").toString();
+    private static final Set<Path> USED_SETS = ConcurrentHashMap.newKeySet();
 
     private final Map<String, String> addresses = new TreeMap<>();
     private final Path directory;
@@ -36,6 +39,7 @@ public final class TestHosts {
 
     private TestHosts(String action, int count, Path directory) {
         this.directory = directory;
+        USED_SETS.add(directory);
         testhosts((action + " " + count).split(" "))
                 .lines()
                 .filter(line -> line.matches("etcd\\d [\\d.]+ running"))
@@ -91,6 +95,11 @@ public final class TestHosts {
     static TestHosts running(Path directory) {
         requireTag();
         return new TestHosts("list", 0, directory);
+    }
+
+    /** The directories of the sets that this process has used. */
+    static Set<Path> usedSets() {
+        return Set.copyOf(USED_SETS);
     }
 
     /** Without the tag, a suite would be run by plain {@code scripts/test}, which must not need root. */
