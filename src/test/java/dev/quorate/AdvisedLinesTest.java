@@ -45,8 +45,11 @@ class AdvisedLinesTest {
     private static Pattern bare;
     private static Pattern quoted;
 
+    /** The texts that have command lines. Finding those takes most of the time. */
+    private static List<ProgramTexts.Text> texts;
+
     @BeforeAll
-    static void readTheCommands(@TempDir Path home) {
+    static void readTheCommandsAndTexts(@TempDir Path home) throws IOException {
         binder = new Binder(Catalogs.real(home));
         List<String> names = binder.catalog().commands().stream()
                 .flatMap(command -> Stream.concat(Stream.of(command.words()), command.aliases().stream()))
@@ -59,12 +62,13 @@ class AdvisedLinesTest {
                 "(?=(?:^ *|[:;,|] |\\(|\\b(?:run|then|with|or|by|see|quorate) )((?:%s)(?![\\w-])(?: (?:%s(?:=%s)?|%s|(?!(?:and|or|with) )[a-z][\\w.-]*(?= --)))*))"
                         .formatted(String.join("|", names), FLAG, VALUE, NOT_PROSE));
         quoted = Pattern.compile("(?<!\\w)'(?:quorate )?((?:%s)(?: [^']*)?)'".formatted(groups));
+        texts = ProgramTexts.all().stream()
+                .filter(text -> lines(text.line()).findAny().isPresent())
+                .toList();
     }
 
     @Test
-    void haveOnlyCommandsFlagsAndArgumentsThatExist() throws IOException {
-        List<ProgramTexts.Text> texts = ProgramTexts.all();
-
+    void haveOnlyCommandsFlagsAndArgumentsThatExist() {
         assertThat(texts.stream().flatMap(text -> lines(text.line())).distinct())
                 .hasSizeGreaterThan(500);
         assertThat(texts.stream()
@@ -88,8 +92,8 @@ class AdvisedLinesTest {
 
     /** A text that only mentions a command may leave out its arguments. One that says to run it may not. */
     @Test
-    void thatAreToBeRunHaveAllTheyNeed() throws IOException {
-        assertThat(ProgramTexts.all().stream()
+    void thatAreToBeRunHaveAllTheyNeed() {
+        assertThat(texts.stream()
                         .flatMap(text -> incomplete(text.line()).map(fault -> text.file() + ": " + fault))
                         .distinct())
                 .isEmpty();

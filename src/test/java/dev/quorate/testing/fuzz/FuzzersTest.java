@@ -16,17 +16,25 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** Runs each fuzzer briefly, and checks which outcomes count as a failure. */
+/** Runs each fuzzer for a tenth of the rounds of {@link FuzzersIT}, and checks which outcomes count as a failure. */
 class FuzzersTest {
 
     private static final long SEED = 1;
 
     @TestFactory
     Stream<DynamicTest> findNoFaultInAFewRounds() {
+        return findNoFault(10);
+    }
+
+    /** Runs one of {@code parts} equal parts of the brief rounds. */
+    static Stream<DynamicTest> findNoFault(int parts) {
         return Fuzzers.all().stream()
                 .map(fuzzer -> DynamicTest.dynamicTest(fuzzer.name(), () -> {
                     try (fuzzer) {
-                        var runner = new FuzzRunner(SEED, fuzzer.briefRounds(), Duration.ofSeconds(2));
+                        var runner = new FuzzRunner(
+                                SEED,
+                                Math.ceilDiv(fuzzer.briefRounds(), parts),
+                                Duration.ofSeconds(2).dividedBy(parts));
                         assertThat(runner.run(fuzzer).faults()).isEmpty();
                     }
                 }));
