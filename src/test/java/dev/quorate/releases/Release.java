@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 enum Release {
     FIRST("4a8441b"),
     SECOND("9402d64e"),
-    SIXTH("0920c737");
+    SIXTH("0920c737"),
+    SEVENTH("ccd8eb5b");
 
     /** Where the home was when it was written. */
     static final String HOME = "/srv/quorate";
