@@ -20,9 +20,9 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Users, roles and authentication on each version of etcd. */
+/** Users, roles and authentication on the oldest and the newest version of etcd. The tests of the adapter use each version. */
 @ParameterizedClass
-@ValueSource(strings = {EtcdBinaries.V3_4, EtcdBinaries.V3_5, EtcdBinaries.V3_6, EtcdBinaries.V3_7})
+@ValueSource(strings = {EtcdBinaries.V3_4, EtcdBinaries.V3_7})
 class AccessIT {
 
     @TempDir

@@ -18,8 +18,6 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class ServedCertificatesIT {
 
@@ -47,11 +45,10 @@ class ServedCertificatesIT {
                 .anyMatch(row -> row.is(member, "peer", certificates.peer(), member.peerAuthority()));
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {EtcdBinaries.V3_4, EtcdBinaries.V3_5, EtcdBinaries.V3_6, EtcdBinaries.V3_7})
-    void seesBothPortsOfEveryMember(String version) {
+    @Test
+    void seesBothPortsOfEveryMember() {
         try (EtcdCluster etcd =
-                EtcdCluster.of(version).members(3).mutualTls().peerTls().start()) {
+                EtcdCluster.of(EtcdBinaries.V3_7).members(3).mutualTls().peerTls().start()) {
             PkiConsole console = new PkiConsole(home, Clock.systemUTC(), etcd.settings(), new GrpcClients());
 
             FakeInvocation invocation = console.run("pki", "list", "--served");
