@@ -4,6 +4,7 @@ import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.remote.HostQueries;
 import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.base.failure.Hint;
+import dev.quorate.change.runtime.systemd.WriteUnit;
 import dev.quorate.cluster.node.MemberStorage;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.OpenFiles;
@@ -125,6 +126,9 @@ public record MoveData(Node former, Node node, RunningCluster cluster, boolean o
 
     @Override
     public List<String> notes() {
+        if (former.data().equals(node.data())) {
+            return List.of();
+        }
         return List.of(("the data was moved from %s to %s. If these are different file systems, the original is"
                         + " kept as %s")
                 .formatted(former.dataDirectory(), node.dataDirectory(), original()));
