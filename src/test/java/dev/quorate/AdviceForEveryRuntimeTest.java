@@ -66,7 +66,7 @@ class AdviceForEveryRuntimeTest {
             "adapter/(remote|x509)/.*|model/pki/.*|.*/(Contradictions|HostKeyRule|StoreChecks)",
             // They are part of the command that they name, or of one that is refused with it.
             "feature/practice/drill/.*|feature/admin/cluster/upgrade/.*|change/schedule/.*",
-            ".*/(ApiServerPause|RotateAuthority|BackupAgentChange|BackupReinstaller|CheckInPlace|CheckServed|ClusterCommands|ClusterDown|KnownBackups|LostHosts|MigrateCommands|RecoverCertificates|RollingCommands|ScheduleChange|ScheduleStatus|SchedulesView|ShrinkCluster|TrustOldAuthority)",
+            ".*/(ApiServerPause|RotateAuthority|BackupAgentChange|BackupReinstaller|CheckInPlace|CheckServed|ClusterCommands|ClusterDown|KnownBackups|LostHosts|MigrateCommands|RecoverCertificates|RollingCommands|ScheduleChange|ScheduleStatus|SchedulesView|ShrinkCluster|TrustOldAuthority|UnfinishedOperations)",
             // They ask the runtime first.
             "change/runtime/.*|.*/(GuardCluster|ManualStart|Recovery|RemovedMember|TlsRequirements)"));
 

@@ -137,12 +137,13 @@ public final class FakeHost implements Host {
 
     @Override
     public CommandResult run(ShellCommand command) {
-        beginnings.forEach((beginning, output) -> {
-            if (command.line().startsWith(beginning) && !answers.containsKey(command.line())) {
-                answering(command.line(), failing.contains(beginning) ? 1 : 0, output, "");
-            }
-        });
         CommandResult answer = answers.get(command.line());
+        for (Map.Entry<String, String> beginning : beginnings.entrySet()) {
+            if (answer == null && command.line().startsWith(beginning.getKey())) {
+                int status = failing.contains(beginning.getKey()) ? 1 : 0;
+                answer = new CommandResult(name, command, status, utf8(beginning.getValue()), utf8(""));
+            }
+        }
         if (answer == null) {
             throw new AssertionError("unforeseen on " + name + ": " + command.line());
         }

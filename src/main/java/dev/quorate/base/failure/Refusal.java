@@ -19,6 +19,9 @@ public enum Refusal {
     /** Not a refusal by etcd: the operator answered no, or approved another plan. */
     NOT_CONFIRMED,
 
+    /** Not a refusal by etcd: an operation has stopped at a point where it can wait, as an operator has intended. */
+    PAUSED,
+
     /** Not a refusal by etcd: the operator could not be asked for a confirmation. */
     NOT_ASKED,
     /** Not a refusal by etcd: its process exited after it was started. */

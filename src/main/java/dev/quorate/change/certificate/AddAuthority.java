@@ -4,6 +4,7 @@ import dev.quorate.adapter.x509.Certificate;
 import dev.quorate.adapter.x509.PemFiles;
 import dev.quorate.adoption.CheckAuthority;
 import dev.quorate.adoption.CheckCertificates;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.step.member.RestartRules;
@@ -11,11 +12,9 @@ import dev.quorate.cluster.home.ClientSettings;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.kernel.guard.Risk;
-import dev.quorate.kernel.plan.CheckStep;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
-import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.pki.FormerAuthorities;
 import dev.quorate.model.pki.PkiStore;
@@ -23,9 +22,7 @@ import dev.quorate.model.spec.ClusterAuthority;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
 import java.nio.file.Files;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -83,7 +80,9 @@ public record AddAuthority(String name) implements ClusterOperation {
                 authorities.stream()
                         .map(authority -> Stage.of(new CreateAuthority(cluster, authority, known(cluster, authority))))
                         .toList(),
-                installation.installIf(new WorkingCertificates(cluster), RestartRules.allowing(true)));
+                haveWorkingCertificates(cluster)
+                        ? installation.inTurn(Stage.NONE, RestartRules.allowing(true))
+                        : List.of(installation.distribute()));
     }
 
     private static List<Certificate> known(OperationContext cluster, ClusterAuthority authority) {
@@ -112,35 +111,18 @@ public record AddAuthority(String name) implements ClusterOperation {
      * Whether all members can run with the certificates they have. If not, a restart could end connections that cannot be made
      * again, so it is left to the repair that follows.
      */
-    private static final class WorkingCertificates implements CheckStep {
-
-        private final OperationContext cluster;
-        private Optional<StepState> found = Optional.empty();
-
-        WorkingCertificates(OperationContext cluster) {
-            this.cluster = cluster;
-        }
-
-        @Override
-        public StepLabel label() {
-            return new StepLabel("check certificates", cluster.name());
-        }
-
-        @Override
-        public synchronized StepState inspect() throws InterruptedException {
-            if (found.isEmpty()) {
-                List<StepState> states = new ArrayList<>();
-                for (NodeLayout member : cluster.current()) {
-                    if (member.node().status().alive()) {
-                        states.add(new CheckCertificates(member, cluster.tools().clock()).inspect());
-                    }
+    private static boolean haveWorkingCertificates(OperationContext cluster) {
+        try {
+            for (NodeLayout member : cluster.current()) {
+                if (member.node().status().alive()
+                        && new CheckCertificates(member, cluster.tools().clock()).inspect()
+                                instanceof StepState.Blocked) {
+                    return false;
                 }
-                found = Optional.of(states.stream()
-                        .filter(StepState.Blocked.class::isInstance)
-                        .findFirst()
-                        .orElseGet(StepState::done));
             }
-            return found.orElseThrow();
+            return true;
+        } catch (InterruptedException e) {
+            throw new Interruption(e);
         }
     }
 }

@@ -1,9 +1,8 @@
 package dev.quorate.change.certificate;
 
-import dev.quorate.base.time.Polling;
 import dev.quorate.change.operation.OperationContext;
-import dev.quorate.change.stages.CertificateTurns;
-import dev.quorate.change.stages.PostponedFiles;
+import dev.quorate.change.stages.ReplaceCertificates;
+import dev.quorate.change.stages.RollingMember;
 import dev.quorate.change.step.certificate.DistributeCertificates;
 import dev.quorate.change.step.certificate.HostCertificates;
 import dev.quorate.change.step.certificate.RecordInstallations;
@@ -21,9 +20,7 @@ import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.OutdatedProcess;
 import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.cluster.node.RestartCause;
-import dev.quorate.kernel.plan.CheckStep;
 import dev.quorate.kernel.plan.Deferred;
-import dev.quorate.kernel.plan.Postponed;
 import dev.quorate.kernel.plan.RememberingStep;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
@@ -50,7 +47,6 @@ public final class CertificateInstallation {
     private final PkiStore store;
     private final Function<NodeLayout, HostCertificates> files;
     private final Map<NodeLayout, RememberingStep> distributions = new LinkedHashMap<>();
-    private final Map<NodeLayout, PostponedFiles> postponed = new LinkedHashMap<>();
 
     private CertificateInstallation(
             OperationContext cluster, Function<NodeLayout, HostCertificates> files, Supplier<Set<Path>> awaited) {
@@ -94,43 +90,35 @@ public final class CertificateInstallation {
                 awaited);
     }
 
-    /** Writes to all members at once. A cluster that works with its present certificates needs {@link CertificateTurns} for that. */
+    /** Writes to all members at once. A cluster that works with its present certificates needs {@link #inTurn} for that. */
     public Stage distribute() {
         return Stage.parallel(distributions.values(), step -> step);
     }
 
-    /** Like {@link #distribute}, but a member that serves gets a new CA only in {@link #restart(RestartRules)}, which must follow. */
-    public Stage distributeWithRestarts() {
-        return Stage.parallel(
-                distributions.entrySet(), each -> postponed(each.getKey()).add(each.getValue()));
+    /**
+     * Gives the members their files one after another. A member that serves gets a new CA only in the step that restarts it.
+     *
+     * @param beforeRestarts runs when the members that are down have their files
+     */
+    public List<Stage> inTurn(Stage beforeRestarts, RestartRules rules) {
+        List<RollingMember> members = RollingMember.all(
+                List.copyOf(distributions.keySet()),
+                layout -> RollingMember.inspect(cluster, layout, List.of(change(layout))));
+        List<RollingMember> waiting =
+                members.stream().filter(RollingMember::waits).toList();
+        return Stage.sequence(
+                List.of(Stage.parallel(waiting, member -> member.check(distribution(member)))),
+                ReplaceCertificates.inTurn(cluster, distribute(), members),
+                List.of(beforeRestarts, Stage.oneByOne(members, member -> restart(member, rules))));
     }
 
-    /** Like {@link #distributeWithRestarts}, and a running member that needs no restart gets its files in its turn. */
-    public List<Stage> distributeInTurn() {
-        return CertificateTurns.of(cluster, distributeWithRestarts());
+    private List<Step> distribution(RollingMember member) {
+        return List.of(Objects.requireNonNull(distributions.get(member.layout())));
     }
 
-    /** {@link #distributeWithRestarts} and {@link #restart(RestartRules)} if {@code precondition} finds nothing wrong, else only {@link #distribute}. */
-    public List<Stage> installIf(CheckStep precondition, RestartRules rules) {
-        Polling.Condition holds = () -> precondition.inspect() instanceof StepState.Done;
-        Stage distribution = Stage.parallel(distributions.entrySet(), each -> {
-            Postponed step = postponed(each.getKey()).add(each.getValue());
-            return new Postponed(
-                    step.wrapped(), () -> holds.holds() && step.condition().holds());
-        });
-        return List.of(
-                distribution,
-                restart(
-                        rules,
-                        layout -> List.of(() -> holds.holds()
-                                ? RestartCause.first(causes(layout)).inspect()
-                                : StepState.done())));
-    }
-
-    private PostponedFiles postponed(NodeLayout layout) {
-        List<Node> members = OperationContext.nodes(List.copyOf(distributions.keySet()));
-        return postponed.computeIfAbsent(
-                layout, _ -> new PostponedFiles(layout.node(), cluster.etcd(), members, List.of(change(layout))));
+    private Step restart(RollingMember member, RestartRules rules) {
+        NodeLayout layout = member.layout();
+        return member.restart(distribution(member), restart(layout, causes(layout), rules), () -> targets(layout));
     }
 
     private List<Path> targets(NodeLayout layout) {
@@ -149,18 +137,12 @@ public final class CertificateInstallation {
         return Stage.eachInTurn(distributions.keySet(), layout -> new StartMember(layout.node(), cluster.etcd()));
     }
 
+    /** Restarts the members that {@link #distribute} has given another CA. There is no way back to the previous files. */
     public Stage restart(RestartRules rules) {
-        return restart(rules, this::causes);
+        return Stage.oneByOne(distributions.keySet(), layout -> restart(layout, causes(layout), rules));
     }
 
-    private Stage restart(RestartRules rules, Function<NodeLayout, List<RestartCause>> causes) {
-        return Stage.oneByOne(
-                distributions.keySet(),
-                layout ->
-                        postponed(layout).restart(restart(layout, causes.apply(layout), rules), () -> targets(layout)));
-    }
-
-    /** Like {@link #restart(RestartRules)}, but a dry run counts no votes: it would wait for each member that is still broken. */
+    /** Restarts the members that were started with another CA. A dry run counts no votes: it would wait for each member that is still broken. */
     public Stage restartAfterRepair() {
         return Stage.oneByOne(distributions.keySet(), layout -> {
             List<RestartCause> causes = causes(layout);

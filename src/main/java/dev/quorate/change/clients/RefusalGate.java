@@ -11,6 +11,7 @@ import dev.quorate.cluster.clients.ClientChange;
 import dev.quorate.cluster.clients.ClientConnection;
 import dev.quorate.cluster.clients.ClientSurvey;
 import dev.quorate.cluster.clients.RefusedClient;
+import dev.quorate.cluster.clients.UnloggedRefusals;
 import dev.quorate.cluster.hosts.HostReply;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.kernel.plan.PlanListener;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -35,12 +37,16 @@ import java.util.stream.Stream;
  * <p>A client that was already being refused for the same reason does not halt it. Its address may be shared with one that works, and
  * this also lets an operator continue by repeating the command.
  *
+ * <p>Where the log shows no refusals, a client that does not come back to the changed member halts the change too.
+ *
  * <p>If connections or a log cannot be read, the change continues with a warning.
  */
 public final class RefusalGate implements StepGate {
 
     /** gRPC tries three times in this period. */
     private static final Duration TO_RECONNECT = Duration.ofSeconds(6);
+
+    private static final int MAX_LISTED = 3;
 
     private final List<Node> members;
     private final Polling toReconnect;
@@ -55,11 +61,7 @@ public final class RefusalGate implements StepGate {
     /** The gate of {@code operation}. Only a change that may lock clients out waits for them to try a restarted member again. */
     public static RefusalGate of(ClusterOperation operation, OperationContext cluster, PlanListener listener) {
         boolean watched = !operation.isRecovery() && !cluster.cluster().isNew();
-        boolean risky = watched
-                && operation
-                        .clientChange(cluster)
-                        .filter(ClientChange::mayRefuseClients)
-                        .isPresent();
+        boolean risky = watched && operation.clientChanges(cluster).stream().anyMatch(ClientChange::mayRefuseClients);
         return new RefusalGate(
                 watched ? ClientStages.serving(cluster) : List.of(),
                 new Polling(cluster.tools().pause(), risky ? TO_RECONNECT : Duration.ZERO, Duration.ofSeconds(1)),
@@ -155,22 +157,67 @@ public final class RefusalGate implements StepGate {
             return Optional.empty();
         }
         if (toReconnect.limit().isPositive()) {
-            toReconnect.until(() -> !refused().isEmpty() || haveReturned());
+            toReconnect.until(() -> !refused().isEmpty() || missing().isEmpty());
         }
         List<RefusedClient> refused = refused();
-        return refused.isEmpty()
-                ? Optional.empty()
-                : Optional.of("a client that was served before this change is now refused: "
-                        + refused.stream().limit(3).map(RefusedClient::text).collect(Collectors.joining("; ")));
+        if (refused.isEmpty()) {
+            return toReconnect.limit().isPositive() ? notReturned() : Optional.empty();
+        }
+        return Optional.of("a client that was served before this change is now refused: "
+                + refused.stream().limit(MAX_LISTED).map(RefusedClient::text).collect(Collectors.joining("; ")));
     }
 
-    /** Whether each client of the member that was changed last is connected to it again. */
-    private boolean haveReturned() throws InterruptedException {
-        Node last = List.copyOf(earlierLines.keySet()).getLast();
-        Set<String> now =
-                addresses(HostReply.of(last.name(), last, ClientConnection::of).value().orElse(List.of()).stream());
-        return now.containsAll(addresses(
-                served.orElseThrow().stream().filter(each -> each.member().equals(last.name()))));
+    /**
+     * A client may have gone for a reason of its own, so this is only a warning if the log would show a refusal. A client that uses one
+     * member at a time does not count if it has moved to another one.
+     */
+    private Optional<String> notReturned() throws InterruptedException {
+        Set<String> missing = new TreeSet<>(missing());
+        if (!missing.isEmpty()) {
+            Set<String> elsewhere =
+                    addresses(new ClientSurvey(ClientSurvey.connectionsOf(members), List.of()).connected().stream());
+            missing.removeIf(address -> elsewhere.contains(address) && usedOneMember(address));
+        }
+        if (missing.isEmpty()) {
+            return Optional.empty();
+        }
+        String statement = "a client that was connected to %s before this change has not come back: %s"
+                .formatted(last().name(), missing.stream().limit(MAX_LISTED).collect(Collectors.joining(", ")));
+        if (UnloggedRefusals.cause(last()).isPresent()) {
+            return Optional.of(statement);
+        }
+        if (warnings.add(statement)) {
+            listener.warned("warning: " + statement);
+        }
+        return Optional.empty();
+    }
+
+    private boolean usedOneMember(String address) {
+        return served.orElseThrow().stream()
+                        .filter(each -> each.address().equals(address))
+                        .map(ClientConnection::member)
+                        .distinct()
+                        .count()
+                == 1;
+    }
+
+    /** The member that was changed last. */
+    private Node last() {
+        return List.copyOf(earlierLines.keySet()).getLast();
+    }
+
+    /** The addresses of the clients of {@link #last} that are not connected to it again. None if that cannot be seen. */
+    private Set<String> missing() throws InterruptedException {
+        Node last = last();
+        Set<String> missing = addresses(
+                served.orElseThrow().stream().filter(each -> each.member().equals(last.name())));
+        HostReply<List<ClientConnection>> now = HostReply.of(last.name(), last, ClientConnection::of);
+        if (now.value().isEmpty()) {
+            warn("the connections to %s could not be listed".formatted(last.name()));
+            return Set.of();
+        }
+        missing.removeAll(addresses(now.value().get().stream()));
+        return missing;
     }
 
     private List<RefusedClient> refused() throws InterruptedException {
@@ -189,7 +236,7 @@ public final class RefusalGate implements StepGate {
     }
 
     private static Set<String> addresses(Stream<ClientConnection> connections) {
-        return connections.map(ClientConnection::address).collect(Collectors.toSet());
+        return connections.map(ClientConnection::address).collect(Collectors.toCollection(HashSet::new));
     }
 
     private List<String> log(Node node) throws InterruptedException {

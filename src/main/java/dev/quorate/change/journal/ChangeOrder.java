@@ -2,6 +2,7 @@ package dev.quorate.change.journal;
 
 import dev.quorate.change.step.member.RestartRules;
 import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.Values;
 import java.time.Duration;
@@ -20,20 +21,26 @@ public record ChangeOrder(Kind kind, List<String> arguments, Duration soak, bool
     /** The commands that change one member after another. */
     public enum Kind {
         /** With the SHA-256 of the cluster file. */
-        UP("cluster up"),
+        UP("cluster up", UnfinishedOperation.Kind.SETTINGS),
         /** With the names of the members. */
-        RESTART("cluster restart"),
+        RESTART("cluster restart", UnfinishedOperation.Kind.RESTART),
         /** With the last version. */
-        UPGRADE("cluster upgrade"),
+        UPGRADE("cluster upgrade", UnfinishedOperation.Kind.VERSION),
         /** With the last version. */
-        DOWNGRADE("cluster downgrade"),
+        DOWNGRADE("cluster downgrade", UnfinishedOperation.Kind.VERSION),
         /** With the number of the last step. */
-        ROTATE_CA("pki rotate-ca");
+        ROTATE_CA("pki rotate-ca", UnfinishedOperation.Kind.ROTATION);
 
         private final String command;
+        private final UnfinishedOperation.Kind operation;
 
-        Kind(String command) {
+        Kind(String command, UnfinishedOperation.Kind operation) {
             this.command = command;
+            this.operation = operation;
+        }
+
+        public UnfinishedOperation.Kind operation() {
+            return operation;
         }
     }
 

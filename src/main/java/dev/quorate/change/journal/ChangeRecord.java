@@ -1,7 +1,6 @@
 package dev.quorate.change.journal;
 
-import dev.quorate.base.failure.ExitCode;
-import dev.quorate.base.failure.Failure;
+import dev.quorate.cluster.records.UnfinishedOperation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -53,12 +52,14 @@ public record ChangeRecord(ChangeOrder order, State state, String run, String co
         return state == State.PAUSED || mayRunBesides(own);
     }
 
-    public Failure refusal(String cluster) {
-        return new Failure(
-                "'%s' has not finished: it was %s by %s"
-                        .formatted(order.title(), state == State.PAUSED ? "paused" : "started", console),
-                "continue it with 'cluster resume %1$s', or cancel it with 'cluster abort %1$s'".formatted(cluster),
-                ExitCode.ERROR);
+    /** The same change as every command sees it. Only {@code cluster resume} knows how another console has begun it. */
+    public UnfinishedOperation asUnfinished(String cluster, String own) {
+        return UnfinishedOperation.of(order.kind().operation(), order.title(), cluster)
+                .continuedBy("cluster resume " + cluster)
+                .in(
+                        state == State.PAUSED ? UnfinishedOperation.State.PAUSED : UnfinishedOperation.State.STOPPED,
+                        console.replaceFirst(":.*", ""))
+                .inPhase("", holdsBack(own));
     }
 
     String text() {

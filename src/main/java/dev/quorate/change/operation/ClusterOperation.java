@@ -7,6 +7,7 @@ import dev.quorate.change.view.PlanHash;
 import dev.quorate.cluster.clients.ClientChange;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.Plan;
@@ -33,8 +34,8 @@ public interface ClusterOperation {
     default void survey(OperationContext cluster) throws InterruptedException {}
 
     /**
-     * Returns the stages, in order. Called for each dry run, with read-only hosts, and again for the real run. It must
-     * only build steps, and must always build the same ones for the same cluster.
+     * Returns the stages, in order. Called for each dry run, with read-only hosts, and again for the real run. It changes
+     * nothing, and must always build the same steps for a cluster in the same state.
      */
     List<Stage> plan(OperationContext cluster);
 
@@ -71,6 +72,28 @@ public interface ClusterOperation {
         return false;
     }
 
+    /** How it is on record from its first change until it is complete; empty if an interruption leaves nothing to continue. */
+    default Optional<UnfinishedOperation> record(KnownCluster cluster) {
+        return Optional.empty();
+    }
+
+    /** Whether nothing is left of {@code other} when this operation is complete. */
+    default boolean ends(UnfinishedOperation other, KnownCluster cluster) {
+        return record(cluster)
+                .filter(own -> own.member().isEmpty()
+                        ? own.isSameAs(other)
+                        : own.member().equals(other.member()))
+                .isPresent();
+    }
+
+    /**
+     * Whether it may run although {@code other} keeps planned changes from running. An operation that {@link #ends} it is not asked.
+     * What repairs a cluster must always be possible.
+     */
+    default boolean runsBeside(UnfinishedOperation other) {
+        return isRecovery() || access() == MemberAccess.READS;
+    }
+
     /** What decides the result although the plan does not show it, without secrets. It is part of the {@link PlanHash}. */
     default String inputs() {
         return "";
@@ -81,8 +104,8 @@ public interface ClusterOperation {
      *
      * @param cluster without access to the hosts
      */
-    default Optional<ClientChange> clientChange(OperationContext cluster) {
-        return Optional.empty();
+    default List<ClientChange> clientChanges(OperationContext cluster) {
+        return List.of();
     }
 
     /** The cluster as it serves clients before the operation, if {@code cluster} already has a member on its new host. */

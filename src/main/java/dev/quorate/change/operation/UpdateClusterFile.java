@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /** Writes the changed cluster file on this machine. The previous file is kept next to it, as {@code .before}. */
-record UpdateClusterFile(Host here, Path file, String text) implements Step {
+public record UpdateClusterFile(Host here, Path file, String text) implements Step {
 
     @Override
     public StepLabel label() {

@@ -18,6 +18,7 @@ import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.cluster.records.RevisionRecord;
+import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.CheckPreconditions;
@@ -112,5 +113,10 @@ public record ForceInPlace(KnownCluster cluster, NodeSpec survivor, Recovery rec
                                 kept,
                                 Loss.of(Loss.Kind.OTHER_MEMBERS).text(survivor.name())),
                 cluster.name());
+    }
+
+    @Override
+    public boolean runsBeside(UnfinishedOperation other) {
+        return other.kind() != UnfinishedOperation.Kind.TLS_SWITCH;
     }
 }

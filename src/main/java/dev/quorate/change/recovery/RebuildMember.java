@@ -14,6 +14,7 @@ import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.RunningCluster;
+import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
@@ -111,5 +112,15 @@ public record RebuildMember(ReplaceMember replacement, ApiServers apiServers, Ow
     @Override
     public Optional<String> wayBack(KnownCluster cluster, NodeSpec member) {
         return replacement.wayBack(cluster, member);
+    }
+
+    @Override
+    public Optional<UnfinishedOperation> record(KnownCluster cluster) {
+        return replacement.record(cluster);
+    }
+
+    @Override
+    public boolean runsBeside(UnfinishedOperation other) {
+        return true;
     }
 }

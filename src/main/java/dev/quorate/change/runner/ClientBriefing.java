@@ -9,10 +9,14 @@ import dev.quorate.cluster.clients.ClientChange;
 import dev.quorate.cluster.clients.ClientNotice;
 import dev.quorate.cluster.clients.ClientSurvey;
 import dev.quorate.cluster.clients.ServiceOutage;
+import dev.quorate.cluster.clients.UnloggedRefusals;
 import dev.quorate.cluster.hosts.ClusterHosts;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.session.clients.ApplicationSurvey;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Tells the operator what an operation means for the clients, before anything is confirmed or changed. The notice is not part of the
@@ -23,18 +27,22 @@ final class ClientBriefing {
     private final Invocation invocation;
     private final OperationContext cluster;
     private final ClusterHosts hosts;
-    private final Optional<ClientChange> change;
+    private final List<ClientChange> changes;
     private final ClusterOperation operation;
-    private Optional<ClientNotice> shown = Optional.empty();
+    private List<ClientNotice> shown = List.of();
 
     /** @param cluster without access to the hosts */
     ClientBriefing(Invocation invocation, OperationContext cluster, ClusterOperation operation, ClusterHosts hosts) {
         this.invocation = invocation;
         this.cluster = cluster;
         this.hosts = hosts;
-        this.change = cluster.cluster().isNew()
-                ? Optional.empty()
-                : operation.clientChange(cluster).or(() -> outage(invocation, cluster, operation));
+        this.changes = cluster.cluster().isNew()
+                ? List.of()
+                : Stream.concat(
+                                operation.clientChanges(cluster).stream(),
+                                outage(invocation, cluster, operation).stream())
+                        .filter(change -> !change.effect().isEmpty())
+                        .toList();
         this.operation = operation;
     }
 
@@ -47,27 +55,32 @@ final class ClientBriefing {
                 : Optional.empty();
     }
 
-    /** Whether the confirmation of the plan is the last stop before clients lose their old way in. */
-    private boolean isLastStop() {
-        return !operation.stopsForClients()
-                && change.filter(ClientChange::endsOldAccess).isPresent();
+    /** Whether the confirmation of the plan is the last stop before clients lose their old way in by {@code change}. */
+    private boolean isLastStop(ClientChange change) {
+        return !operation.stopsForClients() && change.endsOldAccess();
     }
 
-    /** Shows the notice below a dry run, if that has found something to do. */
+    /** Shows the notices below a dry run, if that has found something to do. */
     void showWith(PlanReport found) {
         if (found.wouldChange()) {
             show();
         }
     }
 
-    /** Shows the notice, unless it has been shown. */
+    /** Shows the notices, unless they have been shown. */
     void show() {
-        if (shown.isPresent() || change.filter(each -> !each.effect().isEmpty()).isEmpty()) {
+        if (!shown.isEmpty() || changes.isEmpty()) {
             return;
         }
-        shown = Optional.of(new ClientNotice(change.get(), ClientStages.applications(cluster)));
-        shown.get().lines().forEach(invocation::note);
-        if (isLastStop()) {
+        ApplicationSurvey applications = ClientStages.applications(cluster);
+        shown = changes.stream()
+                .map(change -> new ClientNotice(change, applications))
+                .toList();
+        shown.stream().flatMap(notice -> notice.lines().stream()).distinct().forEach(invocation::note);
+        if (changes.stream().anyMatch(ClientChange::mayRefuseClients)) {
+            UnloggedRefusals.warnings(OperationContext.nodes(cluster.current())).forEach(invocation::note);
+        }
+        if (changes.stream().anyMatch(this::isLastStop)) {
             connections().lines().forEach(invocation::note);
         }
     }
@@ -86,9 +99,11 @@ final class ClientBriefing {
     /** Called when the plan is agreed, by whatever means. */
     void beforeChange() {
         show();
-        if (isLastStop() && shown.isPresent() && OperatorQuestions.isUnattended(invocation)) {
+        Optional<ClientNotice> last =
+                shown.stream().filter(notice -> isLastStop(notice.change())).findFirst();
+        if (last.isPresent() && OperatorQuestions.isUnattended(invocation)) {
             try {
-                shown.get().continueUnattended(invocation::note, cluster.tools().pause());
+                last.get().continueUnattended(invocation::note, cluster.tools().pause());
             } catch (InterruptedException e) {
                 throw new Interruption(e);
             }

@@ -111,7 +111,7 @@ final class DownMembers implements PlanListener {
             return Optional.of("run 'recover %s' and follow its advice".formatted(name));
         }
         boolean rolling = kind == LockKind.ROLLING || kind == LockKind.RESUMED;
-        return Optional.of((rolling ? "run 'cluster resume %s'" : "run 'cluster up %s'").formatted(name));
+        return Optional.of((rolling ? "run 'cluster resume %s'" : "run 'cluster up %s --start-only'").formatted(name));
     }
 
     private List<String> describe(Map<NodeSpec, Future<Optional<String>>> answers) {

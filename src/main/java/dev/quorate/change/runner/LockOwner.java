@@ -27,17 +27,22 @@ record LockOwner(String run, String console, LockKind kind, String holder) {
     /** @param change the command, as other operators are to see it */
     static LockOwner of(String change, LockKind kind, ClusterDirectory clusterDirectory, OperationTools tools)
             throws InterruptedException {
-        String machine =
-                tools.here().run(ShellCommand.reads("uname", "-n")).text().strip();
+        String user = user(tools);
         String run = UUID.randomUUID().toString();
-        String holder = "%s of %s@%s, process %d, since %s"
+        String holder = "%s of %s, process %d, since %s"
                 .formatted(
                         change,
-                        System.getProperty("user.name"),
-                        machine,
+                        user,
                         ProcessHandle.current().pid(),
                         tools.clock().instant().truncatedTo(ChronoUnit.SECONDS));
+        String machine = user.substring(user.lastIndexOf('@') + 1);
         return new LockOwner(run, console(machine, clusterDirectory.directory(), run), kind, printable(holder));
+    }
+
+    /** Who runs this console, as {@code user@machine}. */
+    static String user(OperationTools tools) throws InterruptedException {
+        return System.getProperty("user.name") + "@"
+                + tools.here().run(ShellCommand.reads("uname", "-n")).text().strip();
     }
 
     /** Cloned machines and containers share names and paths, but not the boot and the inode too. */

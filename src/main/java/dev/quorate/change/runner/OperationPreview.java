@@ -10,8 +10,6 @@ import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.OperationTools;
-import dev.quorate.change.recovery.RecoveryProgress;
-import dev.quorate.change.stages.ClusterUp;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.home.SavedConnection;
 import dev.quorate.cluster.hosts.ClusterHosts;
@@ -31,8 +29,14 @@ import java.util.function.UnaryOperator;
  * Finds out what an operation would do, on hosts that cannot be changed.
  *
  * @param lock of the change that follows if the operator agrees; empty in a dry run
+ * @param forCommand false if the plan is only shown, and not as the dry run of the command that would run it
  */
-record OperationPreview(ClusterHosts hosts, OperationTools tools, SavedConnection saved, Optional<LockRequest> lock) {
+record OperationPreview(
+        ClusterHosts hosts,
+        OperationTools tools,
+        SavedConnection saved,
+        Optional<LockRequest> lock,
+        boolean forCommand) {
 
     PlanReport of(KnownCluster cluster, ClusterOperation operation, String timestamp) {
         PlanReport found;
@@ -67,6 +71,7 @@ record OperationPreview(ClusterHosts hosts, OperationTools tools, SavedConnectio
             OperationTools reading =
                     tools.with(ReachedMembers.of(cluster.spec(), clients)).reading();
             var context = new OperationContext(cluster, members, survey.fit(), readOnly, reading, saved, timestamp);
+            new UnfinishedCheck(operation, cluster).require(survey.fit(), reading, forCommand);
             return survey.before(runner.preview(plan(operation, context), PlanListener.NONE));
         }
     }
@@ -74,10 +79,6 @@ record OperationPreview(ClusterHosts hosts, OperationTools tools, SavedConnectio
     /** The real run makes its plan in the same way. */
     static Plan plan(ClusterOperation operation, OperationContext context) {
         try {
-            if (operation instanceof ClusterUp up && !up.options().recovering()) {
-                RecoveryProgress.requireNotReplacing(
-                        context.cluster(), context.reached(), context.tools().clock());
-            }
             operation.survey(context);
         } catch (InterruptedException e) {
             throw new Interruption(e);

@@ -3,6 +3,7 @@ package dev.quorate.change.runner;
 import dev.quorate.adapter.etcd.CachedClients;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.ReadOnlyHost;
 import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.FailureException;
@@ -15,6 +16,7 @@ import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.OperationTools;
+import dev.quorate.change.stages.TlsProgress;
 import dev.quorate.change.view.PlanHash;
 import dev.quorate.change.view.PlanView;
 import dev.quorate.change.view.ProgressLine;
@@ -29,7 +31,10 @@ import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.UsableHints;
 import dev.quorate.cluster.records.SeenRevision;
+import dev.quorate.cluster.records.UnfinishedOperation;
+import dev.quorate.cluster.records.UnfinishedOperations;
 import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.plan.Plan;
 import dev.quorate.kernel.plan.PlanDetail;
 import dev.quorate.kernel.plan.PlanListener;
 import dev.quorate.kernel.plan.PlanLog;
@@ -149,19 +154,10 @@ public final class OperationRunner {
             PlanConfirmation.requireApprovable(invocation.command());
         }
         MemberRuntime.of(cluster.spec()).site().location(cluster.spec()).ifPresent(invocation::note);
+        new UnfinishedCheck(operation, cluster).mention(invocation);
         String timestamp = tools.timestamp();
         if (invocation.dryRun()) {
-            PlanReport found = preview(cluster, operation, timestamp, Control.NONE);
-            PlanConfirmation agreement = PlanConfirmation.of(invocation, cluster, operation);
-            invocation.dryRunFound(agreement.result(found, operation.isRecovery()));
-            if (invocation.command().flags().contains(PlanHash.APPROVE)) {
-                invocation.print(operation.isRecovery() ? agreement.viewWithLoss(found) : agreement.view(found));
-            } else {
-                invocation.print(PlanView.of(found, cluster.spec(), detail(invocation, operation)));
-            }
-            briefing(invocation, cluster, operation).showWith(found);
-            HostSurvey.requireClear(invocation, cluster, found);
-            return found;
+            return dryRun(invocation, cluster, operation, timestamp);
         }
         PlanReport report = ClusterLock.during(
                 cluster.clusterDirectory(),
@@ -177,6 +173,23 @@ public final class OperationRunner {
         returned.report(invocation::note);
         report.requireClear();
         return report;
+    }
+
+    private PlanReport dryRun(
+            Invocation invocation, KnownCluster cluster, ClusterOperation operation, String timestamp) {
+        PlanReport found = preview(cluster, operation, timestamp, Control.NONE);
+        PlanConfirmation agreement = PlanConfirmation.of(invocation, cluster, operation);
+        invocation.dryRunFound(agreement
+                .result(found, operation.isRecovery())
+                .with(SideEffects.of(found, new UnfinishedCheck(operation, cluster).ended())));
+        if (invocation.command().flags().contains(PlanHash.APPROVE)) {
+            invocation.print(operation.isRecovery() ? agreement.viewWithLoss(found) : agreement.view(found));
+        } else {
+            invocation.print(PlanView.of(found, cluster.spec(), detail(invocation, operation)));
+        }
+        briefing(invocation, cluster, operation).showWith(found);
+        HostSurvey.requireClear(invocation, cluster, found);
+        return found;
     }
 
     private PlanReport runAlone(
@@ -200,6 +213,7 @@ public final class OperationRunner {
                 PlanReport agreed = agreement.on(() -> preview(cluster, operation, timestamp, control), clients::show);
                 if (agreed.settled()) {
                     operation.begin(cluster);
+                    new UnfinishedCheck(operation, cluster).end();
                     progress.nothingToDo(agreed);
                     return agreed;
                 }
@@ -249,11 +263,12 @@ public final class OperationRunner {
 
     /** Returns what {@code operation} would do. Changes nothing. */
     public PlanReport preview(KnownCluster cluster, ClusterOperation operation) {
-        return preview(cluster, operation, tools.timestamp(), Control.NONE);
+        return new OperationPreview(hosts, tools, saved, Optional.empty(), false)
+                .of(cluster, operation, tools.timestamp());
     }
 
     private PlanReport preview(KnownCluster cluster, ClusterOperation operation, String timestamp, Control control) {
-        return new OperationPreview(hosts, tools, saved, control.lock()).of(cluster, operation, timestamp);
+        return new OperationPreview(hosts, tools, saved, control.lock(), true).of(cluster, operation, timestamp);
     }
 
     /**
@@ -294,6 +309,7 @@ public final class OperationRunner {
             control.lock()
                     .ifPresent(request -> request.take(
                             lock, open::of, member -> !spared.contains(member) && locks(member, reached, operation)));
+            new UnfinishedCheck(operation, cluster).require(reached.fit(), tools, true);
             control.begin().run();
             List<NodeLayout> members = cluster.layouts(audited);
             HostSurvey survey = reached.check(runner, operation, members, operator.listener())
@@ -306,8 +322,9 @@ public final class OperationRunner {
                     tools.with(ReachedMembers.of(cluster.spec(), clients)),
                     saved,
                     timestamp);
-            return survey.before(() -> runPlan(
+            PlanReport report = survey.before(() -> runPlan(
                     operation, context, audit.and(operator.listener()), operator.questions(), control.behind(lock)));
+            return new UnfinishedCheck(operation, cluster).endAfter(report);
         }
     }
 
@@ -317,20 +334,22 @@ public final class OperationRunner {
             PlanListener listener,
             PlanQuestions questions,
             Control control) {
+        Plan plan = OperationPreview.plan(operation, context);
         RefusalGate clients = RefusalGate.of(operation, context, listener);
-        operation.clientChange(context).ifPresent(change -> change.begin(context.clusterDirectory()));
+        OperationRecorder recorder = new OperationRecorder(operation, context);
+        operation.clientChanges(context).forEach(change -> change.begin(context.clusterDirectory()));
         try {
             PlanReport report = new PlanRunner(tools.clock(), ParallelWork.HOSTS)
                     .run(
-                            OperationPreview.plan(operation, context),
-                            control.down().map(listener::and).orElse(listener),
+                            plan,
+                            control.down().map(listener::and).orElse(listener).and(recorder),
                             questions,
-                            control.gate().apply(context).then(clients));
+                            control.gate().apply(context).then(clients).then(recorder));
             clients.finish();
             return report;
         } catch (FailureException e) {
             control.down().ifPresent(down -> down.inspect(context.reached()));
-            throw e;
+            throw recorder.after(e);
         }
     }
 
@@ -350,6 +369,31 @@ public final class OperationRunner {
             List<NodeLayout> members = cluster.layouts(member -> audit.audited(open.of(member)));
             return work.on(
                     new ChangeRecords(OperationContext.nodes(members), tools.here(), cluster.clusterDirectory()));
+        }
+    }
+
+    /** The unfinished operations of {@code cluster}. If the hosts of {@code answering} fail, only those that this machine knows. */
+    public List<UnfinishedOperation> unfinished(KnownCluster cluster, List<NodeLayout> answering)
+            throws InterruptedException {
+        try {
+            return UnfinishedCheck.all(cluster, answering, tools.here());
+        } catch (OperatorException _) {
+            return UnfinishedOperations.of(cluster.clusterDirectory());
+        }
+    }
+
+    /** {@code cluster} in the phase of its switch to TLS that the hosts show. See {@link TlsProgress}. */
+    public KnownCluster inActualPhase(Invocation invocation, KnownCluster cluster) throws InterruptedException {
+        if (!cluster.isSwitchingToTls()) {
+            return cluster;
+        }
+        try (Hosts open = hosts.open(cluster.spec())) {
+            Function<NodeSpec, Host> readOnly = member -> new ReadOnlyHost(open.of(member));
+            List<NodeLayout> members = cluster.layouts(readOnly);
+            var context = new OperationContext(
+                    cluster, members, members, readOnly, tools.reading(), saved, tools.timestamp());
+            new TlsProgress(context).correctRecord().ifPresent(invocation::note);
+            return cluster.reread();
         }
     }
 

@@ -11,6 +11,7 @@ import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.records.OperationJournal;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Step;
@@ -71,6 +72,9 @@ public final class RollingChange {
                 return new Gate(invocation, context);
             });
         } catch (Stop stop) {
+            if (stop.failure.refusal() == Refusal.PAUSED) {
+                OperationRecorder.pause(cluster.clusterDirectory());
+            }
             throw new OperatorException(stop.failure, stop);
         } catch (OperatorException e) {
             if (!recorded.isEmpty()
@@ -94,24 +98,6 @@ public final class RollingChange {
             records.set(own.get(), ChangeRecord.State.PAUSED);
         }
         return own.isPresent();
-    }
-
-    /**
-     * For changes that are not repairs, and so can wait.
-     *
-     * @throws OperatorException if a rolling change is paused, or may be running on another machine
-     */
-    public static void requireNone(OperationRunner operations, KnownCluster cluster) throws InterruptedException {
-        if (cluster.isNew()) {
-            return;
-        }
-        Optional<ChangeRecord> open = operations.withRecords(cluster, records -> {
-            String console = records.console();
-            return records.open().filter(change -> change.holdsBack(console));
-        });
-        if (open.isPresent()) {
-            throw new OperatorException(open.get().refusal(cluster.name()));
-        }
     }
 
     /** A run that had nothing left to do also ends the interrupted one that it repeats. */
@@ -182,9 +168,10 @@ public final class RollingChange {
          * One that may still run elsewhere is taken over only on request.
          */
         private void takeOver(ChangeRecord other, String console) {
-            boolean continues = other.order().isSameAs(order) && (order.resumed() || !other.mayRunBesides(console));
+            boolean same = other.order().isSameAs(order) || redirects(other);
+            boolean continues = same && (order.resumed() || !other.mayRunBesides(console));
             if (other.holdsBack(console) && !continues) {
-                throw new Stop(other.refusal(cluster.name()));
+                throw new Stop(other.asUnfinished(cluster.name(), console).refusal());
             }
             if (other.mayRunBesides(console)) {
                 invocation.note(
@@ -193,9 +180,23 @@ public final class RollingChange {
             }
         }
 
+        /** A switch to TLS is cancelled by applying another cluster file, and a rotation can be led to any of its steps. */
+        private boolean redirects(ChangeRecord other) {
+            return other.order().kind() == order.kind()
+                    && (order.kind() == ChangeOrder.Kind.ROTATE_CA
+                            || cluster.cluster().isSwitchingToTls());
+        }
+
+        /** This machine is no longer the one to finish the change. */
+        private void forget() {
+            new OperationJournal(cluster.clusterDirectory())
+                    .remove(entry -> entry.kind() == order.kind().operation() && entry.endsByAbort());
+        }
+
         private void requireRunning(ChangeRecord copy, String what) {
             String name = cluster.name();
             if (!copy.run().equals(run)) {
+                forget();
                 throw new Stop(Failure.of(ExitCode.ERROR, what + "it was taken over by " + copy.console()));
             }
             switch (copy.state()) {
@@ -204,12 +205,15 @@ public final class RollingChange {
                     throw new Stop(new Failure(
                             what + "it was paused by " + copy.console(),
                             "to continue: cluster resume " + name,
-                            ExitCode.ERROR));
-                case ABORTED ->
+                            ExitCode.ERROR,
+                            Refusal.PAUSED));
+                case ABORTED -> {
+                    forget();
                     throw new Stop(new Failure(
                             what + "it was aborted by " + copy.console(),
                             "to see the remaining differences: cluster drift " + name,
                             ExitCode.ERROR));
+                }
             }
         }
     }

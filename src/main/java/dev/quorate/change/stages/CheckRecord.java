@@ -3,7 +3,6 @@ package dev.quorate.change.stages;
 import dev.quorate.base.failure.Hint;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.PlanOptions;
-import dev.quorate.cluster.home.ClusterLock;
 import dev.quorate.cluster.identity.ClusterRecord;
 import dev.quorate.cluster.identity.RecordCopies;
 import dev.quorate.cluster.node.NodeLayout;
@@ -11,13 +10,12 @@ import dev.quorate.cluster.node.StartGuard;
 import dev.quorate.kernel.plan.CheckStep;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
-import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * Refuses a plan if the record on the hosts shows that this home is out of date: the plan would create an empty cluster in place of
- * an existing one, or start members that a recovery has left out. Warns of an unfinished recovery.
+ * an existing one, or start members that a recovery has left out.
  *
  * @param options if they allow moving data aside, they allow a new cluster on hosts that had one
  */
@@ -34,7 +32,7 @@ record CheckRecord(OperationContext cluster, PlanOptions options) implements Che
         Optional<ClusterRecord> record = copies.newest()
                 .filter(found -> found.token().equals(cluster.spec().token()));
         if (record.isEmpty()) {
-            return done();
+            return StepState.done();
         }
         for (NodeLayout layout : cluster.current()) {
             String name = layout.name();
@@ -53,17 +51,7 @@ record CheckRecord(OperationContext cluster, PlanOptions options) implements Che
                                 .formatted(target())));
             }
         }
-        return done();
-    }
-
-    private StepState done() {
-        boolean unfinished = Files.exists(cluster.clusterDirectory().recovery())
-                && !options.recovering()
-                && ClusterLock.otherHolder(cluster.clusterDirectory()).isEmpty();
-        String warning = ("a recovery has not finished. Run 'recover %1$s' to see how to continue it, or 'recover"
-                        + " abort %1$s' to cancel it")
-                .formatted(target());
-        return StepState.done("", unfinished ? List.of(warning) : List.of());
+        return StepState.done();
     }
 
     /** A host without the unit was cleared on purpose. */

@@ -27,7 +27,6 @@ import dev.quorate.cluster.node.MemberMove;
 import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
-import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.cluster.node.SettingsEdits;
 import dev.quorate.kernel.plan.BestEffort;
@@ -71,11 +70,10 @@ public final class ClusterStages {
         this.certificates = new CertificateSteps(cluster, options.passphrases(), cluster.pki());
         this.reached = cluster.reached();
         this.members = reached.stream().map(this::steps).toList();
-        this.rolling = new RollingStages(cluster, source, current());
+        this.rolling = new RollingStages(cluster, source, current(), options);
     }
 
     private MemberSteps steps(NodeLayout layout) {
-
         return MemberSteps.of(
                 layout,
                 source.stepAfterUpload(layout),
@@ -96,7 +94,7 @@ public final class ClusterStages {
             List<JoiningMember> expected =
                     nodes(cluster.all()).stream().map(JoiningMember::new).toList();
             Set<String> moving = current().stream()
-                    .filter(ClusterStages::moves)
+                    .filter(MemberSteps::moves)
                     .map(member -> member.layout().name())
                     .collect(Collectors.toSet());
             steps.add(new CheckMembers(expected, onRecord, asItWas(), moving));
@@ -248,17 +246,9 @@ public final class ClusterStages {
      * have a quorum.
      */
     public Stage startMembers() {
-        return Stage.eachInTurn(staying(), member -> start(member.layout().node()));
-    }
-
-    /** Members whose settings cannot be changed have no guard against a start without data. */
-    private StartMember start(Node node) {
-        List<Node> peers = staying().stream()
-                .map(member -> member.layout().node())
-                .filter(peer -> !peer.runtime().owner().allows(OwnerTask.CONFIGURE)
-                        && !peer.name().equals(node.name()))
-                .toList();
-        return new StartMember(node, cluster.etcd(), peers);
+        List<Node> nodes =
+                staying().stream().map(member -> member.layout().node()).toList();
+        return Stage.eachInTurn(nodes, node -> StartMember.among(nodes, node, cluster.etcd()));
     }
 
     /**
@@ -267,12 +257,8 @@ public final class ClusterStages {
      */
     public Stage moveMembers() {
         return Stage.oneByOne(
-                current().stream().filter(ClusterStages::moves).toList(),
+                current().stream().filter(MemberSteps::moves).toList(),
                 member -> member.moving(cluster, options.outage()));
-    }
-
-    private static boolean moves(MemberSteps member) {
-        return member.layout().move().isPresent();
     }
 
     /** The addresses at which members are reached until they have moved, by the name of the member. */
@@ -356,7 +342,9 @@ public final class ClusterStages {
 
     /** See {@link MemberSteps#restartIfSilent}. */
     Stage restartSilent() {
-        return Stage.parallel(staying(), member -> member.restartIfSilent(cluster));
+        return Stage.parallel(
+                staying().stream().filter(member -> !rolling.waits(member)).toList(),
+                member -> member.restartIfSilent(cluster));
     }
 
     /** Restarts members whose program, configuration, unit or CA has changed since they were started, one at a time. */
@@ -382,7 +370,7 @@ public final class ClusterStages {
 
     /** Those of {@link #current} that keep their addresses, ports and data directories. */
     private List<MemberSteps> staying() {
-        return current().stream().filter(member -> !moves(member)).toList();
+        return current().stream().filter(member -> !member.moves()).toList();
     }
 
     private List<Host> hosts() {

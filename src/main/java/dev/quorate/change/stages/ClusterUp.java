@@ -9,6 +9,7 @@ import dev.quorate.change.step.host.KeepRecord;
 import dev.quorate.cluster.clients.AddressChange;
 import dev.quorate.cluster.clients.ClientChange;
 import dev.quorate.cluster.clients.LimitChange;
+import dev.quorate.cluster.home.AppliedFile;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.HostNeeds;
 import dev.quorate.cluster.node.MemberOwner;
@@ -16,6 +17,8 @@ import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.cluster.records.RevisionRecord;
+import dev.quorate.cluster.records.UnfinishedOperation;
+import dev.quorate.cluster.records.UnfinishedOperations;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.CheckPreconditions;
@@ -23,19 +26,19 @@ import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.model.spec.NodeSpec;
-import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Makes the hosts and the cluster match the cluster file. To create a cluster, all hosts are needed; later, hosts that
  * cannot be worked on are left out.
  *
- * @param name the command that runs it
+ * @param added the member that {@code cluster grow} has added to the file
  * @param ending runs when the cluster is up
  */
-public record ClusterUp(String name, PlanOptions options, Ending ending) implements ClusterOperation {
+public record ClusterUp(Optional<NodeSpec> added, PlanOptions options, Ending ending) implements ClusterOperation {
 
     /** An action that follows an operation. */
     @FunctionalInterface
@@ -49,7 +52,12 @@ public record ClusterUp(String name, PlanOptions options, Ending ending) impleme
     }
 
     public ClusterUp(PlanOptions options, Ending ending) {
-        this("cluster up", options, ending);
+        this(Optional.empty(), options, ending);
+    }
+
+    @Override
+    public String name() {
+        return added.isPresent() ? "cluster grow" : "cluster up";
     }
 
     @Override
@@ -59,10 +67,12 @@ public record ClusterUp(String name, PlanOptions options, Ending ending) impleme
 
     @Override
     public List<Stage> plan(OperationContext cluster) {
-        cluster.cluster().requireKnownTls();
-        UnfinishedOperations unfinished = new UnfinishedOperations(cluster);
-        if (!options.recovering() && unfinished.holdBack()) {
-            return unfinished.insteadOfUp(options);
+        cluster.cluster().requireSameTls();
+        Optional<UnfinishedOperation> first = UnfinishedOperations.of(cluster.clusterDirectory()).stream()
+                .filter(this::onlyStartsBeside)
+                .findFirst();
+        if (first.isPresent()) {
+            return new StartStoppedMembers(ending).before(first.get(), cluster);
         }
         ClusterStages stages = new ClusterStages(cluster, options);
         return MemberOwner.of(cluster.spec()).allows(OwnerTask.CONFIGURE)
@@ -105,15 +115,48 @@ public record ClusterUp(String name, PlanOptions options, Ending ending) impleme
     }
 
     private Stage moveMembers(OperationContext cluster, ClusterStages stages) {
-        return clientChange(cluster)
+        return AddressChange.sinceApplied(cluster.cluster())
                 .filter(ClientChange::endsOldAccess)
                 .map(change -> ClientStages.beforeLastRemoval(cluster, change, stages.moveMembers()))
                 .orElseGet(stages::moveMembers);
     }
 
     @Override
-    public Optional<ClientChange> clientChange(OperationContext cluster) {
-        return AddressChange.sinceApplied(cluster.cluster()).or(() -> LimitChange.of(cluster.all()));
+    public List<ClientChange> clientChanges(OperationContext cluster) {
+        return Stream.concat(
+                        AddressChange.sinceApplied(cluster.cluster()).stream(), LimitChange.of(cluster.all()).stream())
+                .toList();
+    }
+
+    /** A run that only repairs hosts leaves nothing to continue. */
+    @Override
+    public Optional<UnfinishedOperation> record(KnownCluster cluster) {
+        if (cluster.isNew() || options.recovering() || AppliedFile.isCurrent(cluster)) {
+            return Optional.empty();
+        }
+        return Optional.of(added.map(member -> UnfinishedOperations.growth(member, cluster.name()))
+                .orElseGet(() -> UnfinishedOperation.of(UnfinishedOperation.Kind.SETTINGS, name(), cluster.name())));
+    }
+
+    /** The hosts then match the cluster file and the certificates on this machine, which is all that most operations want. */
+    @Override
+    public boolean ends(UnfinishedOperation other, KnownCluster cluster) {
+        return switch (other.kind()) {
+            case SETTINGS -> added.isEmpty() || !other.progress().exclusive();
+            case VERSION, RENEWAL, GROW, SHRINK, REPLACEMENT, TLS_SWITCH ->
+                !other.progress().exclusive();
+            case RESTART, ROTATION, RECOVERY -> false;
+        };
+    }
+
+    @Override
+    public boolean runsBeside(UnfinishedOperation other) {
+        return options.recovering() || options.comparing() || onlyStartsBeside(other);
+    }
+
+    /** Applying the cluster file would undo the steps of {@code other}, which cannot finish without a quorum. */
+    private boolean onlyStartsBeside(UnfinishedOperation other) {
+        return added.isEmpty() && !options.recovering() && !options.comparing() && other.isAheadOfClusterFile();
     }
 
     @Override
@@ -148,7 +191,7 @@ public record ClusterUp(String name, PlanOptions options, Ending ending) impleme
         ClusterStages stages = new ClusterStages(cluster.moved(), options);
         return Stage.sequence(
                 List.of(Stage.of(recordApplied(cluster)), stages.issueCertificates()),
-                CertificateTurns.of(cluster.moved(), stages.distributeCertificates()),
+                ReplaceCertificates.inTurn(cluster.moved(), stages.distributeCertificates()),
                 List.of(stages.recordInstallations()));
     }
 
@@ -195,8 +238,6 @@ public record ClusterUp(String name, PlanOptions options, Ending ending) impleme
         if (report.obstacles().none()) {
             cluster.recordApplied();
             cluster.clusterDirectory().recordAdoptionVerified();
-            // What is still on record concerns members that were taken out of the file by hand.
-            Files.deleteIfExists(cluster.clusterDirectory().unfinished());
         }
         if (RevisionRecord.of(cluster.clusterDirectory()).isEmpty()) {
             RevisionRecord.write(cluster.clusterDirectory(), 0);

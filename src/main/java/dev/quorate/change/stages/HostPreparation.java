@@ -36,48 +36,50 @@ public record HostPreparation(OperationContext cluster, ClusterStages stages) {
      * {@link ClusterStages#restartOutdated} or {@link ClusterStages#moveMembers}, which must follow.
      */
     public List<Stage> onHosts() {
-        CertificateTurns turns = new CertificateTurns(cluster);
-        List<Stage> usual = onHosts(
-                stages.distributeCertificates(),
-                List.of(stages.writeConfigurations(), stages.writeUnits()),
-                stages.rolling()::postponing,
-                turns::postponing);
-        return Stage.sequence(usual, List.of(stages.rolling().uploadPrograms(), turns.replace()));
+        if (!isConfigured()) {
+            return withoutConfiguring();
+        }
+        RollingStages rolling = stages.rolling();
+        UnaryOperator<Stage> ofUser = rolling.changesUser() ? rolling::withoutWaiting : UnaryOperator.identity();
+        return onHosts(
+                List.of(rolling.checkWaiting(), rolling.programs(stages.installEtcd())),
+                List.of(ofUser.apply(stages.prepareDirectories()), ofUser.apply(prepareLogs())),
+                rolling.certificates(stages.distributeCertificates()),
+                List.of(
+                        rolling.withoutWaiting(stages.writeConfigurations()),
+                        rolling.withoutWaiting(stages.writeUnits()),
+                        rolling.uploadPrograms()));
     }
 
     /** Like {@link #onHosts()}, but all files are written at once, and certificates that hosts keep need only work. */
     public List<Stage> onHostsForRepair() {
+        if (!isConfigured()) {
+            return withoutConfiguring();
+        }
         return onHosts(
-                stages.provideCertificates(),
-                stages.writeEssentials(),
-                UnaryOperator.identity(),
-                UnaryOperator.identity());
+                List.of(stages.installEtcd()),
+                List.of(stages.prepareDirectories(), prepareLogs()),
+                List.of(stages.provideCertificates()),
+                stages.writeEssentials());
     }
 
-    /**
-     * @param ofMember is applied to the stages that write what a member is started with
-     * @param ofCertificates is then applied to {@code certificates}
-     */
+    private boolean isConfigured() {
+        return MemberOwner.of(cluster.spec()).allows(OwnerTask.CONFIGURE);
+    }
+
+    private List<Stage> withoutConfiguring() {
+        return List.of(stages.installEtcd(), stages.provideCertificates());
+    }
+
     private List<Stage> onHosts(
-            Stage certificates,
-            List<Stage> configuration,
-            UnaryOperator<Stage> ofMember,
-            UnaryOperator<Stage> ofCertificates) {
-        if (!MemberOwner.of(cluster.spec()).allows(OwnerTask.CONFIGURE)) {
-            return List.of(stages.installEtcd(), stages.provideCertificates());
-        }
-        UnaryOperator<Stage> ofUser = stages.rolling().changesUser() ? ofMember : UnaryOperator.identity();
+            List<Stage> programs, List<Stage> directories, List<Stage> certificates, List<Stage> configuration) {
         return cluster.inspectedTogether(Stage.sequence(
-                List.of(
-                        ofMember.apply(stages.installEtcd()),
-                        stages.createUsers(),
-                        stages.admitUsers(),
-                        ofUser.apply(stages.prepareDirectories()),
-                        ofUser.apply(prepareLogs()),
-                        ofCertificates.apply(ofMember.apply(certificates)),
-                        stages.recordInstallations(),
-                        CheckPeerTrust.of(cluster)),
-                configuration.stream().map(ofMember).toList(),
+                programs,
+                List.of(stages.createUsers(), stages.admitUsers()),
+                directories,
+                certificates,
+                List.of(stages.recordInstallations(), CheckPeerTrust.of(cluster)),
+                configuration,
                 List.of(stages.configureFirewalls(), stages.writeProfiles())));
     }
 

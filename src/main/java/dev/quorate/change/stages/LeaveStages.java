@@ -15,6 +15,8 @@ import dev.quorate.cluster.node.MemberIdentity;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.RunningCluster;
+import dev.quorate.cluster.records.UnfinishedOperation;
+import dev.quorate.cluster.records.UnfinishedOperations;
 import dev.quorate.kernel.plan.CheckPreconditions;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
@@ -53,16 +55,16 @@ public record LeaveStages(
     }
 
     /**
-     * Moves the member's data aside and removes everything else that was installed on the host, if the host answers. When the cluster
-     * file no longer has the member on that host, {@link UnfinishedOperations#end} must follow.
+     * Moves the member's data aside and removes everything else that was installed on the host, if the host answers.
      *
-     * @param command continues the operation if it is interrupted
+     * @param operation is recorded as one that keeps the cluster file from being applied, because that still has the member on this host
      */
-    public List<Stage> leavingTheHost(String command) {
+    public List<Stage> leavingTheHost(UnfinishedOperation operation) {
         Reach reach = new Reach(leaving.host());
         return Stage.sequence(
                 leave(reach),
-                List.of(new UnfinishedOperations(cluster).begin(leaving.name(), command)),
+                List.of(Stage.of(
+                        new RecordOperation(cluster, UnfinishedOperations.afterLeaving(operation, cluster.name())))),
                 ifReachable(reach, removal(false).stages(this::stop, step -> new IfDataCanMove(leaving.node(), step))),
                 List.of(remember()));
     }

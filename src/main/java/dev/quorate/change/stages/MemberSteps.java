@@ -62,6 +62,11 @@ public record MemberSteps(
                         .map(step -> new RememberingStep(new IdentityGuard(step, layout))));
     }
 
+    /** Whether it gets another name, address, port or data directory. */
+    boolean moves() {
+        return layout.move().isPresent();
+    }
+
     /** The steps that write its configuration and its unit. */
     List<Step> settings() {
         return Stream.<Step>concat(configuration.stream(), unit.stream()).toList();

@@ -23,6 +23,7 @@ import dev.quorate.cluster.node.JoiningMember;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.RunningCluster;
+import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.CheckPreconditions;
@@ -39,6 +40,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 
 /**
  * Removes a member from its cluster and lets it join again without its data: on the same host after its disk was lost,
@@ -76,17 +78,19 @@ public record ReplaceMember(
     }
 
     @Override
-    public Optional<ClientChange> clientChange(OperationContext cluster) {
+    public List<ClientChange> clientChanges(OperationContext cluster) {
         ClusterSpec spec = cluster.spec();
         ClusterSpec last = planned.orElse(spec);
         List<NodeSpec> before = spec.members().stream()
                 .map(each -> each.equals(member) ? old : each)
                 .toList();
         return AddressChange.of(
-                cluster.clusterDirectory(),
-                AddressChange.urls(spec, before),
-                AddressChange.urls(spec, spec.members()),
-                AddressChange.urls(last, last.members()));
+                        cluster.clusterDirectory(),
+                        AddressChange.urls(spec, before),
+                        AddressChange.urls(spec, spec.members()),
+                        AddressChange.urls(last, last.members()))
+                .stream()
+                .toList();
     }
 
     /** The other hosts get the member's address in their firewall rules, profiles and certificates, if they answer. */
@@ -138,7 +142,7 @@ public record ReplaceMember(
         if (cluster.reached().stream().noneMatch(layout -> layout.member().equals(member))) {
             return List.of(); // its host is reported
         }
-        cluster.cluster().requireKnownTls();
+        cluster.cluster().requireSameTls();
         boolean leaves = JoinedMembers.of(cluster.clusterDirectory()).has(member.name());
         OperationContext joining = cluster.joining(cluster.layout(member, State.EXISTING));
         // check() has refused data that must not be moved aside
@@ -175,8 +179,32 @@ public record ReplaceMember(
 
     /** From here on, the cluster file has the member where it is to be, so {@code cluster up} can complete the replacement. */
     private Stage endRecord(OperationContext cluster) {
-        UnfinishedOperations unfinished = new UnfinishedOperations(cluster);
-        return old.equals(member) ? unfinished.endIfBegun(member.name()) : unfinished.end(member.name());
+        return Stage.of(new RecordOperation(cluster, unfinished(cluster.cluster())));
+    }
+
+    @Override
+    public Optional<UnfinishedOperation> record(KnownCluster cluster) {
+        return Optional.of(unfinished(cluster));
+    }
+
+    private UnfinishedOperation unfinished(KnownCluster cluster) {
+        String moves = planned.stream()
+                .flatMap(complete -> complete.members().stream())
+                .filter(each -> each.equals(member) || !cluster.spec().members().contains(each))
+                .map(each -> " %s=%s".formatted(each.name(), each.address()))
+                .collect(Collectors.joining());
+        UnfinishedOperation operation = UnfinishedOperation.of(
+                        UnfinishedOperation.Kind.REPLACEMENT,
+                        name + (planned.isPresent() ? moves : " " + member.name()),
+                        cluster.name())
+                .about(member.name());
+        return planned.isPresent() ? operation : operation.continuedBy(command(cluster.name()));
+    }
+
+    /** A single replacement is a repair, but a migration can wait. */
+    @Override
+    public boolean runsBeside(UnfinishedOperation other) {
+        return planned.isEmpty();
     }
 
     private Stage checkJoin(OperationContext cluster) {
@@ -189,7 +217,8 @@ public record ReplaceMember(
     private List<Stage> update(OperationContext staying) {
         ClusterStages others = new ClusterStages(staying, options);
         return Stage.sequence(
-                CertificateTurns.of(staying, others.distributeCertificates().onlyIf(!staying.keepsCertificates())),
+                ReplaceCertificates.inTurn(
+                        staying, others.distributeCertificates().onlyIf(!staying.keepsCertificates())),
                 List.of(others.recordInstallations(), others.configureFirewalls(), others.writeProfiles()));
     }
 
@@ -254,7 +283,7 @@ public record ReplaceMember(
     private List<Stage> leave(OperationContext cluster) {
         return old.equals(member)
                 ? leaving(cluster).keepingTheHost()
-                : leaving(cluster).leavingTheHost(command(cluster.name()));
+                : leaving(cluster).leavingTheHost(unfinished(cluster.cluster()));
     }
 
     /** While the member is still in the cluster with its old data, a dry run cannot determine how it will join. */

@@ -1,6 +1,10 @@
 package dev.quorate.change.stages;
 
+import dev.quorate.base.concurrent.Lazy;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.operation.PlanOptions;
+import dev.quorate.change.step.host.PrepareLogDirectory;
+import dev.quorate.change.step.host.UnlessAllocated;
 import dev.quorate.change.step.member.ExpectedVotes;
 import dev.quorate.change.step.member.RestartMember;
 import dev.quorate.change.step.member.RestartRules;
@@ -13,17 +17,15 @@ import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.RestartCause;
 import dev.quorate.cluster.node.TrialProgram;
 import dev.quorate.kernel.plan.ForwardingStep;
-import dev.quorate.kernel.plan.Postponed;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** The stages that give the members of an existing cluster new files: a trial start, and then one member at a time. */
 final class RollingStages {
@@ -31,23 +33,33 @@ final class RollingStages {
     private final OperationContext cluster;
     private final EtcdSource source;
     private final List<MemberSteps> members;
-    private final Map<String, PostponedFiles> postponed = new LinkedHashMap<>();
+    private final boolean atOnce;
+    private final Lazy<List<RollingMember>> inspected;
 
     /** @param members those that are already in the cluster or that start a new one */
-    RollingStages(OperationContext cluster, EtcdSource source, List<MemberSteps> members) {
+    RollingStages(OperationContext cluster, EtcdSource source, List<MemberSteps> members, PlanOptions options) {
         this.cluster = cluster;
         this.source = source;
         this.members = List.copyOf(members);
+        this.atOnce = cluster.cluster().isNew() || options.comparing();
+        this.inspected = new Lazy<>(() -> RollingMember.all(this.members, this::inspect));
     }
 
-    private PostponedFiles filesOf(MemberSteps member) {
-        return postponed.computeIfAbsent(
-                member.layout().name(),
-                _ -> new PostponedFiles(
-                        member.layout().node(),
-                        cluster.etcd(),
-                        OperationContext.nodes(cluster.current()),
-                        member.changes()));
+    /** A member that moves has a step of its own, and needs certificates for its new address beforehand. */
+    private RollingMember inspect(MemberSteps member) throws InterruptedException {
+        if (atOnce) {
+            return RollingMember.atOnce(member.layout());
+        }
+        return RollingMember.inspect(cluster, member.layout(), member.moves() ? List.of() : member.changes());
+    }
+
+    private RollingMember of(MemberSteps member) {
+        return inspected.get().get(members.indexOf(member));
+    }
+
+    /** Whether {@code member} gets its files in its restart. */
+    boolean waits(MemberSteps member) {
+        return of(member).waits();
     }
 
     Stage trialStart() {
@@ -96,10 +108,11 @@ final class RollingStages {
                 .certificates(cluster.pki().directory(), ClientSettings.authority(cluster.spec(), cluster.pki()));
     }
 
-    /** Copies postponed binaries to all hosts at the same time, so that each restart only has to rename one. */
+    /** Copies new binaries to all hosts at the same time, so that each restart only has to rename one. */
     Stage uploadPrograms() {
-        List<MemberSteps> joined =
-                members.stream().filter(member -> member.layout().joined()).toList();
+        List<MemberSteps> joined = members.stream()
+                .filter(member -> member.layout().joined() && !atOnce && (member.moves() || waits(member)))
+                .toList();
         return Stage.parallel(
                 source.areOurs() ? joined : List.of(),
                 member -> new UploadProgram(member, source.upload(member.layout())));
@@ -120,30 +133,57 @@ final class RollingStages {
 
         @Override
         public StepState inspect() throws InterruptedException {
-            return member.program().last() instanceof StepState.Needed ? wrapped.inspect() : StepState.done();
+            return member.program().inspect() instanceof StepState.Needed ? wrapped.inspect() : StepState.done();
         }
     }
 
-    /** {@code stage}, whose steps wait for the restart of their member if it needs one. */
-    Stage postponing(Stage stage) {
-        return cluster.cluster().isNew() ? stage : stage.map(this::postponing);
+    /** {@code stage} without the steps of the members that get their files in {@link #restart}. */
+    Stage withoutWaiting(Stage stage) {
+        return without(stage, this::waits);
     }
 
-    private Step postponing(Step step) {
-        for (MemberSteps member : members) {
-            if (member.layout().host().name().equals(step.target())) {
-                return member.layout().move().isEmpty() ? filesOf(member).add(step) : untilMove(member, step);
-            }
+    /** Like {@link #withoutWaiting}, for the stage that installs etcd. The binary of a member that moves waits too. */
+    Stage programs(Stage stage) {
+        return without(stage, member -> waits(member) || (member.moves() && !atOnce));
+    }
+
+    private Stage without(Stage stage, Predicate<MemberSteps> omitted) {
+        List<String> hosts = members.stream()
+                .filter(omitted)
+                .map(member -> member.layout().host().name())
+                .toList();
+        return Stage.whereAny(
+                stage.steps(), step -> hosts.contains(step.target()) ? Optional.empty() : Optional.of(step));
+    }
+
+    List<Stage> certificates(Stage distribution) {
+        return ReplaceCertificates.inTurn(cluster, distribution, inspected.get());
+    }
+
+    /** Inspects the files that wait, before any member is changed. */
+    Stage checkWaiting() {
+        return Stage.parallel(
+                members.stream().filter(this::waits).toList(),
+                member -> of(member).check(files(member)));
+    }
+
+    /** What {@code member} is started with, in the order in which it is written. */
+    private List<Step> files(MemberSteps member) {
+        NodeLayout layout = member.layout();
+        List<Step> files = new ArrayList<>(List.of(member.program()));
+        if (changesUser()) {
+            files.add(UnlessAllocated.directories(
+                    layout, layout.runtime().isolation().directories(layout)));
+            files.addAll(PrepareLogDirectory.of(List.of(layout.node())).steps());
         }
-        return step;
+        if (layout.spec().tls().needsCertificates()) {
+            files.add(member.certificates());
+        }
+        files.addAll(member.settings());
+        return files;
     }
 
-    /** A member that moves needs certificates for its new address beforehand. Its binary can wait. */
-    private static Step untilMove(MemberSteps member, Step step) {
-        return new Postponed(step, () -> step.equals(member.program()));
-    }
-
-    /** Restarts {@code staying} if they are outdated, each with its postponed files. */
+    /** Restarts {@code staying} if they are outdated, each with the files that have waited for that. */
     Stage restart(List<MemberSteps> staying, RestartRules rules) {
         List<JoiningMember> joining = OperationContext.nodes(cluster.joining()).stream()
                 .map(JoiningMember::new)
@@ -151,9 +191,9 @@ final class RollingStages {
         ExpectedVotes expected = new ExpectedVotes(OperationContext.nodes(cluster.current()), joining);
         return Stage.oneByOne(staying, member -> {
             List<RestartCause> causes = new ArrayList<>(member.restartCauses());
-            causes.add(filesOf(member).asFound());
+            causes.add(of(member).asFound());
             var restart = new RestartMember(member.layout().node(), causes, cluster.etcd(), expected, rules);
-            return cluster.cluster().isNew() ? restart : filesOf(member).restart(restart, member::changedFiles);
+            return atOnce ? restart : of(member).restart(files(member), restart, member::changedFiles);
         });
     }
 

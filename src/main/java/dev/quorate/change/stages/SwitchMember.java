@@ -8,10 +8,11 @@ import dev.quorate.kernel.plan.StepState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * Changes what one member is started with, and restarts it. This is one step if the member would not start, or not be found,
- * with only a part of it: another version of etcd and the configuration for it, or another address.
+ * The rolling change of one member: keeps its previous files, writes the new ones, restarts it, and goes back if it does not serve. This
+ * is one step, because the member may not start, or not be found, with only a part of its new files.
  *
  * @param files the steps that write what the member is started with
  * @param wayBack empty if the change cannot be undone by putting files back
@@ -56,29 +57,41 @@ public record SwitchMember(
     @Override
     public StepState inspect() throws InterruptedException {
         List<Change> changes = new ArrayList<>();
+        Optional<StepState> unknown = Optional.empty();
+        boolean open = false;
         for (Step file : files) {
             switch (file.inspect()) {
                 case StepState.Done _ -> {}
-                case StepState.Needed(String why, List<Change> more) -> changes.addAll(more);
-                case StepState.UnknownUntil unknown -> {
-                    return unknown;
+                case StepState.Needed(String why, List<Change> more) -> {
+                    open = true;
+                    changes.addAll(more);
                 }
+                case StepState.UnknownUntil later -> unknown = unknown.or(() -> Optional.of(later));
                 case StepState.Blocked blocked -> {
                     return blocked;
                 }
             }
         }
-        StepState state = restart.inspect();
-        if (state instanceof StepState.Needed(String why, List<Change> more)) {
-            if (wayBack.isEmpty() && !changes.isEmpty()) {
-                changes.add(Change.of("Quorate cannot undo this if the member does not start"));
-            }
-            changes.addAll(more);
-            return StepState.needed(why, changes);
+        if (unknown.isPresent() && !open) {
+            return unknown.get();
         }
-        return state instanceof StepState.Done && !changes.isEmpty()
-                ? StepState.needed("the member was restarted without its new files", changes)
-                : state;
+        StepState state = restart.inspect();
+        if (wayBack.isEmpty() && !changes.isEmpty()) {
+            changes.add(Change.of("Quorate cannot undo this if the member does not start"));
+        }
+        if (open && state instanceof StepState.Done) {
+            return StepState.needed("the member does not have its new files yet", changes);
+        }
+        return switch (state) {
+            case StepState.Needed(String why, List<Change> more) -> StepState.needed(why, both(changes, more));
+            case StepState.UnknownUntil(String step, String why, List<Change> more) ->
+                new StepState.UnknownUntil(step, why, both(changes, more));
+            case StepState.Done _, StepState.Blocked _ -> state;
+        };
+    }
+
+    private static List<Change> both(List<Change> first, List<Change> second) {
+        return Stream.concat(first.stream(), second.stream()).toList();
     }
 
     @Override
@@ -119,6 +132,8 @@ public record SwitchMember(
 
     @Override
     public List<String> notes() {
-        return files.stream().flatMap(file -> file.notes().stream()).toList();
+        return Stream.concat(files.stream(), Stream.of(restart))
+                .flatMap(part -> part.notes().stream())
+                .toList();
     }
 }

@@ -13,11 +13,13 @@ import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.spec.ClusterCertificates;
 import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.MemberSettings;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.TlsMode;
 import dev.quorate.model.spec.TlsSwitch;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** What a cluster file must meet before TLS can be turned on while the cluster serves. */
 record TlsRequirements(KnownCluster cluster, TlsSwitch change) {
@@ -39,6 +41,7 @@ record TlsRequirements(KnownCluster cluster, TlsSwitch change) {
         }
         wanted.members().forEach(this::requireEditable);
         requireGateway(wanted);
+        requireOneClientPort(wanted);
     }
 
     /**
@@ -95,6 +98,22 @@ record TlsRequirements(KnownCluster cluster, TlsSwitch change) {
             options.addAll(List.of(Setting.LISTEN_PEER_URLS, Setting.INITIAL_ADVERTISE_PEER_URLS));
         }
         return options;
+    }
+
+    /** With a separate port for HTTP, etcd cannot serve both schemes on its client port, as it must while clients change to TLS. */
+    private void requireOneClientPort(ClusterSpec wanted) {
+        Setting option = Setting.LISTEN_CLIENT_HTTP_URLS;
+        boolean separate = Stream.concat(Stream.of(wanted), AppliedFile.of(cluster).stream())
+                .flatMap(spec -> spec.members().stream()
+                        .map(member -> new MemberSettings(spec.on(member)).of(member, MemberSettings.State.NEW)))
+                .anyMatch(settings -> settings.get(option).isPresent());
+        if (change.ofClients() && separate) {
+            throw refusal(
+                    "with %s, a member cannot serve clients both with and without TLS".formatted(option.flag()),
+                    ("undo the change of TLS in %s, remove that option, and run 'cluster up'; then turn TLS on, and add"
+                                    + " the option again")
+                            .formatted(cluster.document().file()));
+        }
     }
 
     /** The JSON gateway connects to its own member with the server certificate, also for clients that use no TLS. */

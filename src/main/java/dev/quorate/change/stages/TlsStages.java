@@ -22,7 +22,6 @@ import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.TlsMode;
 import dev.quorate.model.spec.TlsSwitch;
 import dev.quorate.model.spec.TlsSwitch.Phase;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -73,15 +72,9 @@ record TlsStages(OperationContext cluster, TlsSwitch change, PlanOptions options
 
     /** The phases that are not complete. */
     private List<Phase> phases() {
-        List<Phase> phases = new ArrayList<>();
-        if (change.ofPeers()) {
-            phases.addAll(List.of(Phase.PEER_CERTIFICATES, Phase.PEERS));
-        }
-        if (change.ofClients()) {
-            phases.addAll(List.of(Phase.BOTH_SCHEMES, Phase.CLIENTS_MOVE));
-        }
-        phases.removeIf(phase -> phase.isBefore(change.phase()));
-        return phases;
+        return change.phases().stream()
+                .filter(phase -> !phase.isBefore(change.phase()))
+                .toList();
     }
 
     private List<Stage> checks(OperationContext present, OperationContext wanted) {
@@ -211,7 +204,7 @@ record TlsStages(OperationContext cluster, TlsSwitch change, PlanOptions options
                 .isPresent();
     }
 
-    private OperationContext in(Phase phase) {
+    OperationContext in(Phase phase) {
         return as(cluster.cluster().during(change.in(phase)), _ -> Optional.empty());
     }
 
@@ -227,7 +220,7 @@ record TlsStages(OperationContext cluster, TlsSwitch change, PlanOptions options
                 name -> plain.stream().filter(node -> node.name().equals(name)).findFirst());
     }
 
-    private OperationContext as(KnownCluster described, Function<String, Optional<Node>> former) {
+    OperationContext as(KnownCluster described, Function<String, Optional<Node>> former) {
         List<NodeLayout> all = described.layouts(cluster.hosts()).stream()
                 .map(layout -> layout.after(former.apply(layout.name())))
                 .toList();

@@ -4,14 +4,18 @@ import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.cluster.clients.ClientChange;
+import dev.quorate.cluster.clients.LimitChange;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.records.UnfinishedOperation;
+import dev.quorate.cluster.records.UnfinishedOperations;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.model.spec.TlsSwitch;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -69,10 +73,28 @@ public record TurnOnTls(ClusterUp up, TlsSwitch change, Reconnection reconnectio
     }
 
     @Override
-    public Optional<ClientChange> clientChange(OperationContext cluster) {
-        return change.ofClients() && !goesBack(cluster.cluster(), change)
-                ? Optional.of(TlsStages.forClients(cluster))
-                : Optional.empty();
+    public List<ClientChange> clientChanges(OperationContext cluster) {
+        List<ClientChange> changes =
+                new ArrayList<>(LimitChange.of(cluster.all()).stream().toList());
+        if (change.ofClients() && !goesBack(cluster.cluster(), change)) {
+            changes.addFirst(TlsStages.forClients(cluster));
+        }
+        return changes;
+    }
+
+    @Override
+    public Optional<UnfinishedOperation> record(KnownCluster cluster) {
+        return Optional.of(UnfinishedOperations.tlsSwitch(cluster.name()));
+    }
+
+    @Override
+    public boolean ends(UnfinishedOperation other, KnownCluster cluster) {
+        return other.kind() == UnfinishedOperation.Kind.TLS_SWITCH || up.ends(other, cluster);
+    }
+
+    @Override
+    public boolean runsBeside(UnfinishedOperation other) {
+        return up.runsBeside(other);
     }
 
     @Override

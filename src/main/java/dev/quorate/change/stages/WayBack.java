@@ -2,6 +2,7 @@ package dev.quorate.change.stages;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.remote.ServiceStatus;
+import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.step.member.RestartMember;
@@ -18,7 +19,7 @@ import java.util.stream.Stream;
 
 /**
  * Gives a member its previous files back if a change of them fails, and starts it with them if it was restarted meanwhile. The
- * change still counts as failed.
+ * change still counts as failed. Only the host is needed for that, because etcd may not answer without this member.
  *
  * @param restart the step that restarts the member
  * @param files those that the change may write or remove
@@ -69,7 +70,7 @@ public record WayBack(RestartMember restart, ChangedFiles files, List<Step> undo
     private Optional<String> goBack(Optional<Long> formerProcess) throws InterruptedException {
         try {
             if (process().equals(formerProcess)) {
-                return putBack().map(previous()::withoutRestart);
+                return withUndo(previous().putBack().map(previous()::withoutRestart), undoTheRest());
             }
             if (restart.isServing()) {
                 previous().discard();
@@ -80,21 +81,33 @@ public record WayBack(RestartMember restart, ChangedFiles files, List<Step> undo
                 previous().discard();
                 return Optional.of("The previous files were not put back, because " + obstacle.get() + ".");
             }
-            Optional<String> done = putBack();
-            return done.isPresent() ? Optional.of(startAgain(done.get())) : done;
+            Optional<String> done = previous().putBack();
+            Optional<Failure> notUndone = undoTheRest();
+            Optional<String> result = done.isPresent() ? Optional.of(startAgain(done.get())) : done;
+            return withUndo(result, notUndone.isPresent() ? undoTheRest() : notUndone);
         } catch (OperatorException e) {
             return Optional.of(PreviousFiles.notPutBack(e));
         }
     }
 
-    private Optional<String> putBack() throws InterruptedException {
-        Optional<String> done = previous().putBack();
-        for (Step step : undo) {
-            if (step.inspect() instanceof StepState.Needed) {
-                step.apply();
+    /** Returns why it has failed, if it has. These steps need etcd, which may not answer until this member runs again. */
+    private Optional<Failure> undoTheRest() throws InterruptedException {
+        try {
+            for (Step step : undo) {
+                if (step.inspect() instanceof StepState.Needed) {
+                    step.apply();
+                }
             }
+            return Optional.empty();
+        } catch (OperatorException e) {
+            return Optional.of(e.failure());
         }
-        return done;
+    }
+
+    private Optional<String> withUndo(Optional<String> result, Optional<Failure> notUndone) {
+        Optional<String> gap = notUndone.map(
+                why -> "The member list may still have the new peer URLs of %s: %s".formatted(name(), why.what()));
+        return Stream.concat(result.stream(), gap.stream()).reduce((first, second) -> first + "\n" + second);
     }
 
     private String startAgain(String done) throws InterruptedException {

@@ -63,8 +63,8 @@ public enum Action {
     RESTART_ETCD(
             "restart etcd on {members}, which ends the hang unless its disk or its files are the cause; then run recover again; {loss}"),
     MOUNT_LOG(
-            "check whether the disk with the write-ahead log of {members} is mounted; if not, mount it, then run {up}; {loss}"),
-    FREE_DISK_SPACE("free some disk space on the hosts of {members}, then run {up}; {loss}"),
+            "check whether the disk with the write-ahead log of {members} is mounted; if not, mount it, then run {start}; {loss}"),
+    FREE_DISK_SPACE("free some disk space on the hosts of {members}, then run {start}; {loss}"),
     FREE_DISK_SPACE_IN_TIME("free some disk space on the hosts of {members}; etcd exits when it cannot create the next"
             + " file of its write-ahead log"),
     MAKE_ROOM_FOR_RECOVERY(
@@ -123,7 +123,7 @@ public enum Action {
     FINISH_CREATION(
             onCluster("cluster up"),
             "finishes creating the cluster; if the data has another origin, this creates an empty cluster"),
-    START_MEMBERS(onCluster("cluster up"), "starts the stopped members{0}; {loss}{1}"),
+    START_MEMBERS(onCluster("cluster up").and("{2}"), "starts the stopped members{0}; {loss}{1}"),
     CONFIGURE_MEMBERS(
             onCluster("cluster up"),
             "rewrites the configuration of {members} from the cluster file, and restarts etcd; {loss}"),

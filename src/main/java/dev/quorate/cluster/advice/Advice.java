@@ -13,6 +13,7 @@ import java.util.stream.Stream;
  * @param members the members that it is about
  * @param arguments the values of the numbered placeholders of {@code action}
  * @param preconditions empty if it can be done now
+ * @param sideEffects what its command would do besides, according to a dry run, as imperatives
  */
 public record Advice(
         Action action,
@@ -20,20 +21,27 @@ public record Advice(
         List<String> arguments,
         AdviceTarget target,
         Loss loss,
-        List<Precondition> preconditions) {
+        List<Precondition> preconditions,
+        List<String> sideEffects) {
 
     public Advice {
         members = List.copyOf(members);
         arguments = List.copyOf(arguments);
         preconditions = List.copyOf(preconditions);
+        sideEffects = List.copyOf(sideEffects);
     }
 
     public Advice withArguments(UnaryOperator<String> change) {
-        return new Advice(action, members, arguments.stream().map(change).toList(), target, loss, preconditions);
+        return new Advice(
+                action, members, arguments.stream().map(change).toList(), target, loss, preconditions, sideEffects);
     }
 
     public Advice losing(Loss lost) {
-        return new Advice(action, members, arguments, target, lost, preconditions);
+        return new Advice(action, members, arguments, target, lost, preconditions, sideEffects);
+    }
+
+    public Advice doingAlso(List<String> effects) {
+        return new Advice(action, members, arguments, target, loss, preconditions, effects);
     }
 
     public Advice onlyIf(Precondition.Kind kind) {
@@ -48,7 +56,7 @@ public record Advice(
     private Advice onlyIf(Precondition precondition) {
         List<Precondition> all =
                 Stream.concat(preconditions.stream(), Stream.of(precondition)).toList();
-        return new Advice(action, members, arguments, target, loss, all);
+        return new Advice(action, members, arguments, target, loss, all, sideEffects);
     }
 
     /** Whether the operator would do the same for both. */
@@ -117,7 +125,7 @@ public record Advice(
             return Optional.empty();
         }
         var adopted = new AdviceTarget(target.scope(), target.context(), Optional.empty(), true, target.options());
-        return Optional.of(new Advice(action, members, arguments, adopted, loss, preconditions));
+        return Optional.of(new Advice(action, members, arguments, adopted, loss, preconditions, sideEffects));
     }
 
     /** Whether its command can run as it is shown. An adoption is not tried on hosts that the operator has not named. */
@@ -181,6 +189,9 @@ public record Advice(
         }
         if (!settings().isEmpty()) {
             fields.put("settings", names(settings()));
+        }
+        if (!sideEffects.isEmpty()) {
+            fields.put("side_effects", names(sideEffects));
         }
         return fields.build();
     }

@@ -33,7 +33,7 @@ public record AdviceTarget(
 
     /** Advice about the members {@code names}, or about the whole cluster if there are none. */
     public Advice advise(Action action, List<String> names, String... arguments) {
-        return new Advice(action, names, List.of(arguments), this, Loss.NONE, List.of());
+        return new Advice(action, names, List.of(arguments), this, Loss.NONE, List.of(), List.of());
     }
 
     private String text(AdvisedCommand.Scope needed) {

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  * <ul>
  *   <li>{@code {members}}: all members; {@code {member}}: the first one, as a word of a command
  *   <li>{@code {hosts}}: all members, as the value of {@code --hosts}
- *   <li>{@code {up}}, {@code {doctor}}, {@code {space}}: {@code cluster up} and these commands, for the {@link AdviceTarget}
+ *   <li>{@code {start}}, {@code {doctor}}, {@code {space}}: the command that starts stopped members, and these commands, for the {@link AdviceTarget}
  *   <li>{@code {loss}}: what is lost
  *   <li>{@code {0}}, {@code {1}}, {@code {2}}: the arguments; empty if there are fewer
  * </ul>
@@ -62,7 +62,10 @@ public record AdviceText(Advice advice) {
 
     /** What the action does and loses. */
     public String outcome() {
-        String effect = fill(advice.action().effect(), advice.members());
+        String effect = fill(advice.action().effect(), advice.members())
+                + (advice.sideEffects().isEmpty()
+                        ? ""
+                        : "; it will also " + String.join(", then ", advice.sideEffects()));
         return advice.needsAdoption()
                 ? "creates the cluster file that the next step requires; the next step is '%s': %s"
                         .formatted(ownCommand(), effect)
@@ -101,7 +104,7 @@ public record AdviceText(Advice advice) {
             case "members" -> members.stream().map(ProperName::of).collect(Collectors.joining(", "));
             case "member" -> Quoting.of(members.getFirst());
             case "hosts" -> Quoting.of(String.join(",", members));
-            case "up" -> target.spell(AdvisedCommand.onCluster("cluster up"));
+            case "start" -> target.spell(AdvisedCommand.onCluster("cluster up").and(" --start-only"));
             case "doctor" -> target.spell(AdvisedCommand.inContext("doctor").onHosts());
             case "space" -> target.spell(AdvisedCommand.inContext("space"));
             case "loss" -> advice.loss().text(value("members", advice.members()));

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The open connections from one client address to one member.
@@ -30,7 +31,8 @@ public record ClientConnection(String member, String address, String program, in
 
     /** The ports at which {@code node} listens for clients, with spaces between them. */
     public static String ports(Node node) {
-        String ports = node.settings().list(Setting.LISTEN_CLIENT_URLS).stream()
+        String ports = Stream.of(Setting.LISTEN_CLIENT_URLS, Setting.LISTEN_CLIENT_HTTP_URLS)
+                .flatMap(setting -> node.settings().list(setting).stream())
                 .map(url -> url.substring(url.lastIndexOf(':') + 1))
                 .collect(Collectors.joining(" "));
         return ports.isEmpty() ? "2379" : ports;

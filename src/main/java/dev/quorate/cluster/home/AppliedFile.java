@@ -51,6 +51,7 @@ public final class AppliedFile {
     /** Records {@code document} as the file that the hosts match. */
     static void keep(ClusterDirectory clusterDirectory, ClusterDocument document) {
         ClusterFile.write(clusterDirectory.applied(), document.text(), true);
+        new CompletedMoves(clusterDirectory).clear();
     }
 
     /** Records the saved copy of the file, which is about to be replaced, unless there is a record. */

@@ -7,6 +7,11 @@ import java.nio.file.Path;
 /** The directory in which the console keeps the files of one cluster. */
 public record ClusterDirectory(Path directory) {
 
+    /** The name of the cluster. */
+    public String name() {
+        return String.valueOf(directory.getFileName());
+    }
+
     public Path file() {
         return directory.resolve(ClusterFile.NAME);
     }
@@ -67,14 +72,14 @@ public record ClusterDirectory(Path directory) {
         return Files.exists(adopted()) && Files.exists(joined());
     }
 
+    /** See {@link CompletedMoves}. */
+    Path moves() {
+        return directory.resolve("journal").resolve("moves");
+    }
+
     /** Records a recovery until it is complete. */
     public Path recovery() {
         return directory.resolve("journal").resolve("recovery");
-    }
-
-    /** Whether a recovery is on record that no console is running. */
-    public boolean hasInterruptedRecovery() {
-        return Files.exists(recovery()) && ClusterLock.holder(this).isEmpty();
     }
 
     /** Records the places of its continuous backups. */
@@ -97,7 +102,12 @@ public record ClusterDirectory(Path directory) {
         return directory.resolve("journal").resolve("applied.yaml");
     }
 
-    /** See {@code UnfinishedOperations}. */
+    /** See {@code OperationJournal}. */
+    public Path operations() {
+        return directory.resolve("journal").resolve("operations");
+    }
+
+    /** Where format 7 has a part of what is now in {@link #operations}. */
     public Path unfinished() {
         return directory.resolve("journal").resolve("unfinished");
     }

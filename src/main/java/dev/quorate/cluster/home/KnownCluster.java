@@ -4,6 +4,7 @@ import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.x509.PassphraseSource;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.cluster.node.MemberMove;
 import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
@@ -42,6 +43,11 @@ public record KnownCluster(ClusterDocument document, ClusterSpec spec, ClusterDi
         return new KnownCluster(document, TlsSwitchRecord.applyTo(document.spec(), clusterDirectory), clusterDirectory);
     }
 
+    /** The same cluster file, with the records as they are now. */
+    public KnownCluster reread() {
+        return of(document, clusterDirectory);
+    }
+
     /** The same cluster in another phase of a switch to TLS. */
     public KnownCluster during(TlsSwitch change) {
         return new KnownCluster(document, change.applyTo(document.spec()), clusterDirectory);
@@ -54,6 +60,16 @@ public record KnownCluster(ClusterDocument document, ClusterSpec spec, ClusterDi
      */
     public KnownCluster asServed() {
         return tlsSwitch().map(this::during).orElse(this);
+    }
+
+    /** Like {@link #asServed}, for an operation that applies no file, and so does not care whether its change of TLS is possible. */
+    public KnownCluster asRunning() {
+        if (isSwitchingToTls() || !changesTls()) {
+            return this;
+        }
+        var tls = AppliedFile.of(this).orElseThrow().tls();
+        return new KnownCluster(
+                document, spec.withConfiguration(spec.configuration().withTls(tls)), clusterDirectory);
     }
 
     /** The same cluster after a switch to TLS. */
@@ -86,8 +102,12 @@ public record KnownCluster(ClusterDocument document, ClusterSpec spec, ClusterDi
     }
 
     private NodeLayout layout(NodeSpec member, Host host, JoinedMembers joined, Optional<ClusterSpec> applied) {
-        Optional<Node> former = applied.flatMap(before ->
-                        former(before, member).map(old -> new NodeLayout(before, old, host, State.NEW, true).node()))
+        Optional<Node> former = new CompletedMoves(clusterDirectory)
+                .of(member.name())
+                .flatMap(moved -> formerNode(moved, member, host))
+                .filter(moved ->
+                        new MemberMove(moved, formerNode(spec, member, host).orElseThrow()).isNeeded())
+                .or(() -> applied.flatMap(before -> formerNode(before, member, host)))
                 .filter(old -> joined.has(member.name()) || joined.has(old.name()));
         boolean known = former.isPresent() || joined.has(member.name());
         State state = known || joined.names().isEmpty() ? State.NEW : State.EXISTING;
@@ -95,6 +115,10 @@ public record KnownCluster(ClusterDocument document, ClusterSpec spec, ClusterDi
                 .after(former)
                 .withUnverified(unverified())
                 .withAdopted(clusterDirectory.isAdopted());
+    }
+
+    private Optional<Node> formerNode(ClusterSpec before, NodeSpec member, Host host) {
+        return former(before, member).map(old -> new NodeLayout(before, old, host, State.NEW, true).node());
     }
 
     /** The cluster as adoption described it; empty if that is known to match all hosts. */
@@ -146,8 +170,8 @@ public record KnownCluster(ClusterDocument document, ClusterSpec spec, ClusterDi
                     ExitCode.INVALID_INPUT,
                     "configuration.tls of %s cannot be changed in this way while TLS is being turned on"
                             .formatted(spec.name()),
-                    ("set clients to %s and peers to %s in %s, and run 'cluster up'. Once the peers use TLS, only the"
-                                    + " client port can go back")
+                    ("set clients to %s and peers to %s in %s, and run 'cluster up'. 'status' shows whether the switch"
+                                    + " can still be abandoned")
                             .formatted(to.clients().word(), to.peers().word(), document.file()));
         }
         Optional<ClusterSpec> applied = AppliedFile.of(this);
@@ -173,27 +197,18 @@ public record KnownCluster(ClusterDocument document, ClusterSpec spec, ClusterDi
         return change;
     }
 
-    /** @throws OperatorException if the TLS mode of a port is to change: a restarted member would be cut off from the others or from this machine */
+    /**
+     * During a switch to TLS, an operation works with the settings of its present phase.
+     *
+     * @throws OperatorException if the TLS mode of a port is to change: a restarted member would be cut off from the others or from this machine
+     */
     public void requireSameTls() {
-        if (tlsSwitch().isEmpty()) {
-            return;
-        }
-        throw isSwitchingToTls()
-                ? OperatorException.of(
-                        ExitCode.INVALID_INPUT,
-                        "the switch of %s to TLS is not finished".formatted(spec.name()),
-                        "finish it first: cluster up " + spec.name())
-                : OperatorException.of(
-                        ExitCode.INVALID_INPUT,
-                        "the cluster file of %s turns TLS on, and this command cannot do that one member at a time"
-                                .formatted(spec.name()),
-                        "run 'cluster up' first, or undo the change in " + document.file());
-    }
-
-    /** Like {@link #requireSameTls}, but a repair may go on during a switch to TLS, with the settings of its present phase. */
-    public void requireKnownTls() {
-        if (!isSwitchingToTls()) {
-            requireSameTls();
+        if (!isSwitchingToTls() && tlsSwitch().isPresent()) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "the cluster file of %s turns TLS on, and this command cannot do that one member at a time"
+                            .formatted(spec.name()),
+                    "run 'cluster up' first, or undo the change in " + document.file());
         }
     }
 

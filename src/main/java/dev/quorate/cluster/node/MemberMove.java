@@ -27,7 +27,7 @@ public record MemberMove(Node former, Node node) {
 
     private static final List<Setting> DIRECTORIES = List.of(Setting.DATA_DIR, Setting.WAL_DIR);
 
-    boolean isNeeded() {
+    public boolean isNeeded() {
         return !former.name().equals(node.name())
                 || Stream.concat(URLS.stream(), DIRECTORIES.stream())
                         .anyMatch(place -> !former.settings()

@@ -10,33 +10,17 @@ import dev.quorate.session.SettingName;
 import dev.quorate.session.StateDirectory;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.SizeLog;
-import java.nio.file.Files;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** What the records of this machine say against the cluster in use, although it may look healthy. */
 public record RecordWarnings(StateDirectory stateDirectory, Sessions sessions, SizeLog sizes, Clock clock) {
 
-    /** Says so if a recovery was begun on this machine and is not complete. */
-    public Optional<String> unfinishedRecovery() {
-        return cluster()
-                .filter(ClusterDirectory::hasInterruptedRecovery)
-                .map(_ -> "warning: a recovery of this cluster has not finished. To continue it, run recover");
-    }
-
-    /** A warning for each change that was begun on this machine and is not complete. */
-    public List<String> unfinished() {
-        return Stream.concat(unfinishedRecovery().stream(), unfinishedTlsSwitch().stream())
-                .toList();
-    }
-
-    private Optional<String> unfinishedTlsSwitch() {
-        return cluster()
-                .filter(known -> Files.exists(known.tlsSwitch()))
-                .map(_ -> "warning: the switch to TLS is not finished. To continue it, run cluster up");
+    /** The operations that were begun on this machine and are not complete. */
+    public List<UnfinishedOperation> unfinished() {
+        return cluster().map(UnfinishedOperations::of).orElse(List.of());
     }
 
     /**

@@ -7,6 +7,7 @@ import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Refusal;
 import dev.quorate.kernel.command.EndOfInputException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -74,14 +75,18 @@ public final class FailureReporter {
 
     /**
      * Prints {@code failure} and its hint on separate lines. An interruption by Ctrl-C is only reported with {@code debug}.
-     * A declined confirmation is not called an error.
+     * Neither a declined confirmation nor a planned pause is called an error.
      */
     public void report(FailureException failure, Streams.Talk error, boolean debug) {
         if (Interruption.isSilent(failure) && !debug) {
             return;
         }
         String what = failure.failure().what();
-        error.line(failure.declined() ? "Cancelled: " + what + "." : "Error: " + what);
+        if (failure.failure().refusal() == Refusal.PAUSED) {
+            error.line("Paused: " + what);
+        } else {
+            error.line(failure.declined() ? "Cancelled: " + what + "." : "Error: " + what);
+        }
         String hint = failure.failure().hint();
         if (hint != null) {
             error.line("Hint: " + hint);

@@ -124,7 +124,8 @@ public record SilentDryRuns(Binder binder, SessionResolver resolver, Sessions se
     private static DryRunResult combined(List<DryRunResult> plans) {
         return new DryRunResult(
                 plans.isEmpty() || plans.stream().anyMatch(DryRunResult::changes),
-                plans.stream().flatMap(plan -> plan.obstacles().stream()).toList());
+                plans.stream().flatMap(plan -> plan.obstacles().stream()).toList(),
+                plans.stream().flatMap(plan -> plan.sideEffects().stream()).toList());
     }
 
     private static DryRunResult ofFailure(Failure failure) {

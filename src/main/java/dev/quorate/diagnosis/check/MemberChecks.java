@@ -3,8 +3,11 @@ package dev.quorate.diagnosis.check;
 import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.etcd.Quorum;
+import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.diagnosis.reading.MemberReadings;
+import dev.quorate.kernel.finding.Finding;
 import dev.quorate.kernel.finding.Findings;
+import dev.quorate.kernel.finding.Location;
 import dev.quorate.session.health.MemberState;
 import dev.quorate.session.health.Role;
 import java.util.ArrayList;
@@ -172,6 +175,13 @@ public final class MemberChecks {
                         "the member is " + (newest - applied) + " entries behind the leader",
                         "check the member's disk and network");
             }
+        }
+    }
+
+    /** Finds changes that have begun and not ended. */
+    public static void unfinishedOperation(ExaminedCluster cluster, Findings findings) {
+        for (UnfinishedOperation operation : cluster.evidence().records().unfinishedChanges()) {
+            findings.add(new Finding(operation.severity(), Location.NONE, operation.statement(), operation.remedy()));
         }
     }
 }

@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Makes the assessment that {@code recover} and {@code doctor} show, and records it for {@code status} and the prompt.
@@ -106,10 +107,22 @@ public record Assessments(
         Duration connecting = cluster.known()
                 .map(known -> MemberRuntime.of(known.spec()).site().connectTimeout())
                 .orElse(MemberRuntime.SSH_TIMEOUT);
-        return tried(
-                found,
-                FailedRepair.in(entries, dated, dated.records().now(), parser, found.commands()),
-                DRY_RUN_TIMEOUT.plus(connecting));
+        return tried(found, failures(entries, found), DRY_RUN_TIMEOUT.plus(connecting));
+    }
+
+    /** A failure can lead to other advice, which may have failed too. */
+    private List<FailedRepair> failures(List<AuditEntry> entries, Assessment found) {
+        ClusterEvidence evidence = found.evidence();
+        Instant now = evidence.records().now();
+        List<FailedRepair> first = FailedRepair.in(entries, evidence, now, parser, found.commands());
+        if (first.isEmpty()) {
+            return first;
+        }
+        Assessment next = DiagnosisRules.assess(evidence.with(evidence.records().with(first, Map.of())));
+        List<String> commands = Stream.concat(found.commands().stream(), next.commands().stream())
+                .distinct()
+                .toList();
+        return FailedRepair.in(entries, evidence, now, parser, commands);
     }
 
     /** Assesses again with the dry runs of the advice. If that brings up other commands, these are tried too. */

@@ -3,6 +3,7 @@ package dev.quorate.diagnosis.collect;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.cluster.records.RecordWarnings;
 import dev.quorate.cluster.records.RevisionRecord;
+import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.Depth;
 import dev.quorate.diagnosis.evidence.EvidenceSubject;
@@ -104,11 +105,16 @@ public record EndpointDiagnosis(RecordWarnings records) {
         List<SeenDiagnosis> remembered = state.flatMap(
                         seen -> records.cluster().map(directory -> SeenDiagnosis.of(directory, seen, now)))
                 .orElse(List.of());
+        List<UnfinishedOperation> unfinished = records.unfinished();
+        boolean recoveryOpen = unfinished.stream()
+                .anyMatch(each -> each.kind() == UnfinishedOperation.Kind.RECOVERY
+                        && each.progress().state() != UnfinishedOperation.State.RUNNING);
         return new LocalRecords(
-                now,
-                remembered,
-                List.of(),
-                state.flatMap(records::retired).isPresent(),
-                records.unfinishedRecovery().isPresent());
+                        now,
+                        remembered,
+                        List.of(),
+                        state.flatMap(records::retired).isPresent(),
+                        recoveryOpen)
+                .with(unfinished);
     }
 }

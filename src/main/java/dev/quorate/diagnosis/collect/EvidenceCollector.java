@@ -11,6 +11,7 @@ import dev.quorate.backup.snapshot.LastSnapshot;
 import dev.quorate.base.concurrent.Pending;
 import dev.quorate.change.recovery.UnfinishedRecovery;
 import dev.quorate.change.recovery.V2Loss;
+import dev.quorate.change.runner.OperationRunner;
 import dev.quorate.cluster.data.MemberData;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.hosts.ClusterHosts;
@@ -21,6 +22,7 @@ import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.records.MissingDisks;
 import dev.quorate.cluster.records.RevisionRecord;
 import dev.quorate.cluster.records.SeenRevision;
+import dev.quorate.cluster.records.UnfinishedOperations;
 import dev.quorate.diagnosis.evidence.ClientEvidence;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.ClusterHistory;
@@ -161,12 +163,15 @@ public record EvidenceCollector(
             SettingComparison compared)
             throws InterruptedException {
         List<NodeLayout> answering = readable(found, layouts);
+        OperationRunner operations = sources.operations().get();
         var files = new MemberFilesProbe(assessed, endpoints, answering, clock);
         // A member that has not noticed the loss of the quorum yet looks healthy, and may have the only data.
         List<NodeLayout> broken = answering.stream()
                 .filter(layout -> !endpoints.quorum() || !serves(endpoints, layout) || mayBeAlone(endpoints, layout))
                 .toList();
         try (var load = Pending.of(true, () -> endpoints.load(assessed, answering, compared, clock));
+                var unfinished = Pending.of(
+                        true, () -> operations.unfinished(assessed.known().orElseThrow(), answering));
                 var closer = HostAnswers.ask(broken, working, layout -> files.of(layout, answer(found, layout)))) {
             Map<String, HostReply<MemberFindings>> findings = closer.within(TIMEOUT);
             var list = new MemberMatching(endpoints, layouts);
@@ -178,7 +183,9 @@ public record EvidenceCollector(
             List<MemberEvidence> own = endpoints.quorum() ? members : files.combined(members);
             List<MemberEvidence> all =
                     Stream.concat(own.stream(), list.others(members)).toList();
-            return evidence(assessed, endpoints, all, onHosts(assessed, endpoints, layouts, found, members))
+            ClusterEvidence evidence =
+                    evidence(assessed, endpoints, all, onHosts(assessed, endpoints, layouts, found, members));
+            return evidence.with(evidence.records().with(unfinished.get()))
                     .with(compared)
                     .with(load.get());
         }
@@ -346,7 +353,8 @@ public record EvidenceCollector(
                 .flatMap(clusterDirectory ->
                         endpoints.state().map(state -> SeenDiagnosis.of(clusterDirectory, state, now)))
                 .orElse(List.of());
-        return new LocalRecords(now, remembered, List.of(), false, false);
+        return new LocalRecords(now, remembered, List.of(), false, false)
+                .with(assessed.clusterDirectory().map(UnfinishedOperations::of).orElse(List.of()));
     }
 
     private Optional<RevisionRecord> highest(

@@ -38,9 +38,6 @@ record FileComparison(Set<String> members, boolean onlySecrets) implements Clust
     /** What differs, by the name of the member. */
     Map<String, List<HostFact>> run(OperationRunner operations, KnownCluster cluster) {
         Map<String, List<HostFact>> facts = new LinkedHashMap<>();
-        if (cluster.isSwitchingToTls()) {
-            facts.put("", List.of(HostFact.of("tls-switch")));
-        }
         for (StepOutcome outcome : members.isEmpty()
                 ? List.<StepOutcome>of()
                 : operations.preview(cluster, this).outcomes()) {

@@ -63,7 +63,9 @@ final class LostDataDetectors {
         String effect = "creates a new cluster from the data of " + best.name() + ", and raises the revision";
         return rebuild.startHosts()
                 .or(rebuild.orRestore(rebuild.continueFrom(best.name(), effect, loss), data))
-                .or(repairs.step(Action.START_MEMBERS).losing(loss).onlyIf(Precondition.Kind.RESET_ON_PURPOSE));
+                .or(repairs.step(Action.START_MEMBERS, "", "", MemberAdvice.START_ONLY)
+                        .losing(loss)
+                        .onlyIf(Precondition.Kind.RESET_ON_PURPOSE));
     }
 
     /**

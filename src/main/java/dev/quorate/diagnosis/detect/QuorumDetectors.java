@@ -150,13 +150,13 @@ final class QuorumDetectors {
                 repairs -> RepairOptions.of(repairs.machines().freeSpace(full, MachineAdvice.SpaceUse.START)));
     }
 
-    /** A member that has not been started has not shown that the difference matters. */
+    /** A difference from the cluster file is a cause only if a member has failed with it, or if enough members run for a quorum. */
     static Optional<Problem> misconfigured(ClusterEvidence evidence) {
+        boolean enoughRun = !evidence.tooFewRun() || !unconfigured(evidence).isEmpty();
         List<String> names = MemberEvidence.names(evidence.members(MemberCondition::canVote).stream()
-                .filter(MemberEvidence::misconfigured)
-                .filter(member -> member.host()
-                        .filter(host -> host.service() == ServiceStatus.State.STOPPED)
-                        .isEmpty())
+                .filter(member -> member.misconfigured() && !member.is(ServiceStatus.State.STOPPED))
+                .filter(member ->
+                        member.hasProcess() ? enoughRun || member.keepsFailing() : evidence.needsNewFiles(member))
                 .toList());
         if (!canStart(evidence) || names.isEmpty()) {
             return Optional.empty();

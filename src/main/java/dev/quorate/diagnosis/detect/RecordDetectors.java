@@ -64,6 +64,17 @@ final class RecordDetectors {
                 .rated(Severity.WARNING));
     }
 
+    /** An unfinished change is no fault, and only the operator knows whether to continue it or to abandon it. So it has no repair. */
+    static Optional<Problem> operationUnfinished(ClusterEvidence evidence) {
+        if (!evidence.examined()) {
+            return Optional.empty();
+        }
+        List<Cause> causes = evidence.records().unfinishedChanges().stream()
+                .map(operation -> Cause.fact(Cause.Kind.OPERATION_UNFINISHED, operation.text()))
+                .toList();
+        return Problem.ifAny(ProblemKind.OPERATION_UNFINISHED, causes, Repair.NONE);
+    }
+
     /** After the removal the cluster looks healthy, although it has one member less than it should. */
     static Stream<Problem> replacementOpen(ClusterEvidence evidence) {
         List<String> names = evidence.records().replacements().stream()

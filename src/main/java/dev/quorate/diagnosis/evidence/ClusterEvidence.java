@@ -246,6 +246,27 @@ public record ClusterEvidence(
         return names(member -> runProblems(member).stream().anyMatch(fact -> fact.is(kind)));
     }
 
+    /**
+     * Whether a member that is down has shown that it cannot start with its files, and applying the cluster file would change them. That
+     * they differ from the cluster file does not show this: a change may be pending, or half done.
+     */
+    public boolean needsNewFiles(MemberEvidence member) {
+        boolean lacksProgram = member.findings()
+                .filter(found -> found.installation().version().isEmpty()
+                        || found.newerCluster().isPresent())
+                .filter(found -> found.management().obstacle().isEmpty())
+                .isPresent();
+        boolean hasFailed = !member.lastError().isEmpty()
+                || member.keepsFailing()
+                || !member.obstacles().isEmpty()
+                || site.history().moved().contains(member.name())
+                || records.failures().stream().anyMatch(FailedRepair::isFailedStart);
+        return lacksProgram
+                || member.has(HostFact.Kind.VERSION)
+                || member.has(HostFact.Kind.OWN_CERTIFICATE)
+                || (member.misconfigured() && hasFailed);
+    }
+
     /** Whether a quorum serves from the disks that were missing. That none is reported as missing does not show this. */
     public boolean hasDisksAgain() {
         List<String> mounted = reporting(HostFact.Kind.DISK_MOUNTED);

@@ -41,8 +41,11 @@ public record FailedRepair(AuditEntry run, Outcome outcome, List<String> advised
 
     private static final Duration RECENT = Duration.ofMinutes(30);
 
+    private static final String START_ONLY = "start-only";
+
     /** Flags that change the repair. Others, such as {@code --yes}, do not make it another command. */
-    private static final Set<String> DECISIVE = Set.of("from", "without", "host", "hosts", "in-place", "rev", "user");
+    private static final Set<String> DECISIVE =
+            Set.of("from", "without", "host", "hosts", "in-place", "rev", "user", START_ONLY);
 
     /**
      * The commands whose last run has failed, if nothing has changed the cluster since. The newest comes first.
@@ -159,11 +162,12 @@ public record FailedRepair(AuditEntry run, Outcome outcome, List<String> advised
                 .anyMatch(FailedRepair::hasFailed);
     }
 
-    /** A line that was declined, interrupted or mistyped has not been tried. */
+    /** A line that was declined, paused, interrupted or mistyped has not been tried. */
     private static boolean hasFailed(AuditEntry run) {
         return Stream.of(ExitCode.OK, ExitCode.INTERRUPTED, ExitCode.BAD_ARGUMENTS)
                         .noneMatch(code -> code.status() == run.status())
-                && !AuditNote.CAUSE.in(run.event()).equals(Optional.of(Refusal.NOT_CONFIRMED.name()));
+                && Stream.of(Refusal.NOT_CONFIRMED, Refusal.PAUSED)
+                        .noneMatch(cause -> AuditNote.CAUSE.in(run.event()).equals(Optional.of(cause.name())));
     }
 
     /** The command with its decisive flags, and without the name of the cluster. */
@@ -194,6 +198,12 @@ public record FailedRepair(AuditEntry run, Outcome outcome, List<String> advised
     /** Whether its checks refused it, as they would in a dry run. */
     public boolean wasRefused() {
         return run.status() == Obstacles.REFUSED.status();
+    }
+
+    /** Whether it only started members with the files that they had, and failed. */
+    boolean isFailedStart() {
+        return outcome == Outcome.FAILED
+                && List.of(run.event().text().split(" ")).contains("--" + START_ONLY);
     }
 
     /** Whether it failed because etcd exited after it was started. */

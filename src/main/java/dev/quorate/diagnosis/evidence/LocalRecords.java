@@ -1,6 +1,7 @@
 package dev.quorate.diagnosis.evidence;
 
 import dev.quorate.cluster.records.Replacement;
+import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.diagnosis.result.SeenDiagnosis;
 import dev.quorate.kernel.command.DryRunResult;
 import java.time.Instant;
@@ -20,6 +21,7 @@ import java.util.Optional;
  * @param replacements those of members without hosts that were begun and are not complete
  * @param snapshot what a cluster without a cluster file can be restored from
  * @param lastPlan when a plan was last completed on the cluster
+ * @param unfinished the operations that have begun and not ended, also those of which only the hosts know
  */
 public record LocalRecords(
         Instant now,
@@ -30,7 +32,8 @@ public record LocalRecords(
         boolean recoveryOpen,
         List<Replacement> replacements,
         Optional<RestorableSnapshot> snapshot,
-        Optional<Instant> lastPlan) {
+        Optional<Instant> lastPlan,
+        List<UnfinishedOperation> unfinished) {
     public static final LocalRecords NONE = new LocalRecords(Instant.EPOCH, List.of(), List.of(), false, false);
 
     public LocalRecords(
@@ -39,19 +42,61 @@ public record LocalRecords(
             List<FailedRepair> failures,
             boolean retired,
             boolean recoveryOpen) {
-        this(now, remembered, failures, Map.of(), retired, recoveryOpen, List.of(), Optional.empty(), Optional.empty());
+        this(
+                now,
+                remembered,
+                failures,
+                Map.of(),
+                retired,
+                recoveryOpen,
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of());
     }
 
     public LocalRecords with(List<Replacement> open, Optional<RestorableSnapshot> source) {
-        return new LocalRecords(now, remembered, failures, dryRuns, retired, recoveryOpen, open, source, lastPlan);
+        return new LocalRecords(
+                now, remembered, failures, dryRuns, retired, recoveryOpen, open, source, lastPlan, unfinished);
     }
 
     public LocalRecords with(List<FailedRepair> failed, Map<String, DryRunResult> tried) {
         return new LocalRecords(
-                now, remembered, failed, Map.copyOf(tried), retired, recoveryOpen, replacements, snapshot, lastPlan);
+                now,
+                remembered,
+                failed,
+                Map.copyOf(tried),
+                retired,
+                recoveryOpen,
+                replacements,
+                snapshot,
+                lastPlan,
+                unfinished);
     }
 
     public LocalRecords afterPlan(Optional<Instant> end) {
-        return new LocalRecords(now, remembered, failures, dryRuns, retired, recoveryOpen, replacements, snapshot, end);
+        return new LocalRecords(
+                now, remembered, failures, dryRuns, retired, recoveryOpen, replacements, snapshot, end, unfinished);
+    }
+
+    public LocalRecords with(List<UnfinishedOperation> operations) {
+        return new LocalRecords(
+                now,
+                remembered,
+                failures,
+                dryRuns,
+                retired,
+                recoveryOpen,
+                replacements,
+                snapshot,
+                lastPlan,
+                operations);
+    }
+
+    /** Without a recovery, for which the diagnosis has rules of its own. */
+    public List<UnfinishedOperation> unfinishedChanges() {
+        return unfinished.stream()
+                .filter(operation -> operation.kind() != UnfinishedOperation.Kind.RECOVERY)
+                .toList();
     }
 }

@@ -11,6 +11,7 @@ import dev.quorate.cluster.advice.RepairOptions;
 import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.MachineAdvice;
 import dev.quorate.cluster.node.MemberOwner;
+import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.diagnosis.evidence.AddedMembers;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.KubeadmNodes;
@@ -27,10 +28,17 @@ import java.util.stream.Stream;
 
 /** What to do about one member while the others have a quorum. */
 public record MemberAdvice(Repairs repairs, ClusterEvidence evidence) {
+
+    /** Makes {@code cluster up} start members, and change nothing else. */
+    public static final String START_ONLY = " --start-only";
+
     private List<Advice> of(MemberEvidence member) {
         List<String> name = List.of(member.name());
         if (new KubeadmNodes(evidence).joinsNow(member)) {
             return replaceMachine(member);
+        }
+        if (isLeaving(member)) {
+            return List.of(repairs.step(Action.SHRINK_CLUSTER, name));
         }
         return switch (evidence.conditionOf(member)) {
             case SERVES, REFUSES, UNSEEN, STOPPED -> List.of(start(member));
@@ -50,6 +58,14 @@ public record MemberAdvice(Repairs repairs, ClusterEvidence evidence) {
                         .toList();
             case SILENT -> List.of(silent(member));
         };
+    }
+
+    /** Rebuilding it would undo a removal that an operator has asked for. */
+    private boolean isLeaving(MemberEvidence member) {
+        return !member.listed()
+                && evidence.records().unfinished().stream()
+                        .anyMatch(operation -> operation.kind() == UnfinishedOperation.Kind.SHRINK
+                                && operation.member().equals(member.name()));
     }
 
     /** A node that has joined in its place only needs to be adopted. */
@@ -191,21 +207,30 @@ public record MemberAdvice(Repairs repairs, ClusterEvidence evidence) {
                 Action.REMOVE_MEMBER, List.of(member), why + "; the member's files are kept, and it joins again later");
     }
 
-    /** Advice to start the stopped members. It says so if {@code cluster up} will fail for others. */
+    /**
+     * Advice to start the stopped members with the files that they have. Only if one of them cannot start with those is the cluster file
+     * applied. The advice says so if its command will fail for other members.
+     */
     public Advice startStopped() {
-        List<String> others = evidence.names(this::joinsAgain);
+        List<MemberEvidence> stopped = evidence.members(MemberCondition.STOPPED::equals);
+        boolean applies = stopped.stream().anyMatch(evidence::needsNewFiles);
+        List<String> others = evidence.names(member ->
+                applies ? joinsAgain(member) : evidence.conditionOf(member).needsData() && member.listed());
         String rest = others.isEmpty() ? "" : ", then reports an error about " + String.join(", ", others);
         return repairs.step(
-                Action.START_MEMBERS, evidence.names(MemberCondition.STOPPED), rest, notLasting() + rewriting());
+                Action.START_MEMBERS,
+                MemberEvidence.names(stopped),
+                rest,
+                notLasting() + (applies ? applying(stopped) : ""),
+                applies ? "" : START_ONLY);
     }
 
     /** Somebody may have changed the files on purpose. */
-    private String rewriting() {
-        List<String> edited = MemberEvidence.names(evidence.members(MemberCondition.STOPPED::equals).stream()
-                .filter(MemberEvidence::misconfigured)
-                .toList());
+    private static String applying(List<MemberEvidence> stopped) {
+        List<String> edited = MemberEvidence.names(
+                stopped.stream().filter(MemberEvidence::misconfigured).toList());
         return edited.isEmpty()
-                ? ""
+                ? "; it first installs the etcd binary and the certificates that the cluster file asks for"
                 : "; it first rewrites the configuration of %s from the cluster file, which undoes the changes made on the host (see cluster drift)"
                         .formatted(String.join(", ", edited));
     }
@@ -273,7 +298,7 @@ public record MemberAdvice(Repairs repairs, ClusterEvidence evidence) {
                                 .isEmpty())
                         .isPresent();
         return broken.stream()
-                .filter(member -> possible && !member.listed())
+                .filter(member -> possible && !member.listed() && !isLeaving(member))
                 .map(member -> List.of(member.name()))
                 .map(name -> RepairOptions.of(
                         repairs.step(Action.SHRINK_CLUSTER, name).onlyIf(Precondition.Kind.MEMBER_UNWANTED, name)))

@@ -71,6 +71,7 @@ public record Cause(Kind kind, String member, boolean observed, String text) {
         MEMBER_AHEAD,
         MASS_DELETION,
         RECOVERY_OPEN,
+        OPERATION_UNFINISHED,
         API_SERVER_STOPPED,
         REPLACEMENT_OPEN,
         SNAPSHOT,

@@ -11,15 +11,18 @@ import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.diagnosis.result.Observation;
 import dev.quorate.kernel.command.DryRunResult;
 import dev.quorate.kernel.command.DryRunResult.Obstacle;
+import dev.quorate.kernel.plan.StepDescription;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
  * Withdraws the commands whose dry runs are refused or would change nothing. Only the first step of an option is judged, because
- * the later ones depend on it.
+ * the later ones depend on it. The remaining advice says what else its dry run would do.
  *
  * @param causes gets the reason for each withdrawal
  */
@@ -33,7 +36,7 @@ public record DryRunCheck(Planner planner, List<Cause> causes) {
             boolean unexplained = usable.isEmpty() && left.all().isEmpty();
             left = left.or(unexplained ? List.of(planner.substitutes().withoutEffect(option.first())) : usable);
         }
-        return planner.repairs().ordered(left);
+        return planner.repairs().ordered(left).mapSteps(this::withSideEffects);
     }
 
     /** The dry runs that say nothing. Their commands are still recommended. */
@@ -69,7 +72,24 @@ public record DryRunCheck(Planner planner, List<Cause> causes) {
 
     /** Whether the dry run of {@code step} has found no obstacle at all. */
     static boolean isClear(ClusterEvidence evidence, Advice step) {
-        return DryRunResult.CHANGES.equals(evidence.records().dryRuns().get(step.command()));
+        DryRunResult result = evidence.records().dryRuns().get(step.command());
+        return result != null && result.changes() && result.obstacles().isEmpty();
+    }
+
+    /** Advice about some members says what its plan would do besides. Advice about the whole cluster describes that itself. */
+    private Advice withSideEffects(Advice step) {
+        DryRunResult result = planner.repairs().evidence().records().dryRuns().get(step.command());
+        if (result == null || (step.members().isEmpty() && step.action() != Action.START_MEMBERS)) {
+            return step;
+        }
+        Map<String, List<String>> members = new LinkedHashMap<>();
+        result.sideEffects().stream()
+                .filter(effect -> !step.members().contains(effect.member()))
+                .forEach(effect -> members.computeIfAbsent(effect.action(), _ -> new ArrayList<>())
+                        .add(effect.member()));
+        return step.doingAlso(members.entrySet().stream()
+                .map(each -> each.getKey().replace("{}", StepDescription.inSentence(each.getValue())))
+                .toList());
     }
 
     private static boolean isRefusal(List<Obstacle> obstacles) {

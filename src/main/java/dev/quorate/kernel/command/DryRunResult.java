@@ -7,8 +7,9 @@ import java.util.List;
  * What the dry run of a command has found, for code that decides whether to recommend the command.
  *
  * @param changes whether the command would change something
+ * @param sideEffects what it would do to members that are running, and to other operations
  */
-public record DryRunResult(boolean changes, List<Obstacle> obstacles) {
+public record DryRunResult(boolean changes, List<Obstacle> obstacles, List<SideEffect> sideEffects) {
 
     public static final DryRunResult CHANGES = new DryRunResult(true, List.of());
     public static final DryRunResult NO_CHANGE = new DryRunResult(false, List.of());
@@ -21,8 +22,23 @@ public record DryRunResult(boolean changes, List<Obstacle> obstacles) {
      */
     public record Obstacle(String member, boolean refused, Failure failure) {}
 
+    /**
+     * @param action an imperative in which <code>{}</code> stands for the members
+     * @param member empty if it concerns the whole cluster
+     */
+    public record SideEffect(String action, String member) {}
+
     public DryRunResult {
         obstacles = List.copyOf(obstacles);
+        sideEffects = List.copyOf(sideEffects);
+    }
+
+    public DryRunResult(boolean changes, List<Obstacle> obstacles) {
+        this(changes, obstacles, List.of());
+    }
+
+    public DryRunResult with(List<SideEffect> effects) {
+        return new DryRunResult(changes, obstacles, effects);
     }
 
     public static DryRunResult refused(Failure failure) {

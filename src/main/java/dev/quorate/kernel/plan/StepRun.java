@@ -118,9 +118,6 @@ final class StepRun {
         if (open instanceof StepState.UnknownUntil later) {
             return failed(open, OperatorException.of(ExitCode.ERROR, stillOpen(later)));
         }
-        if (step instanceof Postponed postponed && postponed.condition().holds()) {
-            return StepOutcome.unchanged(step, StepState.done("left to a later step"), took());
-        }
         if (checkpoint.heldUp()) {
             return takeTo(state -> applied(state, gate));
         }

@@ -3,6 +3,7 @@ package dev.quorate.model.spec;
 import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.spec.ConfigurationSpec.TlsSpec;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -39,18 +40,29 @@ public record TlsSwitch(Modes from, Modes to, Phase phase) {
     /** In the order in which a cluster passes through them. */
     public enum Phase {
         /** No member has been changed. */
-        PLAIN,
+        PLAIN("no member has been restarted"),
         /** Members can connect to peers with TLS, but still listen without it. A peer port has only one scheme. */
-        PEER_CERTIFICATES,
+        PEER_CERTIFICATES("the members are getting their peer certificates"),
         /** Members listen for peers with TLS. */
-        PEERS,
+        PEERS("the peer ports are changing to TLS"),
         /**
          * Members serve both schemes on the client port. They still advertise {@code http}, because a client that discovers
          * members may have no certificates yet.
          */
-        BOTH_SCHEMES,
+        BOTH_SCHEMES("the members are being restarted to serve clients both with and without TLS"),
         /** All members serve both schemes, and clients change to {@code https}. */
-        CLIENTS_MOVE;
+        CLIENTS_MOVE("all members serve clients with TLS, and the last restart ends the service without it");
+
+        private final String text;
+
+        Phase(String text) {
+            this.text = text;
+        }
+
+        /** A statement for the operator. */
+        public String text() {
+            return text;
+        }
 
         public boolean isBefore(Phase other) {
             return compareTo(other) < 0;
@@ -74,6 +86,18 @@ public record TlsSwitch(Modes from, Modes to, Phase phase) {
 
     public TlsSwitch in(Phase other) {
         return new TlsSwitch(from, to, other);
+    }
+
+    /** The phases that this switch passes through. */
+    public List<Phase> phases() {
+        List<Phase> phases = new ArrayList<>();
+        if (ofPeers()) {
+            phases.addAll(List.of(Phase.PEER_CERTIFICATES, Phase.PEERS));
+        }
+        if (ofClients()) {
+            phases.addAll(List.of(Phase.BOTH_SCHEMES, Phase.CLIENTS_MOVE));
+        }
+        return phases;
     }
 
     /** The phase after which only the settings of the cluster file are left to apply. */

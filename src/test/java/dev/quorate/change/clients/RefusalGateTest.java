@@ -1,12 +1,14 @@
 package dev.quorate.change.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.base.failure.Hint;
 import dev.quorate.base.time.Polling;
 import dev.quorate.cluster.binary.InstalledEtcd;
+import dev.quorate.cluster.clients.UnloggedRefusals;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.kernel.plan.CheckStep;
 import dev.quorate.kernel.plan.PlanDetail;
@@ -26,6 +28,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RefusalGateTest {
 
@@ -85,14 +89,47 @@ class RefusalGateTest {
         assertThat(warnings).isEmpty();
     }
 
-    private void restart() throws InterruptedException {
-        Polling once = new Polling(_ -> {}, Duration.ZERO, Duration.ZERO);
-        RefusalGate gate = new RefusalGate(
-                List.of(node),
-                once,
+    @ParameterizedTest
+    @CsvSource({"log-level, error", "listen-client-http-urls, https://10.0.0.1:2382"})
+    void haltsIfAClientStaysAwayFromAMemberThatLogsNoRefusals(String option, String value) throws Exception {
+        Node quiet = node.with(node.settings().with(Setting.ofFlag(option).orElseThrow(), value));
+        RefusalGate gate = afterItsClientHasLeft(quiet);
+
+        assertThat(UnloggedRefusals.warnings(List.of(quiet)))
+                .singleElement()
+                .asString()
+                .contains("cannot see", option);
+        assertThatThrownBy(() -> gate.before(new Restart())).hasMessageContaining("has not come back: 10.0.0.7");
+    }
+
+    @Test
+    void onlyWarnsIfAClientStaysAwayAndTheLogShowsNoRefusal() throws Exception {
+        afterItsClientHasLeft(node).before(new Restart());
+
+        assertThat(warnings).singleElement().asString().contains("has not come back: 10.0.0.7");
+    }
+
+    private RefusalGate afterItsClientHasLeft(Node member) throws InterruptedException {
+        host.withService(node.service(), ServiceStatus.State.RUNNING)
+                .answeringBeginning("sh -c", "client 10.0.0.7 4000\n")
+                .withLog("started");
+        RefusalGate gate = gate(member, new Polling(_ -> {}, Duration.ofSeconds(1), Duration.ofSeconds(1)));
+        gate.before(new Restart());
+        host.answeringBeginning("sh -c", "");
+        return gate;
+    }
+
+    private RefusalGate gate(Node member, Polling toReconnect) {
+        return new RefusalGate(
+                List.of(member),
+                toReconnect,
                 Hint.fix("go back"),
                 Clock.systemUTC(),
                 new PlanLog(warnings::add, PlanDetail.NORMAL));
+    }
+
+    private void restart() throws InterruptedException {
+        RefusalGate gate = gate(node, new Polling(_ -> {}, Duration.ZERO, Duration.ZERO));
         gate.before(new Restart());
         gate.finish();
     }

@@ -54,7 +54,7 @@ class AbortRecoveryIT {
         RecoveryRecord record = interruptedAfter(StopMember.TITLE);
         record.staged(cluster.layout("etcd1").node()).replace();
         assertThat(program().runScript("status; get kept").error())
-                .anyMatch(line -> line.contains("a recovery of this cluster has not finished"));
+                .anyMatch(line -> line.contains("a recovery has not finished"));
         Program.Result up = program().runScript("cluster up lab --dry-run");
         assertThat(up.output() + up.error()).contains("a recovery has not finished");
         assertThat(program().runScript("cluster up lab --yes").error())

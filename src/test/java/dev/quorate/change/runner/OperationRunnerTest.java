@@ -356,7 +356,7 @@ class OperationRunnerTest {
                     assertThat(thrown.stoppedByOperator()).isEqualTo(interrupted);
                     assertThat(thrown.failure().hint()).endsWith("""
 
-                etcd2 is down. To get it back, run 'cluster up prod'.
+                etcd2 is down. To get it back, run 'cluster up prod --start-only'.
                 etcd3 is down. To get it back, run 'recover prod' and follow its advice.""");
                 });
         Thread.interrupted();

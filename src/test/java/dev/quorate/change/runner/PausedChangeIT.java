@@ -89,7 +89,7 @@ class PausedChangeIT {
 
         assertThat(others.getFirst().error())
                 .anyMatch(line -> line.contains("'cluster restart' has not finished: it was started by"));
-        assertThat(restarted(others.getLast())).hasSize(2);
+        assertThat(restarted(others.getLast())).as(others.getLast().text()).hasSize(2);
         assertStopped(taken, "another console took it over");
         assertNothingToResume();
     }

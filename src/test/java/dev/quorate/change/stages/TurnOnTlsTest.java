@@ -6,10 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.runner.OperationRunner;
+import dev.quorate.cluster.clients.AddressChange;
+import dev.quorate.cluster.clients.LimitChange;
 import dev.quorate.cluster.home.ClientSettings;
 import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.home.TlsSwitchRecord;
+import dev.quorate.cluster.records.UnfinishedOperation;
+import dev.quorate.cluster.records.UnfinishedOperations;
 import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.spec.ClusterSpec;
@@ -129,6 +133,40 @@ class TurnOnTlsTest {
         assertRefused(
                 edited(PLAIN, SECURE + "certificates:\n  server: {extended-key-usages: [serverAuth]}\n"),
                 "JSON gateway");
+    }
+
+    @Test
+    void refusesAClientPortThatCannotServeBothSchemes() throws IOException {
+        String separate = "  options: {listen-client-http-urls: \"%s://0.0.0.0:2382\"}\n";
+
+        assertRefused(
+                edited(PLAIN + separate.formatted("http"), SECURE + separate.formatted("https")),
+                "cannot serve clients both with and without TLS");
+    }
+
+    @Test
+    void aLimitInTheSameEditIsAnnouncedToo() throws IOException {
+        StateDirectory state = new StateDirectory(home);
+        OperationRunner operations = LocalCluster.operations(state, LocalCluster.hosts(state), System.getenv());
+        String limited = SECURE.replace("peers: mutual", "peers: mutual, min: TLS1.3");
+        KnownCluster larger = edited(
+                SECURE, limited.replace("configuration:", "  - {name: etcd3, address: 10.0.0.3}\nconfiguration:"));
+
+        assertThat(new ClusterUp(PlanOptions.NONE).clientChanges(operations.offline(larger)))
+                .hasAtLeastOneElementOfType(AddressChange.class)
+                .hasAtLeastOneElementOfType(LimitChange.class);
+    }
+
+    @Test
+    void theWayToAbandonItDependsOnThePhase() throws IOException {
+        assertThat(unfinished(TlsSwitch.Phase.PEER_CERTIFICATES).remedy())
+                .contains("undo the change of configuration.tls");
+        assertThat(unfinished(TlsSwitch.Phase.BOTH_SCHEMES).remedy()).contains("set configuration.tls.clients to none");
+    }
+
+    private UnfinishedOperation unfinished(TlsSwitch.Phase phase) throws IOException {
+        Files.deleteIfExists(known(PLAIN).clusterDirectory().tlsSwitch());
+        return UnfinishedOperations.of(in(phase, SECURE).clusterDirectory()).getFirst();
     }
 
     private void assertRefused(KnownCluster cluster, String reason) {

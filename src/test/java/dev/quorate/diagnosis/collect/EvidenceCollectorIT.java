@@ -56,18 +56,18 @@ class EvidenceCollectorIT {
         assertThat(assess(cluster, directory).condition()).isEqualTo(ClusterCondition.HEALTHY);
 
         kill("etcd3");
-        expect(ClusterCondition.DEGRADED, "cluster up");
+        expect(ClusterCondition.DEGRADED, "cluster up --start-only");
 
         loseData("etcd3");
         expect(ClusterCondition.DEGRADED, "member replace etcd3");
 
         kill("etcd2");
-        expect(ClusterCondition.STOPPED, "cluster up");
+        expect(ClusterCondition.STOPPED, "cluster up --start-only");
 
         Path configuration = cluster.host("etcd2").root().resolve("etc/etcd/etcd.conf.yml");
         String before = Files.readString(configuration);
         Files.writeString(configuration, before + "no-such-setting: 1\n");
-        expect(ClusterCondition.MISCONFIGURED, "cluster up");
+        expect(ClusterCondition.STOPPED, "cluster up --start-only");
         Files.writeString(configuration, before);
 
         loseData("etcd2");

@@ -42,7 +42,8 @@ class ClusterAdviceTest {
                 .diagnosis();
 
         assertThat(found.severity()).isEqualTo(Severity.BLOCKER);
-        assertThat(found.next()).isEqualTo("correct the clock of etcd2, for example with NTP, then cluster up prod");
+        assertThat(found.next())
+                .isEqualTo("correct the clock of etcd2, for example with NTP, then cluster up prod --start-only");
     }
 
     @Test
@@ -57,7 +58,7 @@ class ClusterAdviceTest {
     @Test
     void makesANewClusterOnlyIfTooFewMembersKeptTheirAddresses() {
         assertThat(adviceAfterMoving("etcd1", "etcd3")).isEqualTo("recover force-new-cluster prod --from etcd2");
-        assertThat(adviceAfterMoving("etcd1")).isEqualTo("cluster up prod");
+        assertThat(adviceAfterMoving("etcd1")).isEqualTo("cluster up prod --start-only");
     }
 
     @Test

@@ -100,7 +100,7 @@ class DamagedDataAdviceTest {
         assertThat(assessment.condition()).isEqualTo(ClusterCondition.ROLLED_BACK);
         assertThat(assessment.diagnosis().advice())
                 .extracting(Advice::command)
-                .containsExactly("recover force-new-cluster prod --from etcd1", "cluster up prod");
+                .containsExactly("recover force-new-cluster prod --from etcd1", "cluster up prod --start-only");
         assertThat(assessment.diagnosis().advice())
                 .as("revision 40 may have been written after the reset")
                 .allMatch(step -> step.loss().writes() && step.loss().keptRevision() == 0);

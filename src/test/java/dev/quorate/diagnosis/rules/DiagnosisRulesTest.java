@@ -41,7 +41,10 @@ class DiagnosisRulesTest {
 
     @Test
     void startsAStoppedMember() {
-        expect(new BrokenCluster().serving().serving().stopped(2, 9), ClusterCondition.DEGRADED, "cluster up prod");
+        expect(
+                new BrokenCluster().serving().serving().stopped(2, 9),
+                ClusterCondition.DEGRADED,
+                "cluster up prod --start-only");
     }
 
     @Test
@@ -104,11 +107,14 @@ class DiagnosisRulesTest {
 
     @Test
     void startsTheMembersIfEnoughOfThemHaveTheirData() {
-        expect(new BrokenCluster().off().stopped(2, 9).leaderless(2, 9), ClusterCondition.STOPPED, "cluster up prod");
+        expect(
+                new BrokenCluster().off().stopped(2, 9).leaderless(2, 9),
+                ClusterCondition.STOPPED,
+                "cluster up prod --start-only");
         expect(
                 new BrokenCluster().stopped(2, 9).stopped(2, 9).stopped(2, 9),
                 ClusterCondition.STOPPED,
-                "cluster up prod");
+                "cluster up prod --start-only");
     }
 
     @Test
@@ -121,7 +127,7 @@ class DiagnosisRulesTest {
                         .withoutData()
                         .withoutData(),
                 ClusterCondition.STOPPED,
-                "cluster up prod");
+                "cluster up prod --start-only");
     }
 
     @Test
@@ -309,7 +315,7 @@ class DiagnosisRulesTest {
                         .stopped(2, 9)
                         .refusing(Failure.of(ExitCode.ERROR, "user name is empty")),
                 ClusterCondition.STOPPED,
-                "cluster up prod");
+                "cluster up prod --start-only");
     }
 
     @Test

@@ -15,6 +15,7 @@ import dev.quorate.kernel.command.DryRunResult;
 import dev.quorate.kernel.command.DryRunResult.Obstacle;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class DryRunRulesTest {
@@ -27,19 +28,19 @@ class DryRunRulesTest {
 
     @Test
     void aRefusedCommandGivesWayToItsRemedy() {
-        Diagnosis found = tried(stopped, Map.of("cluster up prod", DryRunResult.refused(NO_CA)));
+        Diagnosis found = tried(stopped, Map.of("cluster up prod --start-only", DryRunResult.refused(NO_CA)));
 
-        assertThat(found.reasons()).contains("'cluster up prod' cannot run now: the CA is missing");
+        assertThat(found.reasons()).contains("'cluster up prod --start-only' cannot run now: the CA is missing");
         assertThat(found.advice())
                 .extracting(Advice::instruction)
-                .containsExactly("before 'cluster up prod' can run: import it; then run recover again");
+                .containsExactly("before 'cluster up prod --start-only' can run: import it; then run recover again");
     }
 
     @Test
     void aCommandThatChangesNothingIsNotRecommended() {
-        Diagnosis found = tried(stopped, Map.of("cluster up prod", DryRunResult.NO_CHANGE));
+        Diagnosis found = tried(stopped, Map.of("cluster up prod --start-only", DryRunResult.NO_CHANGE));
 
-        assertThat(found.reasons()).contains("'cluster up prod' would change nothing");
+        assertThat(found.reasons()).contains("'cluster up prod --start-only' would change nothing");
         assertThat(found.advice()).extracting(Advice::action).containsExactly(Action.FIND_CAUSE);
     }
 
@@ -49,19 +50,19 @@ class DryRunRulesTest {
 
         Diagnosis found = tried(
                 new BrokenCluster().serving().serving().stopped(failing),
-                Map.of("cluster up prod", DryRunResult.NO_CHANGE));
+                Map.of("cluster up prod --start-only", DryRunResult.NO_CHANGE));
 
-        assertThat(found.next()).isEqualTo("cluster up prod");
+        assertThat(found.next()).isEqualTo("cluster up prod --start-only");
     }
 
     @Test
     void mayBeOutdatedOnlyIfANeedlessRepairWasWithdrawn() {
-        Map<String, DryRunResult> needless = Map.of("cluster up prod", DryRunResult.NO_CHANGE);
+        Map<String, DryRunResult> needless = Map.of("cluster up prod --start-only", DryRunResult.NO_CHANGE);
         BrokenCluster restarting = new BrokenCluster().serving().serving().stopped(MemberFixtures.restarting(""));
 
         assertThat(assess(stopped, needless).mayBeOutdated()).isTrue();
         assertThat(assess(restarting, needless).mayBeOutdated()).isFalse();
-        assertThat(assess(stopped, Map.of("cluster up prod", DryRunResult.refused(NO_CA)))
+        assertThat(assess(stopped, Map.of("cluster up prod --start-only", DryRunResult.refused(NO_CA)))
                         .mayBeOutdated())
                 .isFalse();
     }
@@ -77,31 +78,45 @@ class DryRunRulesTest {
 
     @Test
     void anObstacleCountsOnlyIfItLeavesNoMemberToRepair() {
-        assertThat(tried(stopped, skipping("etcd1")).next()).isEqualTo("cluster up prod");
+        assertThat(tried(stopped, skipping("etcd1")).next()).isEqualTo("cluster up prod --start-only");
         assertThat(tried(stopped, skipping("etcd3")).next()).contains("import it");
     }
 
     @Test
     void aDryRunThatCouldNotLookLeavesTheAdviceAndSaysSo() {
-        Diagnosis found =
-                tried(stopped, Map.of("cluster up prod", DryRunResult.unknown(Failure.of(ExitCode.ERROR, "timeout"))));
+        Diagnosis found = tried(
+                stopped,
+                Map.of("cluster up prod --start-only", DryRunResult.unknown(Failure.of(ExitCode.ERROR, "timeout"))));
 
-        assertThat(found.next()).isEqualTo("cluster up prod");
+        assertThat(found.next()).isEqualTo("cluster up prod --start-only");
         assertThat(Observation.notChecked(found.unchecked()))
-                .anyMatch(text -> text.contains("'cluster up prod' is incomplete: timeout"));
+                .anyMatch(text -> text.contains("'cluster up prod --start-only' is incomplete: timeout"));
     }
 
     @Test
     void theNextStepIsTriedIfTheFirstHasNothingToDo() {
         BrokenCluster two = new BrokenCluster().stopped(2, 9).stopped(2, 9).withoutData();
 
-        assertThat(assess(two, Map.of("cluster up prod", DryRunResult.NO_CHANGE))
+        assertThat(assess(two, Map.of("cluster up prod --start-only", DryRunResult.NO_CHANGE))
                         .untriedCommands())
                 .containsExactly("member replace etcd3 prod");
     }
 
+    @Test
+    void adviceSaysWhatItsPlanDoesToOtherMembers() {
+        List<DryRunResult.SideEffect> effects = Stream.of("etcd1", "etcd2", "etcd3")
+                .map(member -> new DryRunResult.SideEffect("restart {}", member))
+                .toList();
+
+        Diagnosis found =
+                tried(stopped, Map.of("cluster up prod --start-only", new DryRunResult(true, List.of()).with(effects)));
+
+        assertThat(found.advice().getFirst().effect()).endsWith("; it will also restart etcd1 and etcd2");
+    }
+
     private static Map<String, DryRunResult> skipping(String member) {
-        return Map.of("cluster up prod", new DryRunResult(true, List.of(new Obstacle(member, true, NO_CA))));
+        return Map.of(
+                "cluster up prod --start-only", new DryRunResult(true, List.of(new Obstacle(member, true, NO_CA))));
     }
 
     private static Diagnosis tried(BrokenCluster cluster, Map<String, DryRunResult> results) {

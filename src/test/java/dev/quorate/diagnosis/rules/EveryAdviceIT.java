@@ -2,8 +2,10 @@ package dev.quorate.diagnosis.rules;
 
 import dev.quorate.testing.Golden;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Assesses all generated clusters. Every test of them is in this class, because each class would assess them again. */
+@Timeout(900)
 class EveryAdviceIT extends AdviceInvariants {
 
     EveryAdviceIT() {

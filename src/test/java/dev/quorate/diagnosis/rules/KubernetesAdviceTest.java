@@ -35,7 +35,7 @@ class KubernetesAdviceTest {
         List<Advice> advice =
                 down.with(MemberFixtures.API_SERVER_STOPPED).diagnosis().steps();
 
-        assertThat(advice).map(Advice::command).startsWith("cluster up prod", "kube restart prod");
+        assertThat(advice).map(Advice::command).startsWith("cluster up prod --start-only", "kube restart prod");
     }
 
     @Test

@@ -58,7 +58,7 @@ class LearnerAdviceTest {
                         .asLearner()
                         .diagnosis()
                         .next())
-                .isEqualTo("cluster up prod, then member replace etcd3 prod");
+                .isEqualTo("cluster up prod --start-only, then member replace etcd3 prod");
     }
 
     @Test

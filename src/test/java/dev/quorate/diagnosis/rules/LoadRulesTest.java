@@ -231,7 +231,7 @@ class LoadRulesTest {
                 .containsExactly(Action.WAIT_FOR_TRANSFER);
         assertThat(diagnose(new BrokenCluster().serving().serving().stopped(2, 9), leader)
                         .next())
-                .isEqualTo("cluster up prod");
+                .isEqualTo("cluster up prod --start-only");
     }
 
     @Test
@@ -247,7 +247,7 @@ class LoadRulesTest {
                 .startsWith("for etcd1: the disk stalls");
         assertThat(diagnose(new BrokenCluster().serving().serving().stopped(2, 9), stalled)
                         .next())
-                .isEqualTo("cluster up prod");
+                .isEqualTo("cluster up prod --start-only");
     }
 
     @Test

@@ -44,7 +44,7 @@ class OlderDataTest {
     /** cluster up compares them again, in the right order. */
     @Test
     void aMemberThatWasReadAfterTheLeaderMayBeSlightlyAhead() {
-        assertThat(commands(two.stoppedAt(101))).containsExactly("cluster up prod");
+        assertThat(commands(two.stoppedAt(101))).containsExactly("cluster up prod --start-only");
     }
 
     @Test

@@ -63,17 +63,19 @@ class QuotedLogsTest {
 
     @Test
     void aStartIsNoRemedyAfterTwoEqualExits() {
-        assertThat(afterExits(PEM, 1).next()).isEqualTo("cluster up prod");
+        assertThat(afterExits(PEM, 1).next()).isEqualTo("cluster up prod --start-only");
         assertThat(afterExits(PEM, 2).steps()).extracting(Advice::action).containsExactly(Action.FIX_EXIT);
-        assertThat(afterExits(PEM, 2).advice()).extracting(Advice::command).containsExactly("", "cluster up prod");
+        assertThat(afterExits(PEM, 2).advice())
+                .extracting(Advice::command)
+                .containsExactly("", "cluster up prod --start-only");
         assertThat(afterExits("panic: raft log is broken", 2).advice())
                 .extracting(Advice::command)
-                .containsExactly("", "cluster up prod", "recover member etcd3 prod");
+                .containsExactly("", "cluster up prod --start-only", "recover member etcd3 prod");
     }
 
     @Test
     void startsAMemberWhoseObstacleWasCheckedAndIsGone() {
-        assertThat(afterExits("open wal: permission denied", 5).next()).isEqualTo("cluster up prod");
+        assertThat(afterExits("open wal: permission denied", 5).next()).isEqualTo("cluster up prod --start-only");
     }
 
     @Test
@@ -108,7 +110,8 @@ class QuotedLogsTest {
     private static Diagnosis diagnose(BrokenCluster cluster, Map<String, RecentErrors> logs) {
         cluster.runs = new RunEvidence(RunReports.NONE, Optional.empty(), logs);
         ClusterEvidence evidence = cluster.evidence();
-        LocalRecords tried = evidence.records().with(List.of(), Map.of("cluster up prod", DryRunResult.CHANGES));
+        LocalRecords tried =
+                evidence.records().with(List.of(), Map.of("cluster up prod --start-only", DryRunResult.CHANGES));
         return DiagnosisRules.assess(evidence.with(tried)).diagnosis();
     }
 

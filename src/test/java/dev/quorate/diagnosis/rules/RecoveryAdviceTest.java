@@ -20,14 +20,14 @@ class RecoveryAdviceTest {
 
     @Test
     void offersToStartTheOldClusterWhileNoDataIsReplaced() {
-        assertThat(commands(stopped, RecoveryPhase.PREPARING)).containsExactly("cluster up prod", LINE);
+        assertThat(commands(stopped, RecoveryPhase.PREPARING)).containsExactly("cluster up prod --start-only", LINE);
     }
 
     @Test
     void prefersStartingTheMembersToARestoreThatWasLeftHoursAgo() {
         age = Duration.ofHours(5);
 
-        assertThat(commands(stopped, RecoveryPhase.PREPARING)).containsExactly("cluster up prod", LINE);
+        assertThat(commands(stopped, RecoveryPhase.PREPARING)).containsExactly("cluster up prod --start-only", LINE);
         assertThat(stopped.diagnosis().advice().getLast().conditional()).isTrue();
     }
 
@@ -58,7 +58,7 @@ class RecoveryAdviceTest {
 
     @Test
     void doesNotOfferALineThatMayRestoreOnceMore() {
-        assertThat(commands(stopped, RecoveryPhase.OBSOLETE)).containsExactly("cluster up prod");
+        assertThat(commands(stopped, RecoveryPhase.OBSOLETE)).containsExactly("cluster up prod --start-only");
         assertThat(commands(new BrokenCluster().serving().serving().off(), RecoveryPhase.STARTING, "etcd3"))
                 .doesNotContain(LINE);
     }

@@ -49,7 +49,12 @@ class SecondAttemptTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"--yes cluster up", "cluster up --yes prod", "cluster up 'prod'"})
+    @ValueSource(
+            strings = {
+                "--yes cluster up --start-only",
+                "cluster up --start-only --yes prod",
+                "cluster up 'prod' --start-only"
+            })
     void recognizesAFailedCommandInAnySpelling(String line) {
         record(AuditEvent.of(Kind.CHANGE, line, List.of()), 1);
 
@@ -64,9 +69,9 @@ class SecondAttemptTest {
 
         assertThat(next.diagnosis().advice())
                 .extracting(Advice::command)
-                .containsExactly("recover member etcd3 prod", "cluster up prod");
+                .containsExactly("recover member etcd3 prod", "cluster up prod --start-only");
         assertThat(next.diagnosis().reasons().getFirst())
-                .isEqualTo("'cluster up prod' failed 60s ago: etcd3 has ended: panic");
+                .isEqualTo("'cluster up prod --start-only' failed 60s ago: etcd3 has ended: panic");
     }
 
     @Test
@@ -77,12 +82,13 @@ class SecondAttemptTest {
         assertThat(after(stopped).diagnosis().next()).isEqualTo("fix the cause of that failure: check the firewall");
         assertThat(after(stopped).diagnosis().options().all())
                 .singleElement()
-                .satisfies(option ->
-                        assertThat(option.steps()).map(Advice::command).containsExactly("", "cluster up prod"));
+                .satisfies(option -> assertThat(option.steps())
+                        .map(Advice::command)
+                        .containsExactly("", "cluster up prod --start-only"));
         assertThat(after(new BrokenCluster().serving().stopped(2, 9).serving())
                         .diagnosis()
                         .next())
-                .isEqualTo("cluster up prod");
+                .isEqualTo("cluster up prod --start-only");
     }
 
     @Test
@@ -100,7 +106,13 @@ class SecondAttemptTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"cluster up, 0", "cluster up, 5", "cluster up --typo, 128", "cluster restart, 1", "cluster up other, 1"
+    @CsvSource({
+        "cluster up --start-only, 0",
+        "cluster up --start-only, 5",
+        "cluster up --start-only --typo, 128",
+        "cluster up, 1",
+        "cluster restart, 1",
+        "cluster up other --start-only, 1"
     })
     void countsNoLineThatWasNotTriedOrIsAnother(String line, int status) {
         record(AuditEvent.of(Kind.CHANGE, line, List.of()), status);
@@ -146,7 +158,7 @@ class SecondAttemptTest {
         record(
                 AuditEvent.of(
                         Kind.CHANGE,
-                        "cluster up",
+                        "cluster up --start-only",
                         List.of(AuditNote.ERROR.of(error), AuditNote.CAUSE.of(Refusal.PROCESS_EXITED.name()))),
                 1);
 
@@ -159,7 +171,7 @@ class SecondAttemptTest {
     @Test
     void doesNotRepeatACommandThatHadNoEffect() {
         record(after(stopped).event(), 0);
-        record(AuditEvent.of(Kind.CHANGE, "cluster up", List.of()), 0);
+        record(AuditEvent.of(Kind.CHANGE, "cluster up --start-only", List.of()), 0);
 
         assertThat(after(stopped).diagnosis().steps())
                 .extracting(Advice::action)
@@ -169,17 +181,43 @@ class SecondAttemptTest {
     @Test
     void repeatsAPlanThatWorkedIfTheFaultReturns() {
         record(after(stopped).event(), 0);
-        record(AuditEvent.of(Kind.DONE, "cluster up", List.of()), 0);
-        record(AuditEvent.of(Kind.CHANGE, "cluster up", List.of()), 0);
+        record(AuditEvent.of(Kind.DONE, "cluster up --start-only", List.of()), 0);
+        record(AuditEvent.of(Kind.CHANGE, "cluster up --start-only", List.of()), 0);
 
         assertThat(after(stopped).diagnosis()).isEqualTo(stopped.diagnosis());
     }
 
     @Test
     void aCommandThatWasNotConfirmedHasNotFailed() {
-        record(AuditEvent.of(Kind.CHANGE, "cluster up", List.of(AuditNote.CAUSE.of(Refusal.NOT_CONFIRMED.name()))), 1);
+        record(
+                AuditEvent.of(
+                        Kind.CHANGE,
+                        "cluster up --start-only",
+                        List.of(AuditNote.CAUSE.of(Refusal.NOT_CONFIRMED.name()))),
+                1);
 
         assertThat(after(stopped).diagnosis()).isEqualTo(stopped.diagnosis());
+    }
+
+    @Test
+    void aPauseIsNoFailure() {
+        record(AuditEvent.of(Kind.CHANGE, "cluster up", List.of(AuditNote.CAUSE.of(Refusal.PAUSED.name()))), 1);
+
+        assertThat(FailedRepair.in(log, stopped.evidence(), NOW, parser, List.of()))
+                .isEmpty();
+    }
+
+    @Test
+    void theClusterFileIsAppliedOnlyAfterAStartWithoutItHasFailed() {
+        BrokenCluster differing = new BrokenCluster().serving().serving().ended("", "etcd's configuration");
+
+        record(AuditEvent.of(Kind.CHANGE, "cluster up", List.of()), 1);
+        assertThat(after(differing).diagnosis().next()).isEqualTo("cluster up prod --start-only");
+
+        record(AuditEvent.of(Kind.CHANGE, "cluster up --start-only", List.of()), 1);
+        assertThat(after(differing).diagnosis().advice())
+                .extracting(Advice::command)
+                .contains("cluster up prod");
     }
 
     @Test
@@ -187,7 +225,7 @@ class SecondAttemptTest {
         record(
                 AuditEvent.of(
                         Kind.CHANGE,
-                        "cluster up",
+                        "cluster up --start-only",
                         List.of("error: it failed", "hint: run 'cluster up' again to continue")),
                 1);
 
@@ -198,10 +236,13 @@ class SecondAttemptTest {
 
     @Test
     void forgetsARefusalThatTheDryRunNoLongerFinds() {
-        record(AuditEvent.of(Kind.CHANGE, "cluster up", List.of("error: it is read-only", "remedy: mount it")), 4);
+        record(
+                AuditEvent.of(
+                        Kind.CHANGE, "cluster up --start-only", List.of("error: it is read-only", "remedy: mount it")),
+                4);
         ClusterEvidence evidence = after(stopped).evidence();
-        LocalRecords tried =
-                evidence.records().with(evidence.records().failures(), Map.of("cluster up prod", DryRunResult.CHANGES));
+        LocalRecords tried = evidence.records()
+                .with(evidence.records().failures(), Map.of("cluster up prod --start-only", DryRunResult.CHANGES));
 
         assertThat(after(stopped).diagnosis().next()).endsWith("mount it");
         assertThat(DiagnosisRules.assess(evidence.with(tried)).diagnosis()).isEqualTo(stopped.diagnosis());
@@ -210,7 +251,7 @@ class SecondAttemptTest {
     private void failToStart(String error, String... more) {
         List<String> notes = new ArrayList<>(List.of("error: " + error, "remedy: check the firewall"));
         notes.addAll(List.of(more));
-        record(AuditEvent.of(Kind.CHANGE, "cluster up --yes", notes), 1);
+        record(AuditEvent.of(Kind.CHANGE, "cluster up --start-only --yes", notes), 1);
     }
 
     private void record(AuditEvent event, int status) {

@@ -161,7 +161,7 @@ class ServingFaultsTest {
     void aMalformedListenUrlDoesNotStopTheDiagnosis(String url) {
         assertThat(with(new BrokenCluster().stopped(2, 9).serving().serving().deciding(), "listen-client-urls", url)
                         .next())
-                .isEqualTo("cluster up prod");
+                .isEqualTo("cluster up prod --start-only");
     }
 
     @Test

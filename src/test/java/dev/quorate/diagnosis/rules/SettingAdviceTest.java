@@ -351,11 +351,23 @@ class SettingAdviceTest {
     }
 
     @Test
-    void aStartSaysThatItUndoesAnEdit() {
+    void aMemberWhoseFilesOnlyDifferIsStartedWithThem() {
+        Diagnosis found = new BrokenCluster()
+                .ended("", "etcd's configuration")
+                .ended("", "etcd's configuration")
+                .leaderless(2, 9)
+                .diagnosis();
+
+        assertThat(found.conditions()).doesNotContain(ClusterCondition.MISCONFIGURED);
+        assertThat(found.next()).isEqualTo("cluster up prod --start-only");
+    }
+
+    @Test
+    void aStartSaysThatItUndoesAnEditWithWhichTheMemberHasFailed() {
         Diagnosis found = new BrokenCluster()
                 .serving()
                 .serving()
-                .ended("", "etcd's configuration")
+                .ended("cannot start", "etcd's configuration")
                 .diagnosis();
 
         assertThat(found.steps().getFirst().effect()).contains("rewrites the configuration of etcd3");

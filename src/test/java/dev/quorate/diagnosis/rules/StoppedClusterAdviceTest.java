@@ -66,7 +66,7 @@ class StoppedClusterAdviceTest {
                 .containsExactly(
                         "host exec --hosts etcd1,etcd3 --sudo 'chown -R etcd /data' --context prod",
                         "host exec --hosts etcd2 --sudo 'chown -R 1001 /data' --context prod",
-                        "cluster up prod");
+                        "cluster up prod --start-only");
     }
 
     private static MemberFindings at(long member, long revision, long index) {

@@ -64,7 +64,7 @@ class UnfamiliarFaultsTest {
         Diagnosis found =
                 changed(new BrokenCluster().unanswering().stopped(2, 10).stopped(2, 10));
 
-        assertThat(found.next()).isEqualTo("cluster up prod");
+        assertThat(found.next()).isEqualTo("cluster up prod --start-only");
         assertThat(found.reasons()).doesNotContain("etcd1: edited");
     }
 
@@ -75,7 +75,8 @@ class UnfamiliarFaultsTest {
                 Optional.empty(),
                 Map.of("etcd1", new RecentErrors(List.of(), 2)));
         return DiagnosisRules.assess(cluster.evidence()
-                        .with(LocalRecords.NONE.with(List.of(), Map.of("cluster up prod", DryRunResult.CHANGES))))
+                        .with(LocalRecords.NONE.with(
+                                List.of(), Map.of("cluster up prod --start-only", DryRunResult.CHANGES))))
                 .diagnosis();
     }
 

@@ -14,6 +14,7 @@ import dev.quorate.cluster.identity.RecordCopies;
 import dev.quorate.cluster.node.LogReason;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.OpenFiles;
+import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.cluster.node.StartGuard;
 import dev.quorate.cluster.node.StartRequirements;
@@ -60,6 +61,15 @@ public final class StartMember extends InformedStep<StartMember.Found> implement
         this.peers = List.copyOf(peers);
         this.cluster = cluster;
         this.precautions = new StartPrecautions(node);
+    }
+
+    /** For one of {@code members}. Those whose settings cannot be changed have no guard against a start without data. */
+    public static StartMember among(List<Node> members, Node node, RunningCluster cluster) {
+        List<Node> peers = members.stream()
+                .filter(peer -> !peer.runtime().owner().allows(OwnerTask.CONFIGURE)
+                        && !peer.name().equals(node.name()))
+                .toList();
+        return new StartMember(node, cluster, peers);
     }
 
     /** For a member whose data the same plan has just restored, or that has none yet: it has no writes that the others lack. */

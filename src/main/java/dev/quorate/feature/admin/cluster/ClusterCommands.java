@@ -10,6 +10,7 @@ import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.runner.MemberChanges;
 import dev.quorate.change.runner.RollingChange;
 import dev.quorate.change.stages.ClusterUp;
+import dev.quorate.change.stages.StartStoppedMembers;
 import dev.quorate.change.stages.TurnOnTls;
 import dev.quorate.change.view.DriftView;
 import dev.quorate.change.view.PlanHash;
@@ -52,6 +53,8 @@ public record ClusterCommands(MemberChanges changes, CommandSpec.Handler status)
     private static final Flag<Boolean> UPDATE_FILE = Flag.bool(
             "update-file",
             "only updates the cluster file with the data directories, names and peer URLs that were changed on the hosts");
+    private static final Flag<Boolean> START_ONLY =
+            Flag.bool("start-only", "only starts the stopped members, with the files that they have");
     private static final Flag<Boolean> LAST = Flag.bool("last", "allows removing the last member");
 
     @Override
@@ -74,7 +77,7 @@ public record ClusterCommands(MemberChanges changes, CommandSpec.Handler status)
                                 RollingFlags.OUTAGE,
                                 PassphraseFlags.FILE,
                                 PassphraseFlags.ENVIRONMENT)
-                        .flags(UPDATE_FILE, PlanHash.APPROVE)
+                        .flags(START_ONLY, UPDATE_FILE, PlanHash.APPROVE)
                         .details(ClusterHelp.UP)
                         .runs(this::up),
                 command(changes.choice(), "drift", "Shows where the hosts differ from the cluster file", Effect.READS)
@@ -129,8 +132,13 @@ public record ClusterCommands(MemberChanges changes, CommandSpec.Handler status)
                 .flags(ClusterChoice.FILE, SudoFlags.FILE, SudoFlags.ENVIRONMENT);
     }
 
-    private void plan(Invocation invocation) {
-        KnownCluster cluster = changes.choice().cluster(invocation).asServed();
+    private KnownCluster asServed(Invocation invocation) throws InterruptedException {
+        KnownCluster cluster = changes.choice().cluster(invocation);
+        return changes.operations().get().inActualPhase(invocation, cluster).asServed();
+    }
+
+    private void plan(Invocation invocation) throws InterruptedException {
+        KnownCluster cluster = asServed(invocation);
         cluster.remarks().forEach(invocation::note);
         if (invocation.get(OFFLINE)) {
             PlanReport report = new OfflinePlan(changes.operations().get().offline(cluster)).report();
@@ -152,9 +160,9 @@ public record ClusterCommands(MemberChanges changes, CommandSpec.Handler status)
         return changes.options(invocation).withOutage(invocation.get(RollingFlags.OUTAGE));
     }
 
-    private void drift(Invocation invocation) {
-        KnownCluster cluster = changes.choice().cluster(invocation).asServed();
-        PlanReport report = changes.operations().get().preview(cluster, preview(cluster, PlanOptions.NONE));
+    private void drift(Invocation invocation) throws InterruptedException {
+        KnownCluster cluster = asServed(invocation);
+        PlanReport report = changes.operations().get().preview(cluster, preview(cluster, PlanOptions.COMPARISON));
         DriftView drift = DriftView.of(report, cluster.spec(), invocation.get(FULL));
         invocation.print(drift);
         drift.remark().ifPresent(invocation::note);
@@ -180,8 +188,14 @@ public record ClusterCommands(MemberChanges changes, CommandSpec.Handler status)
     private void up(Invocation invocation) throws Exception {
         KnownCluster cluster = changes.choice().cluster(invocation);
         cluster.remarks().forEach(invocation::note);
+        if (invocation.get(UPDATE_FILE) && invocation.get(START_ONLY)) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS, "--start-only and --update-file cannot be used together");
+        }
         if (invocation.get(UPDATE_FILE)) {
             changes.operations().get().run(invocation, cluster, new UpdateFromHosts());
+        } else if (invocation.get(START_ONLY)) {
+            changes.operations().get().run(invocation, cluster.asRunning(), new StartStoppedMembers(this::arrive));
         } else {
             apply(invocation, cluster, orderOf(cluster));
         }
@@ -202,9 +216,10 @@ public record ClusterCommands(MemberChanges changes, CommandSpec.Handler status)
                     "specify the original file with --file; or, to apply this file instead, run 'cluster"
                             + " abort' and then 'cluster up'");
         }
+        KnownCluster actual = changes.operations().get().inActualPhase(invocation, cluster);
         ClusterOperation up =
-                TurnOnTls.orElse(new ClusterUp(options(invocation), this::arrive), cluster, this::reconnect);
-        new RollingChange(changes.operations().get(), order).run(invocation, cluster.asServed(), up, true);
+                TurnOnTls.orElse(new ClusterUp(options(invocation), this::arrive), actual, this::reconnect);
+        new RollingChange(changes.operations().get(), order).run(invocation, actual.asServed(), up, true);
     }
 
     private List<String> reconnect(KnownCluster cluster) {

@@ -14,6 +14,7 @@ import dev.quorate.cluster.clients.ClientChange;
 import dev.quorate.cluster.clients.ServiceOutage;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.Obstacles;
@@ -80,6 +81,8 @@ record ClusterDown(
                         cluster.clusterDirectory().backupServices(),
                         cluster.clusterDirectory().recovery(),
                         cluster.clusterDirectory().unfinished(),
+                        cluster.clusterDirectory().operations(),
+                        cluster.clusterDirectory().tlsSwitch(),
                         cluster.clusterDirectory().steps(),
                         cluster.clusterDirectory().identity())
                 .filter(Files::exists)
@@ -125,10 +128,11 @@ record ClusterDown(
     }
 
     @Override
-    public Optional<ClientChange> clientChange(OperationContext cluster) {
+    public List<ClientChange> clientChanges(OperationContext cluster) {
         return member.isPresent() && spec.members().size() > 1
-                ? AddressChange.without(cluster.cluster(), member.get())
-                : Optional.of(ServiceOutage.PERMANENT);
+                ? AddressChange.without(cluster.cluster(), member.get()).stream()
+                        .toList()
+                : List.of(ServiceOutage.PERMANENT);
     }
 
     @Override
@@ -172,5 +176,10 @@ record ClusterDown(
         if (member.isEmpty() && report.obstacles().none()) {
             gone.accept(spec.name());
         }
+    }
+
+    @Override
+    public boolean runsBeside(UnfinishedOperation other) {
+        return true;
     }
 }

@@ -13,6 +13,7 @@ import dev.quorate.change.step.member.RestartRules;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.node.OwnerTask;
+import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
@@ -65,5 +66,10 @@ record GuardCluster(RestartRules rules) implements ClusterOperation {
                 + (restarts
                         ? "pods whose manifest changes will be restarted one at a time"
                         : "no member will be restarted"));
+    }
+
+    @Override
+    public boolean runsBeside(UnfinishedOperation other) {
+        return other.kind() != UnfinishedOperation.Kind.RECOVERY;
     }
 }

@@ -4,7 +4,6 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.runner.MemberChanges;
-import dev.quorate.change.runner.RollingChange;
 import dev.quorate.change.stages.ReplaceMember;
 import dev.quorate.change.view.PlanHash;
 import dev.quorate.cluster.home.ClusterChoice;
@@ -90,7 +89,6 @@ record MigrateCommands(MemberChanges changes) implements CommandGroup {
             throws Exception {
         KnownCluster before = changes.choice().cluster(invocation, name(invocation));
         MemberOwner.require(OwnerTask.MOVE, before.spec());
-        RollingChange.requireNone(changes.operations().get(), before);
         KnownCluster moved = migration.to(before, member);
         NodeSpec wanted = moved.member(member);
         invocation.note("%s will move to %s".formatted(member, wanted.address()));

@@ -2,9 +2,7 @@ package dev.quorate.feature.admin.cluster;
 
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.runner.MemberChanges;
-import dev.quorate.change.runner.RollingChange;
 import dev.quorate.change.stages.ClusterUp;
-import dev.quorate.change.stages.UnfinishedOperations;
 import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.MemberOwner;
@@ -58,9 +56,7 @@ record ResizeCommands(MemberChanges changes) implements CommandGroup {
         KnownCluster larger = cluster.spec().member(member.name()).equals(Optional.of(member))
                 ? cluster
                 : cluster.with(text -> text.withMember(member));
-        RollingChange.requireNone(changes.operations().get(), cluster);
-        new UnfinishedOperations(changes.operations().get().offline(cluster)).requireNone();
-        var growth = new ClusterUp("cluster grow", changes.options(invocation), (_, _) -> {});
+        var growth = new ClusterUp(Optional.of(member), changes.options(invocation), (_, _) -> {});
         changes.operations().get().run(invocation, larger, growth);
         changes.updateConnection(invocation, larger);
     }

@@ -13,6 +13,7 @@ import dev.quorate.change.step.member.RestartMember;
 import dev.quorate.change.step.member.RestartRules;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
@@ -20,6 +21,7 @@ import dev.quorate.model.spec.NodeSpec;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Restarts members one after another while the others serve.
@@ -97,5 +99,20 @@ record RestartMembers(Set<String> members, RestartRules rules, boolean resumed) 
     @Override
     public Risk risk(PlanReport preview) {
         return ClusterUp.asShown(preview);
+    }
+
+    @Override
+    public Optional<UnfinishedOperation> record(KnownCluster cluster) {
+        String chosen = members.size() == cluster.spec().members().size()
+                ? ""
+                : members.stream().sorted().map(" --member "::concat).collect(Collectors.joining());
+        return Optional.of(UnfinishedOperation.of(UnfinishedOperation.Kind.RESTART, name() + chosen, cluster.name()));
+    }
+
+    /** It applies no file, but must not restart a member in the middle of another rolling change. */
+    @Override
+    public boolean runsBeside(UnfinishedOperation other) {
+        return other.kind() == UnfinishedOperation.Kind.TLS_SWITCH
+                || !other.member().isEmpty();
     }
 }

@@ -12,12 +12,16 @@ import dev.quorate.change.runner.OperationRunner;
 import dev.quorate.change.view.PlanHash;
 import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.records.OperationJournal;
+import dev.quorate.cluster.records.UnfinishedOperation;
+import dev.quorate.cluster.records.UnfinishedOperations;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.Effect;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.session.passphrase.PassphraseFlags;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -41,7 +45,7 @@ record RollingCommands(
               cluster resume prod
               cluster resume prod --dry-run""";
     private static final String ABORT = """
-            The console that is running the change finishes the current member and then stops. Nothing is undone. To roll back an unfinished upgrade, use 'cluster downgrade'.
+            The console that is running the change finishes the current member and then stops. Nothing is undone. The command also abandons a change that was interrupted, so that 'status' no longer reports it. To roll back an unfinished upgrade, use 'cluster downgrade'.
 
               cluster abort prod""";
 
@@ -80,7 +84,26 @@ record RollingCommands(
     }
 
     private void abort(Invocation invocation) throws InterruptedException {
-        ChangeOrder order = set(invocation, choice.cluster(invocation), ChangeRecord.State.ABORTED);
+        KnownCluster cluster = choice.cluster(invocation);
+        List<UnfinishedOperation> local = UnfinishedOperations.of(cluster.clusterDirectory());
+        List<UnfinishedOperation> ended =
+                local.stream().filter(UnfinishedOperation::endsByAbort).toList();
+        if (ended.isEmpty()
+                || operations.get().withRecords(cluster, ChangeRecords::open).isPresent()) {
+            afterAbort(invocation, set(invocation, cluster, ChangeRecord.State.ABORTED));
+        }
+        if (!invocation.dryRun()) {
+            new OperationJournal(cluster.clusterDirectory()).remove(UnfinishedOperation::endsByAbort);
+        }
+        local.forEach(each -> invocation.note(each.endsByAbort() ? abandoned(each, invocation) : each.note()));
+    }
+
+    private static String abandoned(UnfinishedOperation operation, Invocation invocation) {
+        return "%s %s abandoned. Nothing is undone; run 'cluster drift' to see how the hosts differ from the cluster file"
+                .formatted(operation.name(), invocation.dryRun() ? "would be" : "is");
+    }
+
+    private static void afterAbort(Invocation invocation, ChangeOrder order) {
         invocation.note(order.title() + (invocation.dryRun() ? " would" : " will") + " stop before the next member");
         invocation.note(
                 switch (order.kind()) {
@@ -118,12 +141,17 @@ record RollingCommands(
     }
 
     private static ChangeRecord open(ChangeRecords records, KnownCluster cluster) throws InterruptedException {
-        return records.open()
-                .orElseThrow(() -> OperatorException.of(
-                        ExitCode.ERROR,
-                        "no rolling change of " + cluster.spec().name() + " is in progress",
-                        Hint.repeat(
-                                "only a rolling restart, change of settings, upgrade, downgrade or CA rotation can be paused, resumed or aborted;"
-                                        + " to continue another command that was interrupted, run it again")));
+        Optional<ChangeRecord> open = records.open();
+        if (open.isPresent()) {
+            return open.get();
+        }
+        String hint = UnfinishedOperations.of(cluster.clusterDirectory()).stream()
+                .findFirst()
+                .map(UnfinishedOperation::text)
+                .orElse(
+                        "only a rolling restart, change of settings, upgrade, downgrade or CA rotation can be paused or resumed;"
+                                + " to continue another command that was interrupted, run it again");
+        throw OperatorException.of(
+                ExitCode.ERROR, "no rolling change of " + cluster.name() + " is in progress", Hint.repeat(hint));
     }
 }

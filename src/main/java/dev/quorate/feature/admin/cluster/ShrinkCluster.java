@@ -4,15 +4,15 @@ import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.operation.SnapshotTaker;
-import dev.quorate.change.stages.CertificateTurns;
 import dev.quorate.change.stages.ClusterStages;
 import dev.quorate.change.stages.LeaveStages;
 import dev.quorate.change.stages.ObsoleteRules;
-import dev.quorate.change.stages.UnfinishedOperations;
+import dev.quorate.change.stages.ReplaceCertificates;
 import dev.quorate.cluster.clients.AddressChange;
 import dev.quorate.cluster.clients.ClientChange;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
@@ -75,23 +75,22 @@ record ShrinkCluster(NodeSpec member, PlanOptions options, SnapshotTaker snapsho
                 && cluster.pki().signsHere();
         return Stage.sequence(
                 List.of(staying.checkAuthority().onlyIf(reissues)),
-                leaving.leavingTheHost("cluster shrink %s %s".formatted(member.name(), cluster.name())),
+                leaving.leavingTheHost(record(cluster.cluster()).orElseThrow()),
                 reissues
                         ? Stage.sequence(
                                 List.of(stages.issueCertificates()),
-                                CertificateTurns.of(staying, stages.distributeCertificates()),
+                                ReplaceCertificates.inTurn(staying, stages.distributeCertificates()),
                                 List.of(stages.recordInstallations()))
                         : List.of(),
                 List.of(
                         ObsoleteRules.afterLeaving(member, staying),
                         stages.writeProfiles(),
-                        cluster.updateFile(without),
-                        new UnfinishedOperations(cluster).end(member.name())));
+                        cluster.updateFile(without)));
     }
 
     @Override
-    public Optional<ClientChange> clientChange(OperationContext cluster) {
-        return AddressChange.without(cluster.cluster(), member);
+    public List<ClientChange> clientChanges(OperationContext cluster) {
+        return AddressChange.without(cluster.cluster(), member).stream().toList();
     }
 
     @Override
@@ -106,5 +105,18 @@ record ShrinkCluster(NodeSpec member, PlanOptions options, SnapshotTaker snapsho
         if (sharesNames(cluster.spec()) && cluster.spec().members().size() > 1) {
             cluster.with(text -> text.withoutMember(member.name())).unlockAuthority(options.passphrases());
         }
+    }
+
+    @Override
+    public Optional<UnfinishedOperation> record(KnownCluster cluster) {
+        return Optional.of(
+                UnfinishedOperation.of(UnfinishedOperation.Kind.SHRINK, name() + " " + member.name(), cluster.name())
+                        .about(member.name()));
+    }
+
+    /** A host that is lost for good can keep another operation from finishing. */
+    @Override
+    public boolean runsBeside(UnfinishedOperation other) {
+        return true;
     }
 }

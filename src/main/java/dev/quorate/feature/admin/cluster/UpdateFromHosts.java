@@ -8,6 +8,7 @@ import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.OwnerTask;
+import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
@@ -100,5 +101,10 @@ final class UpdateFromHosts implements ClusterOperation {
     @Override
     public void done(Invocation invocation, KnownCluster cluster, PlanReport report) {
         invocation.note("next: run 'cluster plan %s' to see what still differs".formatted(cluster.name()));
+    }
+
+    @Override
+    public boolean runsBeside(UnfinishedOperation other) {
+        return true;
     }
 }

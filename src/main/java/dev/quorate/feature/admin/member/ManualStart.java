@@ -10,6 +10,7 @@ import dev.quorate.change.step.member.RemoveStartGuard;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.MemberRuntime;
+import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
@@ -72,6 +73,11 @@ record ManualStart(SharedServices shared) {
         @Override
         public Risk risk(PlanReport preview) {
             return ClusterUp.asShown(preview);
+        }
+
+        @Override
+        public boolean runsBeside(UnfinishedOperation other) {
+            return true;
         }
     }
 }

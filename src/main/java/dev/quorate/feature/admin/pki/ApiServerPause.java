@@ -9,6 +9,7 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Refusal;
 import dev.quorate.base.files.AtomicFile;
 import dev.quorate.feature.admin.pki.RotateAuthority.Phase;
 import dev.quorate.format.kubernetes.KubeValue;
@@ -71,11 +72,9 @@ record ApiServerPause(String cluster, PkiStore store, Supplier<EtcdClient> conne
         String why = phase == Phase.TRUST_BOTH
                 ? "Kubernetes uses %s, and its API servers must trust the new CA before the next step"
                 : "the API servers that use %s need a certificate from the new CA before the next step";
-        return Failure.of(
-                        ExitCode.ERROR,
-                        "the rotation has stopped after step %d of 3: %s"
-                                .formatted(phase.number(), why.formatted(cluster)))
-                .withHint(hint(phase));
+        String what =
+                "the rotation has stopped after step %d of 3: %s".formatted(phase.number(), why.formatted(cluster));
+        return new Failure(what, hint(phase), ExitCode.ERROR, Refusal.PAUSED);
     }
 
     /** @throws OperatorException if an API server still runs that ran at the stop before {@code phase} */

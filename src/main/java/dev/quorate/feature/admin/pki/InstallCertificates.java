@@ -5,6 +5,7 @@ import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.step.member.RestartRules;
 import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
@@ -30,10 +31,8 @@ record InstallCertificates(RestartRules rules, Optional<PendingRenewal> renewal)
                                         pending -> pending.step(cluster.spec().name())))
                                 .onlyIf(!awaited().isEmpty()),
                         cluster.checkAuthority()),
-                installation.distributeInTurn(),
+                installation.inTurn(installation.start(), rules),
                 List.of(
-                        installation.start(),
-                        installation.restart(rules),
                         installation.record(),
                         installation.check(),
                         Stage.of(cluster.awaitHealthy()),
@@ -53,5 +52,18 @@ record InstallCertificates(RestartRules rules, Optional<PendingRenewal> renewal)
     @Override
     public void begin(KnownCluster cluster) {
         renewal.ifPresent(PendingRenewal::apply);
+    }
+
+    @Override
+    public Optional<UnfinishedOperation> record(KnownCluster cluster) {
+        return Optional.of(UnfinishedOperation.of(UnfinishedOperation.Kind.RENEWAL, name(), cluster.name())
+                .continuedBy("cluster up " + cluster.name()));
+    }
+
+    /** Certificates can expire while those wait. */
+    @Override
+    public boolean runsBeside(UnfinishedOperation other) {
+        return other.kind() == UnfinishedOperation.Kind.TLS_SWITCH
+                || !other.member().isEmpty();
     }
 }

@@ -6,6 +6,7 @@ import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.step.certificate.IssueCertificates;
 import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
@@ -69,5 +70,12 @@ record IssueForAdopted(String name, SharedServices shared, PassphraseSource pass
     public void done(Invocation invocation, KnownCluster cluster, PlanReport report) {
         shared.clusterContexts()
                 .update(cluster.spec().name(), shared.operations().connection(cluster), invocation::note);
+    }
+
+    /** Like {@link InstallCertificates}, which follows it. */
+    @Override
+    public boolean runsBeside(UnfinishedOperation other) {
+        return other.kind() == UnfinishedOperation.Kind.TLS_SWITCH
+                || !other.member().isEmpty();
     }
 }

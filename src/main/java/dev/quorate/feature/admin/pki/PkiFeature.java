@@ -1,7 +1,6 @@
 package dev.quorate.feature.admin.pki;
 
 import dev.quorate.change.journal.ChangeOrder;
-import dev.quorate.change.runner.RollingChange;
 import dev.quorate.change.step.member.RestartRules;
 import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.cluster.home.KnownCluster;
@@ -37,7 +36,6 @@ public record PkiFeature(SharedServices shared) implements Feature {
     private void install(Invocation invocation, Optional<PendingRenewal> renewal) throws Exception {
         ClusterChoice choice = shared.clusterChoice();
         new ClusterCertificates(choice.current().spec()).requireUsed();
-        RollingChange.requireNone(shared.operations(), choice.current());
         InstallCertificates install = new InstallCertificates(RestartRules.DEFAULT, renewal);
         new IssueForAdopted(install.name(), shared, shared.passphrases().once(invocation))
                 .runIfNeeded(invocation, choice.current());

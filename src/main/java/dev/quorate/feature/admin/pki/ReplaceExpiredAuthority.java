@@ -7,6 +7,7 @@ import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.step.member.RestartRules;
 import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
@@ -75,5 +76,10 @@ record ReplaceExpiredAuthority(Clock clock, PassphraseSource passphrases) implem
         return new Risk.Disruption(
                 "the CA has expired; members will get certificates from a new CA, and all members will be"
                         + " restarted");
+    }
+
+    @Override
+    public boolean runsBeside(UnfinishedOperation other) {
+        return true;
     }
 }

@@ -6,12 +6,14 @@ import dev.quorate.change.certificate.CertificateInstallation;
 import dev.quorate.change.certificate.StoreStep;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
-import dev.quorate.change.stages.CertificateTurns;
-import dev.quorate.change.stages.UnfinishedOperations;
+import dev.quorate.change.stages.RecordOperation;
+import dev.quorate.change.stages.ReplaceCertificates;
 import dev.quorate.change.step.member.RestartRules;
 import dev.quorate.cluster.clients.ClientChange;
 import dev.quorate.cluster.clients.TrustChange;
 import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.records.UnfinishedOperation;
+import dev.quorate.cluster.records.UnfinishedOperations;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
@@ -96,13 +98,13 @@ record RotateAuthority(Phase phase, RestartRules rules, PassphraseSource passphr
                 "create the new CA in " + rotation.trusted().getParent(),
                 rotation::isOpen,
                 () -> rotation.prepare(cluster.spec().certificates().authority().request()));
-        return List.of(
-                cluster.checkAuthority(),
-                Stage.of(create),
-                UpdateBundle.all(cluster.pki(), () -> !rotation.isOpen()),
-                installation.distributeWithRestarts(),
-                installation.restart(rules),
-                Stage.of(cluster.awaitHealthy()));
+        return Stage.sequence(
+                List.of(
+                        cluster.checkAuthority(),
+                        Stage.of(create),
+                        UpdateBundle.all(cluster.pki(), () -> !rotation.isOpen())),
+                installation.inTurn(Stage.NONE, rules),
+                List.of(Stage.of(cluster.awaitHealthy())));
     }
 
     private List<Stage> issue(OperationContext cluster, AuthorityRotation rotation) {
@@ -119,7 +121,7 @@ record RotateAuthority(Phase phase, RestartRules rules, PassphraseSource passphr
                         cluster.checkAuthority(),
                         Stage.of(issue),
                         UpdateBundle.all(cluster.pki(), () -> !rotation.isAdopted())),
-                CertificateTurns.of(cluster, installation.distribute()),
+                ReplaceCertificates.inTurn(cluster, installation.distribute()),
                 List.of(installation.record(), installation.check(), Stage.of(cluster.awaitHealthy())));
     }
 
@@ -141,14 +143,15 @@ record RotateAuthority(Phase phase, RestartRules rules, PassphraseSource passphr
                 "trust only the new CA",
                 () -> !rotation.trustsFormer(),
                 rotation::dropFormer);
-        return List.of(
-                new UnfinishedOperations(cluster).endIfBegun(UnfinishedOperations.WHOLE_CLUSTER),
-                Stage.of(drop),
-                UpdateBundle.all(store, rotation::trustsFormer),
-                installation.distributeWithRestarts(),
-                installation.restart(rules),
-                Stage.of(cluster.awaitHealthy()),
-                Stage.of(end(rotation, cluster.spec().name())));
+        return Stage.sequence(
+                List.of(
+                        Stage.of(new RecordOperation(cluster, UnfinishedOperations.rotation(cluster.name()))),
+                        Stage.of(drop),
+                        UpdateBundle.all(store, rotation::trustsFormer)),
+                installation.inTurn(Stage.NONE, rules),
+                List.of(
+                        Stage.of(cluster.awaitHealthy()),
+                        Stage.of(end(rotation, cluster.spec().name()))));
     }
 
     /** Deletes the files that were needed only for the rotation. */
@@ -162,16 +165,14 @@ record RotateAuthority(Phase phase, RestartRules rules, PassphraseSource passphr
     }
 
     @Override
-    public Optional<ClientChange> clientChange(OperationContext cluster) {
+    public List<ClientChange> clientChanges(OperationContext cluster) {
         TrustChange.Kind kind = switch (phase) {
             case TRUST_BOTH -> TrustChange.Kind.ADD_AUTHORITY;
             case ISSUE -> TrustChange.Kind.NEW_SERVER_CERTIFICATES;
             case DROP_OLD -> TrustChange.Kind.DROP_AUTHORITY;
         };
         Path both = new AuthorityRotation(cluster.pki(), cluster.tools().clock()).trusted();
-        return cluster.spec().tls().clients().needsCertificate()
-                ? Optional.of(new TrustChange(kind, both))
-                : Optional.empty();
+        return cluster.spec().tls().clients().needsCertificate() ? List.of(new TrustChange(kind, both)) : List.of();
     }
 
     @Override
@@ -191,5 +192,10 @@ record RotateAuthority(Phase phase, RestartRules rules, PassphraseSource passphr
     public void done(Invocation invocation, KnownCluster cluster, PlanReport report) {
         Clock clock = Clock.systemUTC();
         phase.advice(new AuthorityRotation(cluster.pki(clock), clock)).ifPresent(invocation::note);
+    }
+
+    @Override
+    public Optional<UnfinishedOperation> record(KnownCluster cluster) {
+        return Optional.of(UnfinishedOperations.rotation(cluster.name()));
     }
 }

@@ -4,8 +4,10 @@ import dev.quorate.change.certificate.CertificateInstallation;
 import dev.quorate.change.certificate.StoreStep;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
-import dev.quorate.change.stages.UnfinishedOperations;
 import dev.quorate.change.step.member.RestartRules;
+import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.records.UnfinishedOperation;
+import dev.quorate.cluster.records.UnfinishedOperations;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
@@ -13,6 +15,7 @@ import dev.quorate.kernel.plan.Step;
 import dev.quorate.model.pki.AuthorityRotation;
 import dev.quorate.model.pki.PkiStore;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Undoes the last step of a CA rotation that has begun but is not complete, so that clients with old certificates are served again. */
@@ -37,22 +40,22 @@ record TrustOldAuthority(RestartRules rules) implements ClusterOperation {
                 rotation::trustsFormer,
                 rotation::trustFormerAgain);
         // The store is last, so that an interrupted run is found to be incomplete.
-        UnfinishedOperations unfinished = new UnfinishedOperations(cluster);
-        return List.of(
-                unfinished.begin(
-                        UnfinishedOperations.WHOLE_CLUSTER,
-                        "pki rotate-ca %s --until-step 2".formatted(cluster.name())),
-                installation.distributeWithRestarts(),
-                installation.restart(rules),
-                Stage.of(cluster.awaitHealthy()),
-                Stage.of(trust),
-                unfinished.end(UnfinishedOperations.WHOLE_CLUSTER),
-                UpdateBundle.all(store, () -> !rotation.trustsFormer()));
+        return Stage.sequence(
+                installation.inTurn(Stage.NONE, rules),
+                List.of(
+                        Stage.of(cluster.awaitHealthy()),
+                        Stage.of(trust),
+                        UpdateBundle.all(store, () -> !rotation.trustsFormer())));
     }
 
     @Override
     public Risk risk(PlanReport preview) {
         return new Risk.Disruption(
                 "members will trust the old CA again; each member that has stopped trusting it will be restarted");
+    }
+
+    @Override
+    public Optional<UnfinishedOperation> record(KnownCluster cluster) {
+        return Optional.of(UnfinishedOperations.returnToOldAuthority(cluster.name()));
     }
 }

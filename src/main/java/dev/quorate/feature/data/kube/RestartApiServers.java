@@ -8,6 +8,7 @@ import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.RunningCluster;
+import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.CheckStep;
@@ -82,5 +83,10 @@ record RestartApiServers(ApiServers apiServers) implements ClusterOperation {
                             "etcd has no quorum, so the API servers could not start",
                             Hint.diagnose("run recover " + cluster.name()));
         }
+    }
+
+    @Override
+    public boolean runsBeside(UnfinishedOperation other) {
+        return true;
     }
 }

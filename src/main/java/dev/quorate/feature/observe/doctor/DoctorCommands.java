@@ -5,6 +5,7 @@ import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.hosts.HostReply;
+import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.diagnosis.check.CheckOutcome;
 import dev.quorate.diagnosis.check.ExaminedCluster;
 import dev.quorate.diagnosis.collect.AssessmentSource;
@@ -73,8 +74,17 @@ public record DoctorCommands(SharedServices shared, AssessmentSource assessments
             invocation.print(view(invocation, diagnosed));
             return;
         }
+        noteUnfinished(invocation, diagnosed);
         requireAnswer(diagnosed);
         show(invocation, view(invocation, diagnosed), diagnosed);
+    }
+
+    /** The findings have the other operations, if there are findings at all. */
+    private static void noteUnfinished(Invocation invocation, Assessment found) {
+        boolean answers = new ExaminedCluster(found.evidence()).answers();
+        found.evidence().records().unfinished().stream()
+                .filter(operation -> !answers || operation.kind() == UnfinishedOperation.Kind.RECOVERY)
+                .forEach(operation -> invocation.note(operation.note()));
     }
 
     private void requireAnswer(Assessment found) throws InterruptedException {

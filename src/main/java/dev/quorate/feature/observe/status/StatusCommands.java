@@ -36,7 +36,7 @@ public record StatusCommands(ClusterStatus status, RecordWarnings records) imple
         invocation.print(report.view());
         status.warning().ifPresent(invocation::note);
         report.problems().forEach(invocation::note);
-        records.unfinished().forEach(invocation::note);
+        records.unfinished().forEach(operation -> invocation.note(operation.note()));
         if (report instanceof MembersReport found) {
             status.nonMembers(found.state()).forEach(invocation::note);
             records.retired(found.state())

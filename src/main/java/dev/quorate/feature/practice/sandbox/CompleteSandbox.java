@@ -5,6 +5,7 @@ import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.stages.ClusterStages;
 import dev.quorate.change.stages.ClusterUp;
+import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanDetail;
 import dev.quorate.kernel.plan.PlanReport;
@@ -33,5 +34,10 @@ record CompleteSandbox(String name) implements ClusterOperation {
     @Override
     public Risk risk(PlanReport preview) {
         return ClusterUp.asShown(preview);
+    }
+
+    @Override
+    public boolean runsBeside(UnfinishedOperation other) {
+        return true;
     }
 }

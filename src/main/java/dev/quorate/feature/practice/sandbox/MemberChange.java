@@ -5,6 +5,7 @@ import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.stages.ClusterUp;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.RunningCluster;
+import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
@@ -46,5 +47,10 @@ record MemberChange(String name, List<NodeSpec> members, BiFunction<Node, Runnin
     @Override
     public Risk risk(PlanReport preview) {
         return ClusterUp.asShown(preview);
+    }
+
+    @Override
+    public boolean runsBeside(UnfinishedOperation other) {
+        return true;
     }
 }

@@ -4,6 +4,7 @@ import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.step.member.StopMember;
 import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
@@ -46,5 +47,10 @@ record PurgeSandbox(Path directory, Runnable forget) implements ClusterOperation
 
     private String kept() {
         return "any snapshots, undo files and command history, which can contain your keys, stay in " + directory;
+    }
+
+    @Override
+    public boolean runsBeside(UnfinishedOperation other) {
+        return true;
     }
 }

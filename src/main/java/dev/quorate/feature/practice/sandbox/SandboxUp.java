@@ -6,6 +6,7 @@ import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.stages.ClusterUp;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanDetail;
@@ -72,5 +73,16 @@ record SandboxUp(ClusterUp up) implements ClusterOperation {
     @Override
     public void done(Invocation invocation, KnownCluster cluster, PlanReport report) throws Exception {
         up.done(invocation, cluster, report);
+    }
+
+    @Override
+    public boolean ends(UnfinishedOperation other, KnownCluster cluster) {
+        return up.ends(other, cluster);
+    }
+
+    /** During a switch to TLS, it starts the members in their present phase. */
+    @Override
+    public boolean runsBeside(UnfinishedOperation other) {
+        return other.kind() == UnfinishedOperation.Kind.TLS_SWITCH;
     }
 }

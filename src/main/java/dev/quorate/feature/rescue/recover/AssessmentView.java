@@ -1,6 +1,7 @@
 package dev.quorate.feature.rescue.recover;
 
 import dev.quorate.cluster.advice.Action;
+import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.HostEvidence;
 import dev.quorate.diagnosis.evidence.MemberCondition;
@@ -51,6 +52,7 @@ public record AssessmentView(Assessment assessment) implements TableView {
                 .put("diagnosis", diagnosis().tree())
                 .put("members", Tree.array(evidence().members(), this::member))
                 .putIfTrue("empty", assessment.isEmpty())
+                .put("unfinished", Tree.array(evidence().records().unfinished(), UnfinishedOperation::tree))
                 .put("settings", evidence().settings().tree())
                 .build();
     }

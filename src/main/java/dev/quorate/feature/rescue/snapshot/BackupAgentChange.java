@@ -13,6 +13,7 @@ import dev.quorate.change.schedule.RemoveBackupAgent;
 import dev.quorate.change.schedule.StartBackupAgent;
 import dev.quorate.change.schedule.WriteBackupAgent;
 import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
@@ -73,5 +74,10 @@ record BackupAgentChange(
     @Override
     public String inputs() {
         return service + " " + source.identity();
+    }
+
+    @Override
+    public boolean runsBeside(UnfinishedOperation other) {
+        return true;
     }
 }

@@ -92,14 +92,14 @@ class LeavingMembersIT {
 
         for (String line : List.of("cluster up lab --yes", "cluster grow etcd4=127.0.0.9 lab --yes")) {
             assertThat(program().commandFails(line).errorText())
-                    .contains("'cluster shrink etcd3 lab' has not finished");
+                    .contains("'cluster shrink etcd3' has not finished", "run 'cluster shrink etcd3 lab'");
         }
         awaitQuorum();
         assertThat(cluster.state().listed()).hasSize(2);
 
         program().scriptSucceeds("cluster shrink etcd3 lab --yes; cluster up lab --yes");
         assertThat(cluster.state().listed()).hasSize(2);
-        assertThat(cluster.known().clusterDirectory().unfinished()).doesNotExist();
+        assertThat(cluster.known().clusterDirectory().operations()).doesNotExist();
     }
 
     private static Program program() {

@@ -149,7 +149,7 @@ class LivingClusterE2E {
         PlanListener reloading = new PlanListener() {
             @Override
             public void stepFinished(StepOutcome outcome) {
-                if (outcome.step().label().equals(new StepLabel("write unit", "etcd3"))) {
+                if (outcome.step().label().equals(new StepLabel("check preconditions", "etcd3"))) {
                     hosts.run("etcd3", "systemctl", "daemon-reload");
                 }
             }

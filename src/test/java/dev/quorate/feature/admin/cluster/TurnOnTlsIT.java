@@ -78,9 +78,9 @@ class TurnOnTlsIT {
         assertThat(console().commandSucceeds("context explain").output()).contains("https://");
         console().commandSucceeds("get session");
         console().commandSucceeds("get session --endpoints " + plainUrl(cluster));
-        assertThat(console().runCommand("doctor").text()).contains("TLS is not finished");
+        assertThat(console().runCommand("doctor").text()).contains("the switch to TLS has not finished");
         assertThat(console().commandFails("cluster grow etcd4=127.0.0.9 --yes").errorText())
-                .contains("the switch of lab to TLS is not finished");
+                .contains("the switch to TLS has not finished");
     }
 
     @Test

@@ -42,7 +42,7 @@ class OneDiagnosisIT {
         start(3);
         kill("etcd2");
 
-        assertThat(all.agreeOn("degraded", "warning")).containsExactly("cluster up");
+        assertThat(all.agreeOn("degraded", "warning")).containsExactly("cluster up --start-only");
     }
 
     @Test
@@ -53,10 +53,12 @@ class OneDiagnosisIT {
         wipe("etcd3");
         assertThat(all.agreeOn("degraded", "warning")).containsExactly("member replace etcd3");
         kill("etcd2");
-        assertThat(all.agreeOn("stopped", "blocker")).containsExactly("cluster up", "member replace etcd3");
+        assertThat(all.agreeOn("stopped", "blocker"))
+                .containsExactly("cluster up --start-only", "member replace etcd3");
         kill("etcd1");
-        assertThat(all.agreeOn("stopped", "blocker")).containsExactly("cluster up", "member replace etcd3");
-        all.program().runScript("cluster up --yes");
+        assertThat(all.agreeOn("stopped", "blocker"))
+                .containsExactly("cluster up --start-only", "member replace etcd3");
+        all.program().runScript("cluster up --start-only --yes");
         follow(all.agreeOn("degraded", "warning"));
 
         addMemberThatNeverStarts();
@@ -106,7 +108,8 @@ class OneDiagnosisIT {
         Path database = data("etcd2").resolve("snap/db");
         String bytes = Files.readString(database, StandardCharsets.ISO_8859_1);
         Files.writeString(database, bytes.replace(VALUE, VALUE.replace('a', 'b')), StandardCharsets.ISO_8859_1);
-        assertThat(all.program().runScript("cluster up --yes").status()).isEqualTo(1);
+        assertThat(all.program().runScript("cluster up --start-only --yes").status())
+                .isEqualTo(1);
         assertThat(all.agreeOn("corrupt", "blocker")).containsExactly("recover member etcd2");
         all.type("recover member etcd2 --yes");
         assertThat(all.type("status")).doesNotContain("blocker");
@@ -119,13 +122,15 @@ class OneDiagnosisIT {
         kill("etcd3");
         // Nothing that recover reads is wrong, but etcd ends if it cannot delete this.
         Files.createDirectories(data("etcd3").resolve("snap/db.tmp/in-the-way"));
-        assertThat(all.agreeOn("degraded", "warning")).containsExactly("cluster up");
-        assertThat(all.program().runScript("cluster up --yes").status()).isNotZero();
+        assertThat(all.agreeOn("degraded", "warning")).containsExactly("cluster up --start-only");
+        assertThat(all.program().runScript("cluster up --start-only --yes").status())
+                .isNotZero();
 
         List<String> steps = all.agreeOn("degraded", "warning");
 
         assertThat(steps).containsExactly("recover member etcd3");
-        assertThat(all.program().runScript("recover").output()).contains("'cluster up' failed", "or: cluster up");
+        assertThat(all.program().runScript("recover").output())
+                .contains("'cluster up --start-only' failed", "or: cluster up --start-only");
         follow(steps);
     }
 

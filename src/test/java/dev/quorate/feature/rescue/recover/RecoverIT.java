@@ -253,13 +253,13 @@ class RecoverIT {
         interrupt(line, ".* Stop .*: done");
         assertThat(program().runScript("recover").output().lines())
                 .as("while the old data is whole")
-                .containsSubsequence("lab: a recovery is unfinished", "do: cluster up", "or: " + line);
+                .containsSubsequence("lab: a recovery is unfinished", "do: cluster up --start-only", "or: " + line);
         for (String note : List.of(".* Replace the data of .* \\.\\.\\.", ".* Replace the data of .*: done")) {
             interrupt(line, note);
             assertThat(advice("a recovery is unfinished")).isEqualTo(line);
         }
         assertThat(program().runScript("status").error())
-                .anyMatch(each -> each.contains("a recovery of this cluster has not finished"));
+                .anyMatch(each -> each.contains("a recovery has not finished"));
         assertThat(program().runScript("doctor").error()).anyMatch(each -> each.contains("a recovery is unfinished"));
         interrupt(line, ".* Check that all members form one cluster .* \\.\\.\\.");
         program().scriptSucceeds("put since 1");

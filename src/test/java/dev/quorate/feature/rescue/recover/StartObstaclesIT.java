@@ -54,12 +54,13 @@ class StartObstaclesIT {
                 holder.destroyForcibly().onExit().join();
             }
 
+            Files.move(key, home.resolve("second-key"));
             assertARefusedStartIsNotRecommended(cluster);
             assertThat(program().runScript("recover").output()).contains("do: cluster up");
         }
     }
 
-    /** No rule of the diagnosis knows that the start needs this machine's certificates. */
+    /** No rule of the diagnosis knows that replacing a missing key needs this machine's certificates. */
     private void assertARefusedStartIsNotRecommended(LocalCluster cluster) throws IOException {
         Path pki = cluster.known().clusterDirectory().directory().resolve("pki");
         Files.move(pki, home.resolve("pki"));

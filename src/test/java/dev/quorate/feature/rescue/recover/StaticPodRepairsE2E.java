@@ -193,7 +193,7 @@ class StaticPodRepairsE2E {
 
         assertThat(cluster.diagnosis("--hosts", console.address(2), "--unit", "kubelet"))
                 .contains("etcd1", "etcd3: its manifest has been moved to /tmp/etcd.yaml");
-        assertThat(cluster.followRecover()).isEqualTo("cluster up");
+        assertThat(cluster.followRecover()).isEqualTo("cluster up --start-only");
 
         cluster.assertRepaired(kept);
     }

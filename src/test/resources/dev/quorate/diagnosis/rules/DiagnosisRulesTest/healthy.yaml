@@ -47,4 +47,5 @@ members:
     process: running
     free_disk: 50000000000
     version: "3.5.30"
+unfinished: []
 settings: []

@@ -138,4 +138,5 @@ members:
     condition: host-silent
   - name: etcd5
     condition: host-silent
+unfinished: []
 settings: []

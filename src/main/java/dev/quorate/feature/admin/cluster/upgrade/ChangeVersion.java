@@ -1,13 +1,16 @@
 package dev.quorate.feature.admin.cluster.upgrade;
 
 import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.SnapshotTaker;
 import dev.quorate.change.stages.SaveSnapshot;
 import dev.quorate.change.stages.VersionStages;
 import dev.quorate.change.step.member.RestartRules;
+import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.RunningCluster;
+import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
@@ -19,9 +22,15 @@ import java.util.Optional;
  * member can return to the old version by its binary alone.
  *
  * @param step what is known about the step to another minor version; empty if the minor version stays the same
+ * @param target the version at which the command ends, which may take further operations
  */
-record ChangeVersion(VersionHop rung, Optional<VersionStep> step, RestartRules rules, SnapshotTaker snapshots)
+record ChangeVersion(
+        VersionHop rung, Optional<VersionStep> step, RestartRules rules, SnapshotTaker snapshots, EtcdVersion target)
         implements ClusterOperation {
+
+    ChangeVersion(VersionHop rung, Optional<VersionStep> step, RestartRules rules, SnapshotTaker snapshots) {
+        this(rung, step, rules, snapshots, rung.version());
+    }
 
     @Override
     public String name() {
@@ -85,5 +94,11 @@ record ChangeVersion(VersionHop rung, Optional<VersionStep> step, RestartRules r
     public Risk risk(PlanReport preview) {
         return new Risk.Disruption(
                 "each member will be restarted with etcd %s, one at a time".formatted(rung.version()));
+    }
+
+    @Override
+    public Optional<UnfinishedOperation> record(KnownCluster cluster) {
+        return Optional.of(UnfinishedOperation.of(
+                UnfinishedOperation.Kind.VERSION, new VersionHop(target, rung.direction()).command(), cluster.name()));
     }
 }

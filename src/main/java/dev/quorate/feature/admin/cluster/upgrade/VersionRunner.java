@@ -33,7 +33,7 @@ record VersionRunner(RollingChange change, RestartRules rules, Direction directi
             change.run(
                     invocation,
                     current,
-                    new ChangeVersion(new VersionHop(version, direction), step, rules, snapshots),
+                    new ChangeVersion(new VersionHop(version, direction), step, rules, snapshots, ladder.getLast()),
                     version.equals(ladder.getLast()));
             before = version;
         }

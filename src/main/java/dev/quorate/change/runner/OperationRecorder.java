@@ -1,0 +1,142 @@
+package dev.quorate.change.runner;
+
+import dev.quorate.base.failure.Failure;
+import dev.quorate.base.failure.FailureException;
+import dev.quorate.base.failure.Hint;
+import dev.quorate.base.failure.Refusal;
+import dev.quorate.change.operation.ClusterOperation;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.operation.UpdateClusterFile;
+import dev.quorate.change.stages.RecordOperation;
+import dev.quorate.change.stages.SwitchMember;
+import dev.quorate.change.step.member.AddMember;
+import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.home.CompletedMoves;
+import dev.quorate.cluster.records.OperationJournal;
+import dev.quorate.cluster.records.UnfinishedOperation;
+import dev.quorate.cluster.records.UnfinishedOperation.State;
+import dev.quorate.cluster.records.UnfinishedOperations;
+import dev.quorate.kernel.plan.PlanListener;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepGate;
+import dev.quorate.kernel.plan.StepOutcome;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * Keeps an operation on record from its first change, so that it is known as unfinished whatever ends the console. A journal that cannot
+ * be written stops nothing here; {@link RecordOperation} writes the entries that keep other changes from doing harm.
+ */
+final class OperationRecorder implements StepGate, PlanListener {
+
+    private final OperationContext cluster;
+    private final OperationJournal journal;
+    private final Optional<UnfinishedOperation> operation;
+    private boolean begun;
+
+    /** Whether a failure leaves something to continue. */
+    private boolean leftTraces;
+
+    OperationRecorder(ClusterOperation operation, OperationContext cluster) {
+        this.cluster = cluster;
+        this.journal = new OperationJournal(cluster.clusterDirectory());
+        this.operation = operation.record(cluster.cluster());
+    }
+
+    /** Records that the operation that was running has been paused. */
+    static void pause(ClusterDirectory cluster) {
+        update(
+                new OperationJournal(cluster),
+                entry -> entry.progress().state() == State.RUNNING,
+                entry -> Optional.of(entry.in(State.PAUSED, "")));
+    }
+
+    @Override
+    public synchronized void before(Step step) throws InterruptedException {
+        if (operation.isEmpty() || !step.changes()) {
+            return;
+        }
+        UnfinishedOperation own = operation.get();
+        if (!begun) {
+            begun = true;
+            begin(own);
+        }
+        leftTraces |= step.isPausePoint()
+                || step.unwrapped() instanceof UpdateClusterFile
+                || step.target().equals(own.member());
+    }
+
+    /** A run that continues keeps what the earlier one has recorded. */
+    private void begin(UnfinishedOperation own) throws InterruptedException {
+        Optional<UnfinishedOperation> earlier = journal.find(own);
+        leftTraces = earlier.isPresent();
+        UnfinishedOperation entry = earlier.filter(found -> !own.progress().exclusive()
+                        && (found.progress().exclusive() || found.title().equals(own.title())))
+                .orElse(own);
+        try {
+            journal.put(entry.in(State.RUNNING, LockOwner.user(cluster.tools())));
+        } catch (IOException _) {
+            // The hosts still show what the operation has done.
+        }
+    }
+
+    @Override
+    public synchronized void stepFinished(StepOutcome outcome) {
+        if (begun && outcome.changed() && outcome.step().isPausePoint()) {
+            updateOwn(entry -> Optional.of(entry.completedOn(outcome.step().target())));
+        }
+        if (outcome.changed() && moves(outcome.step())) {
+            new CompletedMoves(cluster.clusterDirectory())
+                    .add(outcome.step().target(), cluster.cluster().document());
+        }
+    }
+
+    /** A member that is replaced during an unfinished change joins at the places of the new file. */
+    private boolean moves(Step step) {
+        return (step.unwrapped() instanceof SwitchMember || step.unwrapped() instanceof AddMember)
+                && journal.read().stream().anyMatch(entry -> entry.kind() == UnfinishedOperation.Kind.SETTINGS)
+                && !cluster.cluster().isSwitchingToTls()
+                && cluster.all().stream()
+                        .anyMatch(layout -> layout.name().equals(step.target())
+                                && layout.move().isPresent());
+    }
+
+    /** Records how the plan has ended. A no to one of its questions is a pause, and is reported as such. */
+    synchronized FailureException after(FailureException failure) {
+        if (!begun) {
+            return failure;
+        }
+        State state = failure.declined() ? State.PAUSED : State.STOPPED;
+        updateOwn(entry ->
+                leftTraces ? Optional.of(entry.in(state, entry.progress().by())) : Optional.empty());
+        if (state != State.PAUSED) {
+            return failure;
+        }
+        return UnfinishedOperations.of(cluster.clusterDirectory()).stream()
+                .filter(operation.orElseThrow()::isSameAs)
+                .findFirst()
+                .map(paused -> failure.describedAs(new Failure(
+                        paused.statement(),
+                        Hint.repeat(paused.remedy()),
+                        failure.failure().exitCode(),
+                        Refusal.PAUSED)))
+                .orElse(failure);
+    }
+
+    private void updateOwn(Function<UnfinishedOperation, Optional<UnfinishedOperation>> change) {
+        update(journal, operation.orElseThrow()::isSameAs, change);
+    }
+
+    private static void update(
+            OperationJournal journal,
+            Predicate<UnfinishedOperation> chosen,
+            Function<UnfinishedOperation, Optional<UnfinishedOperation>> change) {
+        try {
+            journal.update(chosen, change);
+        } catch (IOException _) {
+            // The entry then says less than is known.
+        }
+    }
+}

@@ -1,0 +1,154 @@
+package dev.quorate.cluster.records;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.files.AtomicFile;
+import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.records.UnfinishedOperation.Commands;
+import dev.quorate.cluster.records.UnfinishedOperation.Kind;
+import dev.quorate.cluster.records.UnfinishedOperation.Progress;
+import dev.quorate.cluster.records.UnfinishedOperation.State;
+import dev.quorate.kernel.output.Visible;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The file in which this machine notes the operations that it has begun and not ended, one in each line. Readers use
+ * {@link UnfinishedOperations}, which also knows those that other files imply.
+ */
+public record OperationJournal(ClusterDirectory cluster) {
+
+    private static final String SEPARATOR = "\t";
+    private static final int FIELDS = 10;
+
+    /** A line that is damaged, or of a kind that a later release has added, is skipped. */
+    public List<UnfinishedOperation> read() {
+        return Stream.concat(
+                        lines(cluster.operations()).flatMap(line -> parse(line).stream()),
+                        lines(cluster.unfinished()).flatMap(line -> parseEarlierFormat(line).stream()))
+                .toList();
+    }
+
+    public Optional<UnfinishedOperation> find(UnfinishedOperation operation) {
+        return read().stream().filter(operation::isSameAs).findFirst();
+    }
+
+    /** Adds {@code operation}, in place of an earlier entry for it. */
+    public void put(UnfinishedOperation operation) throws IOException {
+        write(Stream.concat(read().stream().filter(other -> !other.isSameAs(operation)), Stream.of(operation))
+                .toList());
+    }
+
+    /** Changes the entries that are {@code chosen}. One that becomes empty is removed. */
+    public void update(
+            Predicate<UnfinishedOperation> chosen, Function<UnfinishedOperation, Optional<UnfinishedOperation>> change)
+            throws IOException {
+        List<UnfinishedOperation> all = read();
+        if (all.stream().anyMatch(chosen)) {
+            write(all.stream()
+                    .flatMap(each -> chosen.test(each) ? change.apply(each).stream() : Stream.of(each))
+                    .toList());
+        }
+    }
+
+    /** @throws OperatorException if the journal cannot be written, because the operations would still count as unfinished */
+    public void remove(Predicate<UnfinishedOperation> ended) {
+        try {
+            update(ended, _ -> Optional.empty());
+        } catch (IOException e) {
+            throw OperatorException.of(ExitCode.IO, "cannot write " + cluster.operations(), e);
+        }
+    }
+
+    private void write(List<UnfinishedOperation> operations) throws IOException {
+        if (operations.isEmpty()) {
+            Files.deleteIfExists(cluster.operations());
+        } else {
+            AtomicFile.write(
+                    cluster.operations(),
+                    operations.stream().map(OperationJournal::line).collect(Collectors.joining()));
+        }
+        Files.deleteIfExists(cluster.unfinished());
+    }
+
+    private static Stream<String> lines(Path file) {
+        try {
+            return new String(Files.readAllBytes(file), StandardCharsets.UTF_8).lines();
+        } catch (NoSuchFileException _) {
+            return Stream.empty();
+        } catch (IOException e) {
+            if (!Files.exists(file)) {
+                return Stream.empty();
+            }
+            throw OperatorException.of(ExitCode.IO, "cannot read " + file, e);
+        }
+    }
+
+    private static String line(UnfinishedOperation operation) {
+        Progress progress = operation.progress();
+        return Stream.of(
+                        operation.kind().name(),
+                        operation.title(),
+                        operation.member(),
+                        progress.state().name(),
+                        progress.by(),
+                        progress.phase(),
+                        String.join(" ", progress.completedOn()),
+                        Boolean.toString(progress.exclusive()),
+                        operation.commands().toContinue(),
+                        operation.commands().toAbandon())
+                .map(Visible::line)
+                .collect(Collectors.joining(SEPARATOR, "", "\n"));
+    }
+
+    private static Optional<UnfinishedOperation> parse(String line) {
+        List<String> fields = List.of(line.split(SEPARATOR, -1));
+        if (fields.size() < FIELDS) {
+            return Optional.empty();
+        }
+        try {
+            List<String> completedOn =
+                    fields.get(6).isEmpty() ? List.of() : List.of(fields.get(6).split(" "));
+            var progress = new Progress(
+                    State.valueOf(fields.get(3)),
+                    fields.get(4),
+                    fields.get(5),
+                    completedOn,
+                    Boolean.parseBoolean(fields.get(7)));
+            return Optional.of(new UnfinishedOperation(
+                    Kind.valueOf(fields.getFirst()),
+                    fields.get(1),
+                    fields.get(2),
+                    progress,
+                    new Commands(fields.get(8), fields.get(9), "")));
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
+    }
+
+    /** Format 7 has the name of a member that has left, or {@code *} for the return to the old CA, and the command that continues. */
+    private Optional<UnfinishedOperation> parseEarlierFormat(String line) {
+        String[] parts = line.split(" ", 2);
+        if (parts.length < 2) {
+            return Optional.empty();
+        }
+        if (parts[0].equals("*")) {
+            return Optional.of(UnfinishedOperations.returnToOldAuthority(cluster.name()));
+        }
+        Kind kind = parts[1].startsWith("cluster shrink") ? Kind.SHRINK : Kind.REPLACEMENT;
+        return Optional.of(UnfinishedOperations.afterLeaving(
+                UnfinishedOperation.of(kind, parts[1], cluster.name())
+                        .about(parts[0])
+                        .continuedBy(parts[1]),
+                cluster.name()));
+    }
+}

@@ -1,0 +1,168 @@
+package dev.quorate.cluster.records;
+
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.home.ClusterLock;
+import dev.quorate.cluster.home.TlsSwitchRecord;
+import dev.quorate.cluster.records.UnfinishedOperation.Commands;
+import dev.quorate.cluster.records.UnfinishedOperation.Kind;
+import dev.quorate.cluster.records.UnfinishedOperation.State;
+import dev.quorate.model.pki.AuthorityRotation;
+import dev.quorate.model.pki.PkiStore;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.model.spec.TlsSwitch;
+import dev.quorate.model.spec.file.ClusterFile;
+import java.nio.file.Files;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The one answer to what is unfinished in a cluster, as far as this machine knows. A recovery, a switch to TLS and a CA rotation keep
+ * what they need to continue in files of their own, and are unfinished exactly as long as those exist.
+ */
+public final class UnfinishedOperations {
+
+    private final ClusterDirectory cluster;
+    private final List<UnfinishedOperation> journal;
+
+    private UnfinishedOperations(ClusterDirectory cluster) {
+        this.cluster = cluster;
+        this.journal = new OperationJournal(cluster).read();
+    }
+
+    public static List<UnfinishedOperation> of(ClusterDirectory cluster) {
+        var records = new UnfinishedOperations(cluster);
+        return Stream.of(
+                        records.recovery().stream(),
+                        records.tlsSwitch().stream(),
+                        records.rotation().stream(),
+                        records.journal.stream().filter(records::standsAlone))
+                .flatMap(each -> each)
+                .map(records::withPresentState)
+                .toList();
+    }
+
+    /** A CA rotation as it begins. */
+    public static UnfinishedOperation rotation(String cluster) {
+        return UnfinishedOperation.of(Kind.ROTATION, "pki rotate-ca", cluster).abandonedBy("");
+    }
+
+    /** The return from the last step of a CA rotation. Applying the cluster file meanwhile would remove the old CA again. */
+    public static UnfinishedOperation returnToOldAuthority(String cluster) {
+        return rotation(cluster)
+                .continuedBy("pki rotate-ca %s --until-step 2".formatted(cluster))
+                .abandonedBy("pki rotate-ca " + cluster)
+                .inPhase("the members are being made to trust the old CA again", true);
+    }
+
+    /** {@code operation} when its member has left the cluster. Applying the cluster file meanwhile would add it again. */
+    public static UnfinishedOperation afterLeaving(UnfinishedOperation operation, String cluster) {
+        return operation
+                .abandonedBy("member replace %s %s".formatted(operation.member(), cluster))
+                .inPhase(operation.member() + " has left the cluster, but the cluster file has not been updated", true);
+    }
+
+    /** The addition of {@code member} as it begins. */
+    public static UnfinishedOperation growth(NodeSpec member, String cluster) {
+        return UnfinishedOperation.of(
+                        Kind.GROW, "cluster grow %s=%s".formatted(member.name(), member.address()), cluster)
+                .about(member.name())
+                .abandonedBy("cluster shrink %s %s".formatted(member.name(), cluster));
+    }
+
+    /** A switch to TLS as it begins. */
+    public static UnfinishedOperation tlsSwitch(String cluster) {
+        return UnfinishedOperation.of(Kind.TLS_SWITCH, "cluster up", cluster);
+    }
+
+    private Optional<UnfinishedOperation> inJournal(Kind kind) {
+        return journal.stream().filter(each -> each.kind() == kind).findFirst();
+    }
+
+    /** An operation on a member that is no longer in the cluster file has nothing left to do. */
+    private boolean standsAlone(UnfinishedOperation operation) {
+        if (operation.kind() == Kind.ROTATION || operation.kind() == Kind.TLS_SWITCH) {
+            return false;
+        }
+        return operation.member().isEmpty() || isInClusterFile(operation.member());
+    }
+
+    private boolean isInClusterFile(String member) {
+        try {
+            return ClusterFile.read(cluster.file()).spec().member(member).isPresent();
+        } catch (OperatorException _) {
+            return true;
+        }
+    }
+
+    /** How a recovery continues depends on the hosts, and its command may name a file of this machine, so {@code recover} gives it. */
+    private Optional<UnfinishedOperation> recovery() {
+        if (!Files.exists(cluster.recovery())) {
+            return Optional.empty();
+        }
+        return Optional.of(UnfinishedOperation.of(Kind.RECOVERY, "recover", cluster.name())
+                .abandonedBy("recover abort " + cluster.name()));
+    }
+
+    private Optional<UnfinishedOperation> rotation() {
+        var rotation = new AuthorityRotation(PkiStore.at(cluster.pki(), Clock.systemUTC()), Clock.systemUTC());
+        if (!rotation.isOpen()) {
+            return Optional.empty();
+        }
+        UnfinishedOperation operation = inJournal(Kind.ROTATION)
+                .orElseGet(() -> rotation(cluster.name()).in(State.PAUSED, ""));
+        if (operation.progress().exclusive()) {
+            return Optional.of(operation);
+        }
+        int step = rotation.isAdopted() ? (rotation.trustsFormer() ? 2 : 3) : 1;
+        return Optional.of(operation.inPhase("it has reached step %d of 3".formatted(step), false));
+    }
+
+    private Optional<UnfinishedOperation> tlsSwitch() {
+        Optional<UnfinishedOperation> begun = inJournal(Kind.TLS_SWITCH);
+        String up = "cluster up " + cluster.name();
+        var undo = new Commands(up, up, "undo the change of configuration.tls in the cluster file");
+        if (!Files.exists(cluster.tlsSwitch())) {
+            return begun.map(operation -> operation.with(undo).inPhase(TlsSwitch.Phase.PLAIN.text(), false));
+        }
+        UnfinishedOperation operation = begun.orElseGet(() -> tlsSwitch(cluster.name()));
+        try {
+            return TlsSwitchRecord.of(cluster)
+                    .map(change -> operation
+                            .with(change.canReturnTo(change.from()) ? undo : partly(change, up))
+                            .inPhase(change.phase().text(), true));
+        } catch (OperatorException e) {
+            return Optional.of(operation.abandonedBy("").inPhase(e.failure().what(), true));
+        }
+    }
+
+    private static Commands partly(TlsSwitch change, String up) {
+        return change.canReturnTo(
+                        new TlsSwitch.Modes(change.from().clients(), change.to().peers()))
+                ? new Commands(up, up, "set configuration.tls.clients to none in the cluster file (the peers keep TLS)")
+                : new Commands(up, "", "");
+    }
+
+    /** A console that was killed could not record that. */
+    private UnfinishedOperation withPresentState(UnfinishedOperation operation) {
+        boolean runs = ClusterLock.holder(cluster)
+                .filter(holder -> isRunBy(operation, holder.command()))
+                .isPresent();
+        if (runs || operation.progress().state() == State.RUNNING) {
+            return operation.in(
+                    runs ? State.RUNNING : State.STOPPED, operation.progress().by());
+        }
+        return operation;
+    }
+
+    /** The lock of an upgrade has the version of its present step, and the title that of its last. */
+    private static boolean isRunBy(UnfinishedOperation operation, String command) {
+        if (operation.kind() == Kind.RECOVERY) {
+            return command.startsWith(operation.title());
+        }
+        String words = operation.kind() == Kind.VERSION ? command.replaceFirst(" [0-9].*", "") : command;
+        return operation.progress().state() == State.RUNNING && (operation.title() + " ").startsWith(words + " ");
+    }
+}

@@ -1,0 +1,75 @@
+package dev.quorate.cluster.records;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.records.UnfinishedOperation.Kind;
+import dev.quorate.cluster.records.UnfinishedOperation.State;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class OperationJournalTest {
+
+    private static final UnfinishedOperation UPGRADE = UnfinishedOperation.of(
+                    Kind.VERSION, "cluster upgrade 3.6.16", "prod")
+            .in(State.RUNNING, "ann@desk")
+            .completedOn("etcd2");
+
+    private ClusterDirectory cluster;
+    private OperationJournal journal;
+
+    @BeforeEach
+    void create(@TempDir Path home) throws IOException {
+        cluster = new ClusterDirectory(home.resolve("prod"));
+        journal = new OperationJournal(cluster);
+        Files.createDirectories(cluster.operations().getParent());
+    }
+
+    @Test
+    void anOperationWhoseConsoleIsGoneHasNotFinished() throws IOException {
+        journal.put(UPGRADE);
+
+        assertThat(journal.read()).containsExactly(UPGRADE);
+        assertThat(UnfinishedOperations.of(cluster))
+                .map(UnfinishedOperation::note)
+                .containsExactly(
+                        "warning: 'cluster upgrade 3.6.16' has not finished: it was started by ann@desk; it is complete on etcd2."
+                                + " To continue it, run 'cluster upgrade 3.6.16 prod'; to abandon it, run 'cluster abort prod'");
+    }
+
+    @Test
+    void aPauseIsNoWarning() throws IOException {
+        journal.put(UPGRADE.in(State.PAUSED, "bob@home"));
+
+        assertThat(UnfinishedOperations.of(cluster).getFirst().note())
+                .startsWith("'cluster upgrade 3.6.16' has not finished: it was paused by bob@home");
+    }
+
+    @Test
+    void aDamagedLineHidesNoOther() throws IOException {
+        journal.put(UPGRADE);
+        Files.writeString(
+                cluster.operations(), "GROW\tcluster gr\n" + "LATER\t".repeat(12) + "\n", StandardOpenOption.APPEND);
+
+        assertThat(journal.read()).containsExactly(UPGRADE);
+    }
+
+    @Test
+    void entriesOfFormat7SurviveTheNextWrite() throws IOException {
+        Files.writeString(
+                cluster.unfinished(), "etcd3 cluster shrink etcd3 prod\n* pki rotate-ca prod --until-step 2\n");
+
+        journal.put(UPGRADE);
+
+        assertThat(cluster.unfinished()).doesNotExist();
+        assertThat(journal.read())
+                .filteredOn(operation -> operation.progress().exclusive())
+                .map(operation -> operation.commands().toContinue())
+                .containsExactly("cluster shrink etcd3 prod", "pki rotate-ca prod --until-step 2");
+    }
+}
