@@ -66,15 +66,23 @@ final class Incident implements AutoCloseable {
 
     /** The members whose hosts can be reached. */
     List<String> present() {
-        return lab.scenario().members().stream()
-                .filter(member -> !hitBy(Kind.HOST_GONE).contains(member)
-                        && !hitBy(Kind.HOST_BACK_LATER).contains(member))
-                .toList();
+        return lab.scenario().members().stream().filter(this::isPresent).toList();
     }
 
-    /** The ordinary life of the cluster, then the faults. */
-    void happen() throws IOException, InterruptedException {
+    private boolean isPresent(String member) {
+        return !hitBy(Kind.HOST_GONE).contains(member)
+                && !hitBy(Kind.HOST_BACK_LATER).contains(member);
+    }
+
+    /** The acknowledged writes that the snapshot has. */
+    Set<String> inBackup() {
+        return inBackup;
+    }
+
+    /** The ordinary life of the cluster, before the faults. */
+    void live() throws IOException, InterruptedException {
         if (site instanceof SandboxSite
+                && lab.scenario().change().isEmpty()
                 && lab.scenario().faults().getFirst().detail() % Integer.getInteger("large", 5) == 0) {
             clients.enlargeDatabase();
         }
@@ -89,7 +97,10 @@ final class Incident implements AutoCloseable {
         }
         clients.awaitWrites();
         lab.type("status");
-        for (Fault fault : lab.scenario().faults()) {
+    }
+
+    void happen(List<Fault> faults) throws IOException, InterruptedException {
+        for (Fault fault : faults) {
             apply(fault);
             if (fault.kind() == Kind.FULL_DISK) {
                 clients.hurry(TO_SETTLE); // etcd notices it when its database grows
@@ -114,7 +125,7 @@ final class Incident implements AutoCloseable {
                         .formatted(fault, fault.detail(), clients.writes().size()));
         List<String> victims = fault.kind() == Kind.EXPIRY
                 ? present()
-                : fault.victims().stream().filter(present()::contains).toList();
+                : fault.victims().stream().filter(this::isPresent).toList();
         if (fault.kind().kills()) {
             for (String member : victims) {
                 site.kill(member);

@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** Runs a line in a process of its own, which ends without any cleanup after some steps of its plan. */
 final class KilledCommand {
 
-    private static final int KILLED = 128 + 9;
+    static final int KILLED = 128 + 9;
 
     private KilledCommand() {}
 
@@ -39,12 +39,17 @@ final class KilledCommand {
         }
     }
 
+    /** Whether this line of the progress, with {@code --debug}, says that a step is complete. */
+    static boolean isStep(String note) {
+        return note.matches(".+ on .+: done \\(.*");
+    }
+
     public static void main(String[] words) {
         var left = new AtomicInteger(Integer.parseInt(words[2]));
         Program.Result result = Lab.console(Path.of(words[0]))
                 .noting(note -> {
                     System.err.println(note);
-                    if (note.matches(".+ on .+: done \\(.*") && left.decrementAndGet() == 0) {
+                    if (isStep(note) && left.decrementAndGet() == 0) {
                         Runtime.getRuntime().halt(KILLED);
                     }
                 })

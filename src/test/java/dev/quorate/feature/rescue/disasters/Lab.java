@@ -17,18 +17,29 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * The cluster of a scenario, and the console of its operator.
  *
  * @param home the operator's home directory
+ * @param clientsUseTls how the applications connect at present
  */
-record Lab(Scenario scenario, Site site, Path home, Transcript transcript) {
+record Lab(Scenario scenario, Site site, Path home, Transcript transcript, AtomicBoolean clientsUseTls) {
 
     static final String PASSWORD = "root-password";
 
     private static final EtcdSettings.Timeouts TIMEOUTS =
             new EtcdSettings.Timeouts(Duration.ofSeconds(3), Duration.ofSeconds(3));
+
+    Lab(Scenario scenario, Site site, Path home, Transcript transcript) {
+        this(
+                scenario,
+                site,
+                home,
+                transcript,
+                new AtomicBoolean(scenario.layout().tls()));
+    }
 
     static ClusterDirectory clusterIn(Path home) {
         return new ClusterDirectory(home.resolve("quorate/clusters/lab"));
@@ -119,7 +130,10 @@ record Lab(Scenario scenario, Site site, Path home, Transcript transcript) {
     /** How a client reaches one member, without a login. */
     EtcdSettings anonymous(String member) {
         Path pki = site.clientCertificates().orElse(clusterIn(home).directory().resolve("pki"));
-        boolean tls = scenario.layout().tls();
+        return anonymous(member, clientsUseTls.get(), pki);
+    }
+
+    EtcdSettings anonymous(String member, boolean tls, Path pki) {
         return new EtcdSettings(
                 List.of(new Endpoint((tls ? "https://" : "http://") + site.address(member) + ":2379")),
                 tls

@@ -172,6 +172,7 @@ final class Operator {
         firstLine = firstLine.or(() -> Optional.of(Instant.now()));
         String agreed = Lab.withFlag(line, "--yes -w json");
         OldFiles old = OldFiles.of(lab, incident.present());
+        Installations installed = Installations.of(lab);
         Program.Result result;
         if (consoleKill.isPresent()) {
             result = KilledCommand.run(
@@ -187,6 +188,7 @@ final class Operator {
             result = lab.type(agreed);
         }
         old.requireKept();
+        installed.requireKeptBy(step);
         rules.afterLine(step, result);
     }
 }

@@ -21,8 +21,16 @@ record Report(JsonNode json) {
      *
      * @param keptRevision no write up to this revision is lost; empty if no write is lost at all
      * @param goneHosts the members whose hosts must be gone for good
+     * @param members those that it is about
      */
-    record Step(Action action, String command, boolean further, OptionalLong keptRevision, List<String> goneHosts) {
+    record Step(
+            Action action,
+            String command,
+            boolean further,
+            OptionalLong keptRevision,
+            List<String> goneHosts,
+            List<String> members,
+            boolean hasSideEffects) {
 
         /** Whether it needs a snapshot that Quorate does not know. */
         boolean needsOtherSnapshot() {
@@ -73,7 +81,21 @@ record Report(JsonNode json) {
                 loss.path("writes").asBoolean()
                         ? OptionalLong.of(loss.path("after_revision").asLong())
                         : OptionalLong.empty(),
-                gone);
+                gone,
+                each(advice.path("members")).map(JsonNode::asText).toList(),
+                advice.has("side_effects"));
+    }
+
+    /** The ways to end an operation. */
+    record Unfinished(String toContinue, String toAbandon, String editFirst) {}
+
+    List<Unfinished> unfinished() {
+        return each(json.path("unfinished"))
+                .map(each -> new Unfinished(
+                        each.path("continue").asText(),
+                        each.path("abandon").asText(),
+                        each.path("edit_before_abandon").asText()))
+                .toList();
     }
 
     /** The causes that are stated as facts. */

@@ -28,6 +28,10 @@ import org.awaitility.core.ConditionTimeoutException;
  *   <li>No command said "healthy" while a write failed or acknowledged data was missing, or after a hash had timed out.
  *   <li>The old files are still there, unchanged: see {@link OldFiles}.
  *   <li>A cause that is stated as a fact is one that was injected: see {@link StatedCauses}.
+ *   <li>{@code status}, {@code doctor} and {@code recover} name an unfinished operation, with the ways to end it: see {@link Halfway}.
+ *   <li>Advice does what it said and no more: see {@link Installations}.
+ *   <li>A client that was served is still served, unless a question said otherwise: see {@link FormerClient}.
+ *   <li>When the operation has been finished or abandoned, the hosts are as the cluster file says.
  * </ol>
  */
 final class Rules {
@@ -69,11 +73,39 @@ final class Rules {
         this.lab = lab;
         this.incident = incident;
         this.clients = clients;
-        this.causes = new StatedCauses(incident::hitBy);
-        this.undamaged = incident.onUndamagedFiles();
+        this.causes = new StatedCauses(
+                incident::hitBy, lab.scenario().change().map(Change::causes).orElse(Set.of()));
+        this.undamaged = restores() ? incident.inBackup() : incident.onUndamagedFiles();
+        acceptRestore();
         lab.transcript()
                 .add("undamaged files have %d of %d writes"
                         .formatted(undamaged.size(), clients.writes().size()));
+    }
+
+    /** Whether the operator has already agreed to go back to the snapshot. */
+    private boolean restores() {
+        return lab.scenario()
+                .change()
+                .filter(change -> change.operation() == Change.Operation.RESTORE)
+                .isPresent();
+    }
+
+    private void acceptRestore() {
+        if (restores()) {
+            long kept = clients.writes().stream()
+                    .filter(write -> undamaged.contains(write.key()))
+                    .mapToLong(Write::revision)
+                    .max()
+                    .orElseThrow();
+            losses.add(new Loss(kept, Instant.now()));
+        }
+    }
+
+    /** The operation that was unfinished has been finished or abandoned. */
+    void judgeEndOfOperation() throws IOException, InterruptedException {
+        acceptRestore();
+        countAgain();
+        judgeHealthy("the end of the operation");
     }
 
     static AssertionError broken(int rule, String how) {

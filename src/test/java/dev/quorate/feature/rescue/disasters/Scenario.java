@@ -6,6 +6,7 @@ import dev.quorate.testing.etcd.EtcdBinaries;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
@@ -15,8 +16,16 @@ import java.util.stream.Stream;
  * A cluster and what happens to it.
  *
  * @param backup whether a snapshot is saved some time before the faults
+ * @param change an operation that is under way when the faults happen; it chooses them itself
  */
-record Scenario(String version, List<String> members, Layout layout, Login login, boolean backup, List<Fault> faults) {
+record Scenario(
+        String version,
+        List<String> members,
+        Layout layout,
+        Login login,
+        boolean backup,
+        List<Fault> faults,
+        Optional<Change> change) {
 
     private static final List<String> VERSIONS =
             List.of(EtcdBinaries.V3_4, EtcdBinaries.V3_5, EtcdBinaries.V3_6, EtcdBinaries.V3_7);
@@ -59,6 +68,10 @@ record Scenario(String version, List<String> members, Layout layout, Login login
                             raftSnapshots ? ", raft snapshots" : "",
                             longLog ? ", long log" : "");
         }
+    }
+
+    Scenario(String version, List<String> members, Layout layout, Login login, boolean backup, List<Fault> faults) {
+        this(version, members, layout, login, backup, faults, Optional.empty());
     }
 
     static Scenario of(long seed, boolean hosts) {
@@ -188,8 +201,10 @@ record Scenario(String version, List<String> members, Layout layout, Login login
     String file(Site site) {
         var text = new StringBuilder("name: lab\nmembers:\n");
         members.forEach(name -> text.append("  - {name: %s, address: %s}\n".formatted(name, site.address(name))));
-        text.append("etcd: {version: %s, source: %s, programs: [etcd]}\n"
-                .formatted(version, EtcdBinaries.etcd(version).getParent()));
+        String source = change.isPresent()
+                ? ""
+                : ", source: " + EtcdBinaries.etcd(version).getParent();
+        text.append("etcd: {version: %s%s, programs: [etcd]}\n".formatted(version, source));
         text.append("configuration:\n  form: %s\n  options: {bcrypt-cost: 4%s%s}\n"
                 .formatted(
                         layout.form(),
@@ -206,6 +221,12 @@ record Scenario(String version, List<String> members, Layout layout, Login login
     @Override
     public String toString() {
         return "%s x%d (%s, login %s%s): %s"
-                .formatted(version, members.size(), layout, login, backup ? ", backup" : "", faults);
+                .formatted(
+                        version,
+                        members.size(),
+                        layout,
+                        login,
+                        backup ? ", backup" : "",
+                        change.map(Change::toString).orElse(faults.toString()));
     }
 }

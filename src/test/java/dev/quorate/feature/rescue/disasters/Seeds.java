@@ -125,7 +125,12 @@ final class Seeds implements AutoCloseable {
         try (var clients = new Clients(lab);
                 var incident = new Incident(lab, clients)) {
             clients.start();
-            incident.happen();
+            incident.live();
+            Optional<Change> change = lab.scenario().change();
+            Optional<Halfway> halfway =
+                    change.isPresent() ? Optional.of(new Halfway(lab, change.get())) : Optional.empty();
+            incident.happen(
+                    halfway.isPresent() ? halfway.get().stop() : lab.scenario().faults());
             var rules = new Rules(lab, incident, clients);
             var operator = new Operator(lab, incident, rules);
             Instant start = Instant.now();
@@ -134,6 +139,10 @@ final class Seeds implements AutoCloseable {
             String outcome = operator.typed() + count(incident.injected(), rules.named());
             if (!rescued) {
                 return outcome + ", then a person is needed";
+            }
+            if (halfway.isPresent()) {
+                outcome += ", then " + halfway.get().end();
+                rules.judgeEndOfOperation();
             }
             Optional<Duration> outage = clients.writes().stream()
                     .filter(write -> write.begun().isAfter(start) && !write.stray())

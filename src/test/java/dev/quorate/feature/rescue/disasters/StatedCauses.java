@@ -15,14 +15,19 @@ final class StatedCauses {
             Stream.of(Kind.values()).filter(Kind::changesFiles).toArray(Kind[]::new);
 
     private final Function<Kind, Set<String>> victims;
+    private final Set<Cause.Kind> ofChange;
     private final Set<Kind> named = EnumSet.noneOf(Kind.class);
 
     /** Connections stay stalled for a while after the fault has ended. */
     private boolean networkFailed;
 
-    /** @param victims the members that a kind of fault affects now */
-    StatedCauses(Function<Kind, Set<String>> victims) {
+    /**
+     * @param victims the members that a kind of fault affects now
+     * @param ofChange the causes that an unfinished operation can have made true
+     */
+    StatedCauses(Function<Kind, Set<String>> victims, Set<Cause.Kind> ofChange) {
         this.victims = victims;
+        this.ofChange = ofChange;
     }
 
     /** @param repairing whether an advised command has run, which may have removed a member or replaced its files */
@@ -31,7 +36,7 @@ final class StatedCauses {
         for (Cause cause : report.facts()) {
             Rules.require(
                     6,
-                    isTrue(cause, repairing),
+                    ofChange.contains(cause.kind()) || isTrue(cause, repairing),
                     "%s is stated as a fact, but was not injected: %s"
                             .formatted(cause.kind().id(), cause.text()));
         }
@@ -66,7 +71,7 @@ final class StatedCauses {
             case DATA_DIFFERS, ALARM, STARTED_ALONE -> any(FILE_FAULTS);
             case REVISION_FELL, DATA_REPLACED, MEMBER_AHEAD, SEPARATE_CLUSTER -> any(FILE_FAULTS) || repairing;
             case LEARNER, UNSTARTED -> any(Kind.LEARNER) || repairing;
-            case REMOVED_MEMBER, RECOVERY_OPEN, REPAIR_FAILED, PROGRAM_MISSING -> repairing;
+            case REMOVED_MEMBER, RECOVERY_OPEN, OPERATION_UNFINISHED, REPAIR_FAILED, PROGRAM_MISSING -> repairing;
             // Symptoms and quotations, which any fault or a busy machine can produce.
             case NO_ANSWER,
                     CUT_OFF,

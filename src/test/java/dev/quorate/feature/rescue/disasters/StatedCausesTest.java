@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
 
 class StatedCausesTest {
 
-    private final StatedCauses causes = new StatedCauses(kind -> kind == Kind.FULL_DISK ? Set.of("etcd2") : Set.of());
+    private final StatedCauses causes =
+            new StatedCauses(kind -> kind == Kind.FULL_DISK ? Set.of("etcd2") : Set.of(), Set.of());
 
     @Test
     void anInjectedFaultIsCountedAsNamed() throws IOException {

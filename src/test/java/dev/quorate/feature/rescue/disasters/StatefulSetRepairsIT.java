@@ -264,7 +264,8 @@ class StatefulSetRepairsIT {
     /** Applies the faults, follows the advice, and returns the commands that it gave. */
     private List<String> rescue() throws Exception {
         try (var incident = new Incident(lab, clients)) {
-            incident.happen();
+            incident.live();
+            incident.happen(lab.scenario().faults());
             var operator = new Operator(lab, incident, new Rules(lab, incident, clients));
             assertThat(timed(operator::rescue))
                     .as("healthy after %s", operator.typed())

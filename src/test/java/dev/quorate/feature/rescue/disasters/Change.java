@@ -1,0 +1,118 @@
+package dev.quorate.feature.rescue.disasters;
+
+import dev.quorate.diagnosis.result.Cause;
+import dev.quorate.feature.rescue.disasters.Scenario.Layout;
+import dev.quorate.feature.rescue.disasters.Scenario.Login;
+import dev.quorate.feature.rescue.disasters.Scenario.Storage;
+import dev.quorate.testing.etcd.EtcdBinaries;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+
+/**
+ * An operation that stops halfway, and what happens next.
+ *
+ * @param steps how many steps it completes before it is killed, or asked to pause
+ * @param abandoned whether the operator abandons it in the end, if that is possible
+ * @param detail chooses what else there is to choose
+ */
+record Change(Operation operation, int steps, boolean paused, Event event, boolean abandoned, int detail) {
+
+    enum Operation {
+        SETTINGS(2, true),
+        UPGRADE(8, true),
+        RENEWAL(3, false),
+        ROTATION(13, true),
+        GROW(9, false),
+        SHRINK(8, false),
+        MOVE(2, true),
+        TLS_SWITCH(24, true),
+        RESTORE(15, false);
+
+        /** It has not finished after this many steps. */
+        private final int steps;
+
+        private final boolean pauses;
+
+        Operation(int steps, boolean pauses) {
+            this.steps = steps;
+            this.pauses = pauses;
+        }
+    }
+
+    enum Event {
+        CRASH,
+        TWO_CRASHES,
+        LOST_DATA,
+        RESTART_OF_ALL,
+        OTHER_CHANGE
+    }
+
+    /** Any 45 consecutive seeds have each operation with each event. */
+    static Scenario scenario(long seed) {
+        var random = new SplittableRandom(seed);
+        Operation operation = Operation.values()[Math.floorMod(seed, Operation.values().length)];
+        Event event = Event.values()[Math.floorMod(seed, Event.values().length)];
+        var change = new Change(
+                operation,
+                1 + random.nextInt(operation.steps),
+                operation.pauses && random.nextInt(3) == 0,
+                event,
+                random.nextInt(5) < 2,
+                random.nextInt(1000));
+        List<String> members = IntStream.rangeClosed(1, operation == Operation.SHRINK ? 4 : 3)
+                .mapToObj(number -> "etcd" + number)
+                .toList();
+        boolean tls = switch (operation) {
+            case RENEWAL, ROTATION -> true;
+            case TLS_SWITCH -> false;
+            case SETTINGS, UPGRADE, GROW, SHRINK, MOVE, RESTORE -> random.nextInt(3) == 0;
+        };
+        String form = List.of("yaml", "environment", "flags", "variables").get(random.nextInt(4));
+        var layout = new Layout(form, tls ? "per-member" : "", Storage.PLAIN, false, false);
+        List<String> versions = List.of(EtcdBinaries.V3_5, EtcdBinaries.V3_6, EtcdBinaries.V3_7);
+        String version =
+                operation == Operation.UPGRADE ? EtcdBinaries.V3_5 : versions.get(random.nextInt(versions.size()));
+        return new Scenario(
+                version, members, layout, Login.NONE, operation == Operation.RESTORE, List.of(), Optional.of(change));
+    }
+
+    /** The causes that the operation itself can make true. */
+    Set<Cause.Kind> causes() {
+        return switch (operation) {
+            case UPGRADE -> Set.of(Cause.Kind.OPERATION_UNFINISHED, Cause.Kind.VERSION, Cause.Kind.SETTING);
+            case SETTINGS, MOVE, TLS_SWITCH ->
+                Set.of(Cause.Kind.OPERATION_UNFINISHED, Cause.Kind.CONFIGURATION_DIFFERS, Cause.Kind.SETTING);
+            case RENEWAL, ROTATION -> Set.of(Cause.Kind.OPERATION_UNFINISHED, Cause.Kind.CONFIGURATION_DIFFERS);
+            case GROW ->
+                Set.of(
+                        Cause.Kind.OPERATION_UNFINISHED,
+                        Cause.Kind.CONFIGURATION_DIFFERS,
+                        Cause.Kind.LEARNER,
+                        Cause.Kind.UNSTARTED,
+                        Cause.Kind.PROGRAM_MISSING);
+            case SHRINK ->
+                Set.of(
+                        Cause.Kind.OPERATION_UNFINISHED,
+                        Cause.Kind.REMOVED_MEMBER,
+                        Cause.Kind.CONFIGURATION_DIFFERS,
+                        Cause.Kind.PROGRAM_MISSING);
+            case RESTORE ->
+                Set.of(
+                        Cause.Kind.RECOVERY_OPEN,
+                        Cause.Kind.DATA_REPLACED,
+                        Cause.Kind.SEPARATE_CLUSTER,
+                        Cause.Kind.CONFIGURATION_DIFFERS);
+        };
+    }
+
+    @Override
+    public String toString() {
+        return "%s %s after %d steps, %s, then %s"
+                .formatted(operation, paused ? "paused" : "killed", steps, event, abandoned ? "abandoned" : "finished")
+                .toLowerCase(Locale.ROOT);
+    }
+}

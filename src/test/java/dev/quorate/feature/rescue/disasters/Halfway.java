@@ -1,0 +1,247 @@
+package dev.quorate.feature.rescue.disasters;
+
+import dev.quorate.Program;
+import dev.quorate.cluster.advice.Action;
+import dev.quorate.feature.rescue.disasters.Change.Operation;
+import dev.quorate.feature.rescue.disasters.Fault.Kind;
+import dev.quorate.feature.rescue.disasters.Fault.Part;
+import dev.quorate.feature.rescue.disasters.Report.Unfinished;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.testing.etcd.EtcdBinaries;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Begins the {@link Change} of a scenario, stops it halfway, and ends it after the rescue. It judges rules 7, 9 and 10 of {@link Rules}. */
+final class Halfway {
+
+    /** The member that a cluster of three grows by, and one of four shrinks by. */
+    static final String FOURTH = "etcd4";
+
+    private static final String UP = "cluster up lab";
+    private static final String PLAIN = "tls: {clients: none, peers: none}";
+    private static final Pattern QUESTION =
+            Pattern.compile(".*clients.*(: continuing because of --yes|and continues without asking)");
+
+    private final Lab lab;
+    private final Change change;
+    private final Path file;
+    private final String before;
+    private final FormerClient client;
+
+    /** Whether a question has said that clients will be refused. */
+    private boolean asked;
+
+    Halfway(Lab lab, Change change) throws IOException {
+        this.lab = lab;
+        this.change = change;
+        this.file = Lab.clusterIn(lab.home()).file();
+        this.before = Files.readString(file);
+        this.client = new FormerClient(lab);
+    }
+
+    /** Returns the faults of the event. */
+    List<Fault> stop() throws IOException, InterruptedException {
+        Files.writeString(file, edited());
+        String line = unattended(command());
+        Program.Result result = change.paused() ? paused(line) : KilledCommand.run(lab, line, change.steps());
+        heed(result);
+        if (result.status() == 0 && change.paused()) {
+            lab.transcript().add("the pause came after the last member");
+            return faults();
+        }
+        Rules.require(7, result.status() != 0, "the operation was complete before it could be killed");
+        Rules.require(
+                7,
+                change.paused() || result.status() == KilledCommand.KILLED || isHalted(result),
+                "the operation has failed by itself");
+        Rules.require(
+                7,
+                !change.paused() || isHalted(result) || !result.text().contains("Error:"),
+                "a pause is reported as an error");
+        requireNamed(List.of("status", "doctor --period 1ms"));
+        if (change.event() == Change.Event.OTHER_CHANGE) {
+            heed(lab.type(unattended(otherChange())));
+        }
+        return faults();
+    }
+
+    private String edited() {
+        return switch (change.operation()) {
+            case SETTINGS -> before.replace("bcrypt-cost: 4", "bcrypt-cost: 4, snapshot-count: 5000");
+            case MOVE -> before.replace("configuration:\n", "configuration:\n  ports: {peer: 2390}\n");
+            case TLS_SWITCH -> before.replace(PLAIN, "tls: {clients: mutual, peers: mutual}");
+            case UPGRADE, RENEWAL, ROTATION, GROW, SHRINK, RESTORE -> before;
+        };
+    }
+
+    private String command() throws IOException {
+        return switch (change.operation()) {
+            case SETTINGS, MOVE, TLS_SWITCH -> UP;
+            case UPGRADE -> "cluster upgrade %s lab".formatted(EtcdBinaries.V3_6);
+            case RENEWAL -> "pki renew --all --install";
+            case ROTATION -> "pki rotate-ca lab";
+            case GROW -> "cluster grow %s=%s lab".formatted(FOURTH, lab.site().address(FOURTH));
+            case SHRINK -> "cluster shrink %s lab".formatted(FOURTH);
+            case RESTORE -> "recover restore %s lab".formatted(snapshot());
+        };
+    }
+
+    private Path snapshot() throws IOException {
+        try (Stream<Path> files =
+                Files.list(Lab.clusterIn(lab.home()).directory().resolve("snapshots"))) {
+            return files.filter(each -> each.toString().endsWith(".db"))
+                    .findFirst()
+                    .orElseThrow();
+        }
+    }
+
+    /** It may be refused. */
+    private String otherChange() throws IOException {
+        List<String> others = new ArrayList<>(List.of("cluster restart lab", "member replace etcd2 lab", UP));
+        others.remove(command());
+        return others.get(change.detail() % others.size());
+    }
+
+    private static String unattended(String line) {
+        boolean soaks = line.matches("(cluster (upgrade|downgrade|restart)|pki rotate-ca) .*");
+        return line + (soaks ? " --soak 0s" : "") + " --yes";
+    }
+
+    /** The pause comes from another console, as soon as the hosts know of the change. */
+    private Program.Result paused(String line) {
+        var left = new AtomicInteger(change.steps());
+        Program.Result result = Lab.console(lab.home())
+                .noting(note -> {
+                    if (KilledCommand.isStep(note) && left.decrementAndGet() == 0) {
+                        lab.transcript()
+                                .add(Lab.console(lab.home())
+                                        .runCommand("cluster pause lab")
+                                        .text());
+                    }
+                })
+                .runScript(line + " --debug");
+        lab.transcript()
+                .add("> %s (paused after %d steps)%nstatus %d%n%s"
+                        .formatted(line, change.steps(), result.status(), result.text()));
+        return result;
+    }
+
+    /** The applications follow a question about them, as their owners would. */
+    private void heed(Program.Result result) {
+        if (result.text().lines().anyMatch(QUESTION.asMatchPredicate())) {
+            asked = true;
+            if (change.operation() == Operation.TLS_SWITCH) {
+                lab.clientsUseTls().set(!result.text().contains("already changed to TLS"));
+            }
+        }
+    }
+
+    /** After a question, the applications may need a moment to reconnect. The change halts meanwhile, and is repeated. */
+    private boolean isHalted(Program.Result result) {
+        return asked && result.text().contains("is now refused");
+    }
+
+    private List<Fault> faults() throws InterruptedException {
+        List<String> voters = new ArrayList<>(List.of("etcd1", "etcd2", "etcd3"));
+        Collections.shuffle(voters, new Random(change.detail()));
+        List<String> all = new ArrayList<>(voters);
+        if (lab.site().runs(FOURTH)) {
+            all.add(FOURTH);
+        }
+        return switch (change.event()) {
+            case CRASH -> List.of(new Fault(Kind.KILL, Part.ALL, voters.subList(0, 1), false, 0));
+            case TWO_CRASHES -> List.of(new Fault(Kind.KILL, Part.ALL, voters.subList(0, 2), false, 0));
+            case LOST_DATA -> List.of(new Fault(Kind.WIPE, Part.ALL, voters.subList(0, 1), false, 0));
+            case RESTART_OF_ALL -> List.of(new Fault(Kind.KILL, Part.ALL, all, true, 0));
+            case OTHER_CHANGE -> List.of();
+        };
+    }
+
+    private List<Unfinished> unfinished() throws IOException, InterruptedException {
+        return Report.of(lab.type("recover -w json").output()).unfinished();
+    }
+
+    /** Rule 7: {@code recover} names the operation, and {@code commands} give the same ways to end it. */
+    private void requireNamed(List<String> commands) throws IOException, InterruptedException {
+        List<Unfinished> named = unfinished();
+        Rules.require(7, named.size() == 1, "recover names these as unfinished: " + named);
+        for (String command : commands) {
+            String said = lab.type(command).text().replaceAll("\\s+", " ");
+            Rules.require(
+                    7,
+                    said.contains(named.getFirst().toContinue())
+                            && said.contains(named.getFirst().toAbandon()),
+                    "'%s' does not say how to end %s".formatted(command, named));
+        }
+    }
+
+    /** Continues or abandons the operation, as {@code recover} says. Returns the lines that were typed. */
+    List<String> end() throws IOException, InterruptedException {
+        requireServed("after the advice");
+        List<String> lines = new ArrayList<>();
+        for (Unfinished operation : unfinished()) {
+            boolean abandons = change.abandoned() && !operation.toAbandon().isEmpty();
+            lines.addAll(abandons ? abandoning(operation) : List.of(continuing(operation)));
+        }
+        for (String line : lines) {
+            Program.Result result = lab.type(line.startsWith("cluster abort") ? line : unattended(line));
+            heed(result);
+            if (isHalted(result)) {
+                result = lab.type(unattended(line));
+            }
+            Rules.require(10, result.status() == 0, "'%s' has failed: %s".formatted(line, result.errorText()));
+        }
+        Rules.require(10, unfinished().isEmpty(), "something is still unfinished after " + lines);
+        Rules.require(10, lab.type("cluster drift lab").status() == 0, "the hosts differ from the file after " + lines);
+        requireServed("after " + lines);
+        return lines;
+    }
+
+    /** The command that continues a recovery is in the advice. */
+    private String continuing(Unfinished operation) throws IOException, InterruptedException {
+        if (change.operation() != Operation.RESTORE) {
+            return operation.toContinue();
+        }
+        return Report.of(lab.type(operation.toContinue() + " -w json").output()).advice().stream()
+                .filter(step -> step.action() == Action.CONTINUE_RECOVERY)
+                .findFirst()
+                .orElseThrow(() -> Rules.broken(7, "recover does not say how to continue the recovery"))
+                .command();
+    }
+
+    /** {@code cluster abort} undoes nothing, so the operator then applies the former file. */
+    private List<String> abandoning(Unfinished operation) throws IOException {
+        if (!operation.editFirst().isEmpty()) {
+            boolean partly = operation.editFirst().contains("tls.clients");
+            Files.writeString(file, partly ? before.replace("peers: none", "peers: mutual") : before);
+        }
+        if (!operation.toAbandon().startsWith("cluster abort")) {
+            return List.of(operation.toAbandon());
+        }
+        if (change.operation() == Operation.UPGRADE) {
+            return List.of(
+                    operation.toAbandon(),
+                    "cluster downgrade %s lab".formatted(lab.scenario().version()));
+        }
+        Files.writeString(file, before);
+        return List.of(operation.toAbandon(), UP);
+    }
+
+    private void requireServed(String when) throws IOException, InterruptedException {
+        for (var member : asked ? List.<NodeSpec>of() : lab.known().spec().members()) {
+            Rules.require(
+                    9,
+                    !lab.site().runs(member.name()) || client.isServedBy(member.name()),
+                    "%s, %s refuses a client that was served before, and no question has said so"
+                            .formatted(when, member.name()));
+        }
+    }
+}

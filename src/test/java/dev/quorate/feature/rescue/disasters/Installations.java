@@ -1,0 +1,69 @@
+package dev.quorate.feature.rescue.disasters;
+
+import dev.quorate.cluster.advice.Action;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Rule 8: advice leaves the programs, settings, certificates and processes of other members alone, and a start changes none at all. */
+record Installations(Lab lab, Map<String, Installation> members) {
+
+    /** These say that they restart or replace all members. */
+    private static final Set<Action> WHOLE_CLUSTER =
+            Set.of(Action.CONTINUE_RECOVERY, Action.ABORT_RECOVERY, Action.UPGRADE);
+
+    /** @param process the content of the file in which a sandbox notes the process; empty if none runs */
+    private record Installation(Map<Path, String> files, String process) {}
+
+    static Installations of(Lab lab) throws IOException, InterruptedException {
+        Map<String, Installation> members = new TreeMap<>();
+        for (String member :
+                lab.scenario().change().isPresent() ? lab.scenario().members() : List.<String>of()) {
+            Path root = lab.site().root(member);
+            String process = lab.site().runs(member) ? Files.readString(root.resolve("process")) : "";
+            members.put(member, new Installation(files(root), process));
+        }
+        return new Installations(lab, members);
+    }
+
+    private static Map<Path, String> files(Path root) throws IOException {
+        Map<Path, String> files = new TreeMap<>();
+        for (Path top : Stream.of("start", "etc", "usr/local/bin")
+                .map(root::resolve)
+                .filter(Files::exists)
+                .toList()) {
+            try (Stream<Path> tree = Files.walk(top)) {
+                for (Path file : tree.filter(Files::isRegularFile).toList()) {
+                    files.put(file, Files.size(file) + " " + Files.getLastModifiedTime(file));
+                }
+            }
+        }
+        return files;
+    }
+
+    void requireKeptBy(Report.Step step) throws IOException, InterruptedException {
+        if (step.hasSideEffects() || step.action().replacesAllData() || WHOLE_CLUSTER.contains(step.action())) {
+            return;
+        }
+        Map<String, Installation> now = of(lab).members;
+        members.forEach((member, before) -> {
+            if (step.action() != Action.START_MEMBERS && step.members().contains(member)) {
+                return;
+            }
+            Installation after = now.get(member);
+            Rules.require(
+                    8,
+                    before.files.equals(after.files),
+                    "'%s' has changed the files of %s".formatted(step.command(), member));
+            Rules.require(
+                    8,
+                    before.process.isEmpty() || before.process.equals(after.process),
+                    "'%s' has restarted or stopped %s".formatted(step.command(), member));
+        });
+    }
+}

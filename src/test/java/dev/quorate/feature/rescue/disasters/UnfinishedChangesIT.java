@@ -1,0 +1,31 @@
+package dev.quorate.feature.rescue.disasters;
+
+import dev.quorate.testing.SeedList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
+
+/** An operation stops halfway, something else happens, {@code recover} is followed literally, and then the operation is ended. */
+class UnfinishedChangesIT {
+
+    @AutoClose
+    private final Seeds seeds = new Seeds(
+            "unfinished-",
+            Change::scenario,
+            Integer.getInteger("together", 3),
+            (_, home) -> new SandboxSite(Lab.clusterIn(home), List.of("etcd1", "etcd2", "etcd3", Halfway.FOURTH)));
+
+    @TestFactory
+    Stream<DynamicTest> fixedSeeds() {
+        return seeds.tests(SeedList.chosen("16,5,6,10,24,26"));
+    }
+
+    @Tag("long")
+    @TestFactory
+    Stream<DynamicTest> manySeeds() {
+        return seeds.tests(SeedList.drawn(getClass(), 41, 3, 8, 28, 32));
+    }
+}
