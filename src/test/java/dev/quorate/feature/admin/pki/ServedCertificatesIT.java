@@ -47,8 +47,11 @@ class ServedCertificatesIT {
 
     @Test
     void seesBothPortsOfEveryMember() {
-        try (EtcdCluster etcd =
-                EtcdCluster.of(EtcdBinaries.V3_7).members(3).mutualTls().peerTls().start()) {
+        try (EtcdCluster etcd = EtcdCluster.of(EtcdBinaries.V3_7)
+                .members(3)
+                .mutualTls()
+                .peerTls()
+                .start()) {
             PkiConsole console = new PkiConsole(home, Clock.systemUTC(), etcd.settings(), new GrpcClients());
 
             FakeInvocation invocation = console.run("pki", "list", "--served");
