@@ -14,11 +14,12 @@ import java.util.stream.Stream;
  * The rolling change of one member: keeps its previous files, writes the new ones, restarts it, and goes back if it does not serve. This
  * is one step, because the member may not start, or not be found, with only a part of its new files.
  *
+ * @param action the title of the step
  * @param files the steps that write what the member is started with
  * @param wayBack empty if the change cannot be undone by putting files back
  */
 public record SwitchMember(
-        String title, String member, List<? extends Step> files, RestartMember restart, Optional<WayBack> wayBack)
+        String action, String member, List<? extends Step> files, RestartMember restart, Optional<WayBack> wayBack)
         implements Step {
 
     /** For a change of version. */
@@ -31,18 +32,18 @@ public record SwitchMember(
         files = List.copyOf(files);
     }
 
-    public SwitchMember(String title, String member, List<? extends Step> files, WayBack wayBack) {
-        this(title, member, files, wayBack.restart(), Optional.of(wayBack));
+    public SwitchMember(String action, String member, List<? extends Step> files, WayBack wayBack) {
+        this(action, member, files, wayBack.restart(), Optional.of(wayBack));
     }
 
     /** A change without a way back. */
-    public SwitchMember(String title, String member, List<? extends Step> files, RestartMember restart) {
-        this(title, member, files, restart, Optional.empty());
+    public SwitchMember(String action, String member, List<? extends Step> files, RestartMember restart) {
+        this(action, member, files, restart, Optional.empty());
     }
 
     @Override
     public StepLabel label() {
-        return new StepLabel(title, member);
+        return new StepLabel(action, member);
     }
 
     /** Inspects the files first: they determine why the member must be restarted. */
