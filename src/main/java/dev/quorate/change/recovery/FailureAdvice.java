@@ -45,7 +45,7 @@ record FailureAdvice(String cluster, boolean started) {
     static String forIntactMajority(KnownCluster cluster) {
         String advice = Files.exists(RecoveryRecord.file(cluster.clusterDirectory()))
                 ? "run 'recover abort %1$s' and then 'recover %1$s'"
-                : "start the members: cluster up %s";
+                : "start the members: cluster up %s --start-only";
         return advice.formatted(cluster.name());
     }
 

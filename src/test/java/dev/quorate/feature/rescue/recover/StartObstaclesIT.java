@@ -54,13 +54,13 @@ class StartObstaclesIT {
                 holder.destroyForcibly().onExit().join();
             }
 
-            Files.move(key, home.resolve("second-key"));
+            Files.delete(node.program().etcd());
             assertARefusedStartIsNotRecommended(cluster);
             assertThat(program().runScript("recover").output()).contains("do: cluster up");
         }
     }
 
-    /** No rule of the diagnosis knows that replacing a missing key needs this machine's certificates. */
+    /** No rule of the diagnosis knows that installing a missing program needs this machine's certificates. */
     private void assertARefusedStartIsNotRecommended(LocalCluster cluster) throws IOException {
         Path pki = cluster.known().clusterDirectory().directory().resolve("pki");
         Files.move(pki, home.resolve("pki"));
