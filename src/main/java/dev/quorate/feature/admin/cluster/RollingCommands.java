@@ -145,13 +145,12 @@ record RollingCommands(
         if (open.isPresent()) {
             return open.get();
         }
-        String hint = UnfinishedOperations.of(cluster.clusterDirectory()).stream()
+        Hint hint = UnfinishedOperations.of(cluster.clusterDirectory()).stream()
                 .findFirst()
-                .map(UnfinishedOperation::text)
-                .orElse(
+                .map(operation -> Hint.repeat(operation.text()))
+                .orElseGet(() -> Hint.repeat(
                         "only a rolling restart, change of settings, upgrade, downgrade or CA rotation can be paused or resumed;"
-                                + " to continue another command that was interrupted, run it again");
-        throw OperatorException.of(
-                ExitCode.ERROR, "no rolling change of " + cluster.name() + " is in progress", Hint.repeat(hint));
+                                + " to continue another command that was interrupted, run it again"));
+        throw OperatorException.of(ExitCode.ERROR, "no rolling change of " + cluster.name() + " is in progress", hint);
     }
 }
