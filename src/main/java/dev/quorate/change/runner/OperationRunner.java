@@ -342,7 +342,7 @@ public final class OperationRunner {
             PlanReport report = new PlanRunner(tools.clock(), ParallelWork.HOSTS)
                     .run(
                             plan,
-                            control.down().map(listener::and).orElse(listener).and(recorder),
+                            recorder.and(control.down().map(listener::and).orElse(listener)),
                             questions,
                             control.gate().apply(context).then(clients).then(recorder));
             clients.finish();

@@ -26,6 +26,6 @@ class UnfinishedChangesIT {
     @Tag("long")
     @TestFactory
     Stream<DynamicTest> manySeeds() {
-        return seeds.tests(SeedList.drawn(getClass(), 41, 3, 8, 28, 32));
+        return seeds.tests(SeedList.drawn(getClass(), 40, 3, 8, 28, 32, 168));
     }
 }
