@@ -2,6 +2,7 @@ package dev.quorate.diagnosis.detect;
 
 import dev.quorate.diagnosis.detect.ProblemRole.Timing;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
+import dev.quorate.diagnosis.repair.Repair;
 import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.kernel.finding.Severity;
@@ -101,13 +102,26 @@ public final class Problems {
         return Collections.max(reported.stream().map(Problem::severity).toList());
     }
 
+    /** The causes of the problems that are repaired first. Those that can wait count only if there is no fault. */
+    public List<Cause> mainCauses() {
+        return shown().stream()
+                .filter(problem -> problem.role() != ProblemRole.NO_FAULT)
+                .filter(problem -> !canWait(problem)
+                        || (leading.role() == ProblemRole.NO_FAULT
+                                && !problem.repair().equals(Repair.NONE)))
+                .flatMap(problem -> problem.causes().stream())
+                .toList();
+    }
+
+    private static boolean canWait(Problem problem) {
+        return problem.role().timing() == Timing.AFTER && !problem.role().namesDiagnosis();
+    }
+
     /** In the order of the repairs, so that the cause of the first step comes first. */
     public List<Cause> causes(ClusterEvidence evidence) {
         List<Cause> causes = new ArrayList<>(MemberCauses.of(evidence));
         for (Problem problem : shown()) {
-            boolean last =
-                    problem.role().timing() == Timing.AFTER && !problem.role().namesDiagnosis();
-            causes.addAll(last ? causes.size() : 0, problem.causes());
+            causes.addAll(canWait(problem) ? causes.size() : 0, problem.causes());
         }
         // In a split, the other faults mix the members of two clusters.
         reported.stream()

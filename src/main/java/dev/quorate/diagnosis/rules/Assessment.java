@@ -26,9 +26,14 @@ import java.util.stream.Stream;
  *
  * @param findings each condition that was found, with its causes but without advice; the most urgent comes first
  * @param outcomes those of the checks that have an ID
+ * @param mainCauses the causes of the problems that are repaired first
  */
 public record Assessment(
-        ClusterEvidence evidence, Diagnosis diagnosis, List<Diagnosis> findings, List<CheckOutcome> outcomes) {
+        ClusterEvidence evidence,
+        Diagnosis diagnosis,
+        List<Diagnosis> findings,
+        List<CheckOutcome> outcomes,
+        List<Cause> mainCauses) {
     public static final String EMPTY = "the store is empty: no key has ever been written to it through the v3 API";
 
     public ClusterCondition condition() {

@@ -52,7 +52,7 @@ public final class DiagnosisRules {
                         .flatMap(problem -> problem.condition().stream())
                         .distinct()
                         .toList());
-        return new Assessment(evidence, diagnosis, findings(problems), outcomes);
+        return new Assessment(evidence, diagnosis, findings(problems), outcomes, problems.mainCauses());
     }
 
     /** The main condition has the severity of the worst problem, unless another condition accounts for that. */

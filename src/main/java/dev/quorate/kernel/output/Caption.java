@@ -3,13 +3,18 @@ package dev.quorate.kernel.output;
 import java.util.List;
 
 /**
- * A summary under the rows of a table, in one or more lines.
+ * The lines of text that accompany a table. A summary goes under the rows.
  *
+ * @param above the lines that precede the rows
  * @param commands a line that ends with one of them is not wrapped, so that the command can be copied
  */
-public record Caption(String text, List<String> commands) {
+public record Caption(String above, String text, List<String> commands) {
 
     public static final Caption NONE = new Caption("", List.of());
+
+    public Caption(String text, List<String> commands) {
+        this("", text, commands);
+    }
 
     boolean mayWrap(String line) {
         return commands.stream().noneMatch(line::endsWith);

@@ -20,6 +20,10 @@ record TableRenderer(LineSink out, Surface surface, TableBorder border) {
     private static final int MAX_LINES = 12;
 
     void write(Table table) {
+        table.caption()
+                .above()
+                .lines()
+                .forEach(line -> caption(line, table.caption().mayWrap(line)));
         if (!table.columns().isEmpty()) {
             writeRows(table);
         }

@@ -25,7 +25,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** The members of a cluster in a table, and below it what is wrong and what to do. */
+/** What is wrong with a cluster and what to do, then its members in a table, then what was checked. */
 public record AssessmentView(Assessment assessment) implements TableView {
 
     private static final List<String> COLUMNS =
@@ -109,7 +109,8 @@ public record AssessmentView(Assessment assessment) implements TableView {
 
     private Caption caption(boolean spaced) {
         return new Caption(
-                String.join("\n", text(spaced)),
+                String.join("\n", summary(spaced)) + (spaced ? "\n\n" : ""),
+                String.join("\n", details()),
                 AdviceLines.commands(diagnosis().advice()));
     }
 
@@ -153,13 +154,20 @@ public record AssessmentView(Assessment assessment) implements TableView {
                 : data.revision() + "–" + data.highestRevision();
     }
 
-    private List<String> text(boolean spaced) {
+    private List<String> summary(boolean spaced) {
         List<String> lines = new ArrayList<>();
         lines.add(evidence().cluster() + ": " + diagnosis().verdict());
+        new CauseLines(assessment).first().forEach(reason -> lines.add("  " + reason));
         if (assessment.isEmpty()) {
             lines.add("  " + Assessment.EMPTY);
         }
-        Cause.merged(diagnosis().causes()).forEach(reason -> lines.add("  " + reason));
+        lines.addAll(AdviceLines.of(diagnosis().options(), spaced));
+        return lines;
+    }
+
+    private List<String> details() {
+        List<String> lines = new ArrayList<>();
+        new CauseLines(assessment).background().forEach(reason -> lines.add("  " + reason));
         if (diagnosis().healthy()) {
             lines.add("  checked, without writing a key: " + String.join(", ", assessment.passed()));
             if (!diagnosis().concernsClients()) {
@@ -170,7 +178,6 @@ public record AssessmentView(Assessment assessment) implements TableView {
         if (evidence().members().stream().anyMatch(AssessmentView::hasRevisionRange)) {
             lines.add("  (a revision is shown as a range if the exact one is known only after etcd has started)");
         }
-        lines.addAll(AdviceLines.of(diagnosis().options(), spaced));
         Runbook.named(runbook()).ifPresent(book -> lines.add("more: runbook " + book.name()));
         return lines;
     }
@@ -199,13 +206,15 @@ public record AssessmentView(Assessment assessment) implements TableView {
 
     @Override
     public void lines(LineSink out) {
+        summary(false).forEach(out::line);
         table().writeLines(out);
-        text(false).forEach(out::line);
+        details().forEach(out::line);
     }
 
     @Override
     public void fields(LineSink out) {
+        summary(false).forEach(out::line);
         table().writeFields(out);
-        text(false).forEach(out::line);
+        details().forEach(out::line);
     }
 }

@@ -1,0 +1,131 @@
+package dev.quorate.feature.rescue.recover;
+
+import dev.quorate.adapter.remote.ServiceStatus.State;
+import dev.quorate.cluster.advice.Advice;
+import dev.quorate.diagnosis.evidence.MemberCondition;
+import dev.quorate.diagnosis.evidence.MemberEvidence;
+import dev.quorate.diagnosis.result.Cause;
+import dev.quorate.diagnosis.result.Cause.Kind;
+import dev.quorate.diagnosis.result.ClusterCondition;
+import dev.quorate.diagnosis.rules.Assessment;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Orders the causes of a diagnosis for a person, who may read only the first. JSON keeps the order of the diagnosis. */
+record CauseLines(Assessment assessment) {
+
+    /** These often follow from a fault, or have nothing to do with it. */
+    private static final Set<Kind> CIRCUMSTANTIAL = Set.of(
+            Kind.NO_ANSWER,
+            Kind.LOG_ENTRY,
+            Kind.PROCESS_EXIT,
+            Kind.SETTING,
+            Kind.WARNING,
+            Kind.ACTIVITY,
+            Kind.START_UNCHECKED);
+
+    /** The most telling comes first. */
+    private enum Rank {
+        MAIN,
+        /** What was found on a member that does not serve. */
+        FINDING,
+        /** What such a member has reported. */
+        REPORT,
+        /** Only that it does not serve. */
+        SYMPTOM,
+        OTHER,
+        BACKGROUND
+    }
+
+    /** The lines that precede the advice. */
+    List<String> first() {
+        return Cause.merged(Stream.of(Rank.values())
+                .filter(rank -> rank != Rank.BACKGROUND)
+                .flatMap(this::causes)
+                .toList());
+    }
+
+    /** The lines that the advice does not depend on. */
+    List<String> background() {
+        return Cause.merged(causes(Rank.BACKGROUND).toList());
+    }
+
+    private Stream<Cause> causes(Rank rank) {
+        Stream<Cause> stated = assessment.diagnosis().causes().stream().filter(cause -> rank(cause) == rank);
+        return Stream.concat(
+                stated,
+                absent().flatMap(member ->
+                        state(member, rank).map(text -> Cause.fact(Kind.NOT_RUNNING, member.name(), text)).stream()));
+    }
+
+    private Rank rank(Cause cause) {
+        boolean general = cause.kind() == Kind.SNAPSHOT || (cause.member().isEmpty() && isUnformed());
+        if (assessment.mainCauses().contains(cause)) {
+            return general ? Rank.OTHER : Rank.MAIN;
+        }
+        boolean circumstantial = CIRCUMSTANTIAL.contains(cause.kind());
+        if (absent().anyMatch(member -> member.name().equals(cause.member()))
+                && cause.kind() != Kind.LEARNER
+                && cause.kind() != Kind.WARNING) {
+            return circumstantial || !cause.observed() ? Rank.REPORT : Rank.FINDING;
+        }
+        boolean mayBeReferredTo = assessment.diagnosis().steps().stream().anyMatch(Advice::isManual);
+        return circumstantial && !mayBeReferredTo && absent().findAny().isPresent() ? Rank.BACKGROUND : Rank.OTHER;
+    }
+
+    /** What only the table would say about {@code member}, if that has this rank. */
+    private Optional<String> state(MemberEvidence member, Rank rank) {
+        if (rank == Rank.FINDING) {
+            return finding(member);
+        }
+        boolean explained = finding(member).isPresent()
+                || assessment.diagnosis().causes().stream()
+                        .anyMatch(cause -> cause.member().equals(member.name())
+                                && rank(cause).compareTo(Rank.FINDING) <= 0);
+        return rank == Rank.SYMPTOM && !explained ? symptom(member) : Optional.empty();
+    }
+
+    private Optional<String> finding(MemberEvidence member) {
+        if (member.is(State.PAUSED)) {
+            return Optional.of(
+                    "its process is suspended, but its ports are open, so clients that connect to it can hang");
+        }
+        return assessment.conditionOf(member) == MemberCondition.EMPTY
+                        && !isUnformed()
+                        && !member.management().foreign()
+                ? Optional.of("no data was found in its data directory")
+                : Optional.empty();
+    }
+
+    private Optional<String> symptom(MemberEvidence member) {
+        return switch (assessment.conditionOf(member)) {
+            case STOPPED -> Optional.of("etcd is not running");
+            case RUNS -> Optional.of("etcd is running, but is not responding");
+            case SILENT, UNSEEN -> Optional.of("it is not responding to this machine");
+            case NO_LEADER -> Optional.of("it has no leader");
+            case FOREIGN -> Optional.of("it has the data of another cluster");
+            case NOT_LISTED -> Optional.of("it is not in the member list");
+            case SERVES, REFUSES, EMPTY, DAMAGED, UNREADABLE, NOT_INSPECTED, HOST_SILENT -> Optional.empty();
+        };
+    }
+
+    /** In a cluster that has never run, a lack of data explains nothing. */
+    private boolean isUnformed() {
+        return Set.of(ClusterCondition.NEVER_FORMED, ClusterCondition.NOT_CREATED, ClusterCondition.MISCONFIGURED)
+                .contains(assessment.condition());
+    }
+
+    /** The members that do not serve. If others are down and the quorum is lost, those that run are only waiting for them. */
+    private Stream<MemberEvidence> absent() {
+        Set<MemberCondition> running = Set.of(MemberCondition.NO_LEADER, MemberCondition.RUNS);
+        List<MemberEvidence> all = assessment.evidence().members().stream()
+                .filter(member -> assessment.conditionOf(member) != MemberCondition.SERVES)
+                .toList();
+        List<MemberEvidence> down = all.stream()
+                .filter(member -> !running.contains(assessment.conditionOf(member)))
+                .toList();
+        return (down.isEmpty() || assessment.evidence().quorum() ? all : down).stream();
+    }
+}
