@@ -153,9 +153,9 @@ distant_survivor() {
 
 # The recoveries by hand come last, because they leave a single member. It would accept a write before the second one begins.
 distant_survivor_rows() {
-    local what near slow crossed
-    what="one survivor with $(thousands "$1") MiB, to the first write"
-    distant_fill "$1"
+    local size=${BENCH_MIB:-2048} what near slow crossed
+    what="one survivor with $(thousands "$size") MiB, to the first write"
+    distant_fill "$size"
     near=$(distant_survivor 0 "$quorate" recover force-new-cluster --yes)
     recovery_check
     slow=$(distant_survivor 200 "$quorate" recover force-new-cluster --yes)
@@ -166,25 +166,42 @@ distant_survivor_rows() {
     row "the same at 0 ms" "$(distant_survivor 0 recovery_forced_by_hand)" "$near" 1
 }
 
-bench_distant() {
-    local loop
-    recovery_begin || return 0
-    recovery_cluster 3
-    distant_begin
-    heading "At 200 ms and 50 Mbit/s" "By hand" Quorate "Quorate is"
+distant_reads_rows() {
     distant_row status distant_status status
     distant_row recover '' recover
     distant_row doctor '' doctor --mute no-backup,known-bug,slow-disk
     distant_row "cluster plan" '' cluster plan
+}
+
+distant_changes_rows() {
     distant_row "cluster restart" distant_restart cluster restart --yes
     distant_row "member replace" distant_replace member replace etcd2 --yes
+}
+
+distant_up_rows() {
+    local loop
+    distant_link 200 50 0
     hosts_bare
     loop=$(once far hosts_loop 3)
     hosts_bare
     rm -rf "$QUORATE_HOME"/clusters/bench*
     row "\`cluster up\` on bare hosts" "$loop" "$(once far "$quorate" cluster up --file "$work/hosts.yaml" --yes)" 1
-    distant_restore_rows
-    distant_survivor_rows "${BENCH_MIB:-2048}"
+}
+
+# The parts run in this order, because the first two use the cluster that is built here.
+bench_distant() {
+    local part parts=(reads changes up contact restore survivor) chosen
+    read -ra chosen <<<"${BENCH_PARTS:-${parts[*]}}"
+    for part in "${chosen[@]}"; do
+        [[ " ${parts[*]} " == *" $part "* ]] || die "BENCH_PARTS has the unknown part $part: choose from ${parts[*]}"
+    done
+    recovery_begin || return 0
+    recovery_cluster 3
+    distant_begin
+    heading "At 200 ms and 50 Mbit/s" "By hand" Quorate "Quorate is"
+    for part in "${parts[@]}"; do
+        if [[ " ${chosen[*]} " == *" $part "* ]]; then "distant_${part}_rows"; fi
+    done
     distant_end
     hosts_bare
 }
