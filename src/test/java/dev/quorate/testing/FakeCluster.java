@@ -55,6 +55,7 @@ public final class FakeCluster extends FakePages {
     private final List<String> changes = new ArrayList<>();
     private final Deque<Refusal> refusals = new ArrayDeque<>();
     private final Map<Endpoint, Long> nameless = new HashMap<>();
+    private final List<Endpoint> connected = new ArrayList<>();
     private Duration allowance = Duration.ZERO;
     private List<Member> before = List.of();
     private int delay;
@@ -214,6 +215,16 @@ public final class FakeCluster extends FakePages {
     public FakeCluster distant(Duration extraTime) {
         allowance = extraTime;
         return this;
+    }
+
+    @Override
+    public void connectInAdvance(List<Endpoint> wanted) {
+        connected.addAll(wanted);
+    }
+
+    @Override
+    public List<Endpoint> connected() {
+        return List.copyOf(connected);
     }
 
     @Override

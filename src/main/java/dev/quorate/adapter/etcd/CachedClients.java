@@ -103,6 +103,16 @@ public final class CachedClients implements EtcdClientFactory, AutoCloseable {
         }
 
         @Override
+        public List<Endpoint> connected() {
+            return client.connected();
+        }
+
+        @Override
+        public void connectInAdvance(List<Endpoint> wanted) {
+            client.connectInAdvance(wanted);
+        }
+
+        @Override
         public Duration distanceAllowance() {
             return client.distanceAllowance();
         }

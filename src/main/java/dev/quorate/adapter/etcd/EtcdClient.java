@@ -1,5 +1,6 @@
 package dev.quorate.adapter.etcd;
 
+import dev.quorate.base.concurrent.Pending;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
@@ -50,6 +51,19 @@ public interface EtcdClient extends AutoCloseable {
     default boolean isDistant() {
         return distanceAllowance().isPositive();
     }
+
+    /** A query that begins now if the cluster is distant, so that it shares its round trips with the caller's next ones. */
+    default <T> Pending<T> ask(Pending.Work<T> query) {
+        return Pending.of(isDistant(), query);
+    }
+
+    /** The endpoints to which a connection is open, including those of other members that have been asked. */
+    default List<Endpoint> connected() {
+        return List.of();
+    }
+
+    /** Begins to connect to {@code wanted}, and neither waits nor sends a request. A failure is left to the first call. */
+    default void connectInAdvance(List<Endpoint> wanted) {}
 
     /**
      * The metrics of the member at {@code endpoint}, in Prometheus's text format.

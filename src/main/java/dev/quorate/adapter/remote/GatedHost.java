@@ -144,6 +144,14 @@ abstract sealed class GatedHost implements Host permits AuditedHost, ReadOnlyHos
         }
 
         @Override
+        public void writePrivate(Path path, byte[] content) throws InterruptedException {
+            String directory = "make directory " + path.resolveSibling("") + " (" + FileAccess.PRIVATE_DIRECTORY + ")";
+            changing(
+                    "write " + path + " (" + FileAccess.PRIVATE + ")",
+                    () -> changing(directory, () -> files.writePrivate(path, content)));
+        }
+
+        @Override
         public void writeAll(List<NewFile> all) throws InterruptedException {
             String named = all.stream()
                     .map(file -> file.path() + " (" + file.access() + ")")

@@ -68,6 +68,12 @@ public interface HostFiles {
      */
     void write(Path path, byte[] content, FileAccess access) throws InterruptedException;
 
+    /** Makes the directory of {@code path} and writes the file, both for their owner only. One command over SSH. */
+    default void writePrivate(Path path, byte[] content) throws InterruptedException {
+        makeDirectory(path.resolveSibling(""), FileAccess.PRIVATE_DIRECTORY);
+        write(path, content, FileAccess.PRIVATE);
+    }
+
     /** Writes each file as {@link #write} does, in order; the first failure ends it. One command over SSH. */
     default void writeAll(List<NewFile> files) throws InterruptedException {
         for (NewFile file : files) {

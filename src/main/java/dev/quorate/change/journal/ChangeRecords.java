@@ -1,6 +1,5 @@
 package dev.quorate.change.journal;
 
-import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.base.concurrent.ParallelWork;
@@ -79,8 +78,7 @@ public record ChangeRecords(List<Node> members, Host here, ClusterDirectory clus
     /** Returns the copies that were written. */
     public ChangeRecords write(ChangeRecord change) throws InterruptedException {
         List<Node> written = onAll(member -> {
-            member.files().makeDirectory(directory(member), FileAccess.PRIVATE_DIRECTORY);
-            member.files().write(file(member), change.text().getBytes(StandardCharsets.UTF_8), FileAccess.PRIVATE);
+            member.files().writePrivate(file(member), change.text().getBytes(StandardCharsets.UTF_8));
             return member;
         });
         return new ChangeRecords(written, here, clusterDirectory);

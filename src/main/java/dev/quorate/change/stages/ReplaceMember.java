@@ -130,7 +130,8 @@ public record ReplaceMember(
         RunningCluster others = cluster.etcd(cluster.currentBut(member.name()));
         return Stage.sequence(
                 stages,
-                List.of(Stage.of(new DisarmStaleAlarm(member.name(), others)), Stage.of(new ReportAlarms(others))));
+                cluster.inspectedTogether(List.of(
+                        Stage.of(new DisarmStaleAlarm(member.name(), others)), Stage.of(new ReportAlarms(others)))));
     }
 
     /**

@@ -17,9 +17,11 @@ public final class EtcdProgram {
 
     /** The version of the etcd at {@code path}; empty if there is no etcd that runs. */
     public static Optional<EtcdVersion> versionAt(Host host, Path path) throws InterruptedException {
-        if (!host.files().exists(path)) {
-            return Optional.empty();
-        }
+        return host.files().exists(path) ? versionOfPresent(host, path) : Optional.empty();
+    }
+
+    /** Like {@link #versionAt}, for a file that has just been seen. */
+    public static Optional<EtcdVersion> versionOfPresent(Host host, Path path) throws InterruptedException {
         Matcher version = VERSION.matcher(
                 host.run(ShellCommand.reads(path.toString(), "--version")).text());
         return version.find() ? EtcdVersion.parse(version.group(1)) : Optional.empty();

@@ -1,6 +1,5 @@
 package dev.quorate.cluster.identity;
 
-import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.OnDemandHost;
 import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.failure.ExitCode;
@@ -89,8 +88,7 @@ public record RecordCopies(Optional<ClusterRecord> here, Map<String, ClusterReco
     public static void write(ClusterRecord record, List<Node> nodes) throws InterruptedException {
         byte[] content = RecordText.of(record).getBytes(StandardCharsets.UTF_8);
         ParallelWork.onHosts(nodes, node -> {
-            node.files().makeDirectory(directory(node), FileAccess.PRIVATE_DIRECTORY);
-            node.files().write(file(node), content, FileAccess.PRIVATE);
+            node.files().writePrivate(file(node), content);
             return node;
         });
     }

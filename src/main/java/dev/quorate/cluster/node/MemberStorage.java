@@ -100,9 +100,12 @@ public record MemberStorage(Node node, Path path, Kind kind, String mark) {
     /** Those of {@link #of} that have state. */
     public static List<MemberStorage> filled(Node node, String mark) throws InterruptedException {
         List<MemberStorage> filled = new ArrayList<>();
-        for (MemberStorage storage : of(node, mark)) {
-            if (!storage.state().isEmpty()) {
-                filled.add(storage);
+        try (var inData = node.host().ask(plain(node, node.dataDirectory(), mark)::state)) {
+            for (MemberStorage storage : of(node, mark)) {
+                List<String> state = storage.path().equals(node.dataDirectory()) ? inData.get() : storage.state();
+                if (!state.isEmpty()) {
+                    filled.add(storage);
+                }
             }
         }
         return filled;

@@ -6,6 +6,7 @@ import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdClientFactory;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.etcd.Member;
+import dev.quorate.base.concurrent.Pending;
 import dev.quorate.base.concurrent.PendingList;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Interruption;
@@ -54,6 +55,24 @@ public record RunningCluster(String name, EtcdClientFactory clients, EtcdSetting
         return clients.connect(settings);
     }
 
+    /** For a plan whose first steps need only the hosts: see {@link EtcdClient#connectInAdvance}. */
+    public void connectInAdvance() {
+        try (EtcdClient client = connect()) {
+            client.connectInAdvance(client.endpoints());
+        } catch (OperatorException _) {
+            // The step that needs the cluster reports it.
+        }
+    }
+
+    /** Like {@link EtcdClient#ask}. If there can be no client, {@code query} reports that when its result is wanted. */
+    public <T> Pending<T> ask(Pending.Work<T> query) {
+        try (EtcdClient client = connect()) {
+            return client.ask(query);
+        } catch (OperatorException _) {
+            return Pending.of(false, query);
+        }
+    }
+
     /**
      * Changes the membership as soon as a leader answers and etcd accepts the change; fails if that takes longer than the
      * timeout allows. A change that reaches a follower of a leader that has just died would end in doubt.
@@ -81,7 +100,11 @@ public record RunningCluster(String name, EtcdClientFactory clients, EtcdSetting
 
     /** The members as the leader knows them or, during an election, as the member asked does. */
     public static List<Member> members(EtcdClient client) {
-        return client.membership().list(isLed(client)).members();
+        try (var agreed = client.ask(() -> client.membership().list(true))) {
+            return (isLed(client) ? agreed.get() : client.membership().list(false)).members();
+        } catch (InterruptedException e) {
+            throw new Interruption(e);
+        }
     }
 
     /** Whether one of the endpoints is the leader now. */

@@ -11,6 +11,7 @@ public final class Deferred implements ForwardingStep {
     private final Making making;
     private volatile Step made;
     private volatile boolean applied;
+    private volatile Optional<Step> inspected = Optional.empty();
 
     /** Builds the step, or returns nothing while it is too early. */
     @FunctionalInterface
@@ -73,12 +74,20 @@ public final class Deferred implements ForwardingStep {
 
     @Override
     public StepState inspect() throws InterruptedException {
-        return make().inspect();
+        inspected = Optional.empty();
+        Step step = make();
+        StepState state = step.inspect();
+        if (state instanceof StepState.Needed) {
+            inspected = Optional.of(step);
+        }
+        return state;
     }
 
+    /** Applies the step whose inspection has asked for it, and which may remember what it has found. */
     @Override
     public void apply() throws InterruptedException {
-        Step step = make();
+        Step step = inspected.isPresent() ? inspected.get() : make();
+        inspected = Optional.empty();
         applied = true;
         step.apply();
     }

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Checks a cluster: gets the member list from the first endpoint that returns it, then queries all members at once. The
@@ -177,13 +178,20 @@ public final class ClusterProbe {
         Duration soon = client.distanceAllowance().dividedBy(EARLY_SHARE);
         try (Pending<List<Reply<EndpointStatus>>> early = Pending.of(
                 !soon.isZero(),
-                () -> EndpointQuery.ask(soon.isZero() ? List.of() : places(List.of()), soon, this::status))) {
+                () -> EndpointQuery.ask(soon.isZero() ? List.of() : likelyPlaces(), soon, this::status))) {
             List<Reply<MemberList>> lists = lists();
             remember(early.get().stream()
                     .filter(reply -> reply.value().isPresent())
                     .toList());
             return probe(lists);
         }
+    }
+
+    /** Before the list is known. An answer is used only if its endpoint turns out to be one of the {@link #places}. */
+    private List<Endpoint> likelyPlaces() {
+        return Stream.concat(places(List.of()).stream(), client.connected().stream())
+                .distinct()
+                .toList();
     }
 
     private void remember(List<Reply<EndpointStatus>> replies) {

@@ -13,6 +13,7 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.BrokenBarrierException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.CyclicBarrier;
@@ -320,6 +321,22 @@ class PlanRunnerTest {
         assertThatThrownBy(() -> runner.preview(plan(Stage.parallel(List.of("a"), a -> broken)), PlanListener.NONE))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessage("a preview tried to write");
+    }
+
+    @Test
+    void aDeferredStepIsBuiltOnceForAnInspectionAndTheChangeThatFollows() throws Exception {
+        AtomicInteger built = new AtomicInteger();
+        Step deferred = new Deferred("set the stone", "a", "", List.of(), () -> {
+            built.incrementAndGet();
+            return Optional.of(step("a", StepState.needed("the stone is missing")));
+        });
+
+        deferred.inspect();
+        deferred.apply();
+        assertThat(built).hasValue(1);
+
+        deferred.apply();
+        assertThat(built).hasValue(2);
     }
 
     private Step step(String target, StepState... findings) {

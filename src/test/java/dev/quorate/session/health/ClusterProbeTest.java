@@ -8,6 +8,7 @@ import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.etcd.Quorum;
 import dev.quorate.base.time.Sleeper;
+import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.diagnosis.prompt.ClusterHealth;
 import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.diagnosis.result.Diagnosis;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -380,5 +382,28 @@ class ClusterProbeTest {
             assertThat(ClusterProbe.probe(real.connect(settings), limit))
                     .isNotSameAs(ClusterProbe.probe(real.connect(settings), limit));
         }
+    }
+
+    @Test
+    @Timeout(20)
+    void listsTheMembersOfADistantClusterWithoutWaitingForAQuorum() {
+        FakeCluster cluster = three("http://a:2379")
+                .answering("http://a:2379", 1, 0, 90)
+                .withoutQuorum()
+                .distant(Duration.ofSeconds(2));
+
+        assertThat(RunningCluster.members(cluster)).hasSize(3);
+    }
+
+    @Test
+    void ignoresAnEarlyStatusFromAnAddressThatNoMemberHasAnyMore() throws Exception {
+        FakeCluster cluster = three("http://a:2379")
+                .answering("http://a:2379", 1, 2, 90)
+                .answering("http://b:2379", 2, 2, 90)
+                .answering("http://old:2379", 3, 2, 90)
+                .distant(Duration.ofSeconds(2));
+        cluster.connectInAdvance(List.of(new Endpoint("http://b:2379"), new Endpoint("http://old:2379")));
+
+        assertThat(probe(cluster).votes().healthy()).isEqualTo(2);
     }
 }

@@ -138,6 +138,28 @@ final class Channels implements AutoCloseable {
         return late.orElseThrow(() -> diagnosis().failure(findings));
     }
 
+    /** An endpoint behind a tunnel is skipped, because opening that takes commands on a host. */
+    void connectInAdvance(List<Endpoint> endpoints) {
+        try {
+            usable(endpoints).stream()
+                    .filter(endpoint -> security.tunnel(endpoint).isEmpty())
+                    .forEach(endpoint -> of(endpoint).connecting(() -> {}));
+        } catch (OperatorException _) {
+            // The first call fails in the same way, and reports it.
+        }
+    }
+
+    List<Endpoint> connected() {
+        List<EndpointChannel> open;
+        synchronized (this) {
+            open = List.copyOf(channels.values());
+        }
+        return open.stream()
+                .filter(EndpointChannel::ready)
+                .map(EndpointChannel::endpoint)
+                .toList();
+    }
+
     /** Records that {@code endpoint} answered: calls go there first from now on. */
     void good(Endpoint endpoint) {
         lastGood = endpoint;

@@ -89,6 +89,16 @@ record GrpcClient(Calls calls, Tunnels tunnels, boolean root) implements EtcdCli
     }
 
     @Override
+    public List<Endpoint> connected() {
+        return calls.channels().connected();
+    }
+
+    @Override
+    public void connectInAdvance(List<Endpoint> wanted) {
+        calls.channels().connectInAdvance(wanted);
+    }
+
+    @Override
     public Duration distanceAllowance() {
         return calls.channels().allowance();
     }

@@ -27,6 +27,14 @@ record SshFileWriter(SshHost host) {
 
     private static final ShellScript WRITE = ShellScript.file("write-files", "write files");
 
+    private static final int NO_DIRECTORY = 71;
+
+    /** {@code $1} and {@code $2} are the directory and its mode; the arguments of {@link #WRITE} follow. */
+    private static final ShellScript MAKE_AND_WRITE = new ShellScript(
+            WRITE.purpose(),
+            "(set -- \"$1\" \"$2\" ''; %s) || exit %s; shift 2; %s"
+                    .formatted(SshFiles.MAKE.text(), NO_DIRECTORY, WRITE.text()));
+
     /** A smaller file is not worth the three commands of a transfer that can continue. */
     private static final int MAX_SMALL_BYTES = 1 << 20;
 
@@ -42,6 +50,19 @@ record SshFileWriter(SshHost host) {
         CommandResult result = host.run(command.withInput(contents.toByteArray()));
         requireWritten(
                 files.get(Math.min(result.output().length, files.size() - 1)).path(), result);
+    }
+
+    void writePrivate(Path path, byte[] content) throws InterruptedException {
+        Path directory = path.resolveSibling("");
+        List<Object> words = new ArrayList<>(List.of(directory, FileAccess.PRIVATE_DIRECTORY.octal()));
+        words.addAll(wanted(path, FileAccess.PRIVATE, Sha256.of(content), content.length));
+        CommandResult result = host.run(
+                MAKE_AND_WRITE.changes(words.toArray()).called("write " + path).withInput(content));
+        if (result.status() == NO_DIRECTORY) {
+            throw new OperatorException(
+                    FileFailures.of("cannot create directory %s on %s".formatted(directory, host.name()), result));
+        }
+        requireWritten(path, result);
     }
 
     private static List<Object> wanted(Path path, FileAccess access, String sum, Object bytes) {

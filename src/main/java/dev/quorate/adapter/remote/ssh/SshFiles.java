@@ -40,7 +40,7 @@ record SshFiles(SshHost host) implements HostFiles {
     private static final ShellScript CHECKSUM = ShellScript.file("checksums", "compute checksums");
     private static final ShellScript SUMMED = ShellScript.file("summed-files", "compute checksums");
     private static final Pattern SHA_256 = Pattern.compile("[0-9a-f]{64}");
-    private static final ShellScript MAKE = ShellScript.file("make-directories", "create directories");
+    static final ShellScript MAKE = ShellScript.file("make-directories", "create directories");
 
     /** Prints the metadata on the first line, then the content. */
     private static final String PRESENT = "LC_ALL=C stat -c '%F|%s|%a|%U|%G|%n' -- \"$1\" && cat -- \"$1\"";
@@ -175,6 +175,11 @@ record SshFiles(SshHost host) implements HostFiles {
     @Override
     public void write(Path path, byte[] content, FileAccess access) throws InterruptedException {
         writeAll(List.of(new NewFile(path, content, access)));
+    }
+
+    @Override
+    public void writePrivate(Path path, byte[] content) throws InterruptedException {
+        new SshFileWriter(host).writePrivate(path, content);
     }
 
     @Override

@@ -132,7 +132,7 @@ public final class InstallBinaries extends InformedStep<List<NodeProgram>> {
         return Optional.empty();
     }
 
-    /** Whether the member's etcd, if it is one of {@code programs}, is the version it should be. */
+    /** Whether the member's etcd, if it is one of {@code programs}, is the version it should be. None of them may be missing. */
     static StepState theRightOne(Node node, List<NodeProgram> programs) throws InterruptedException {
         if (programs.stream()
                 .noneMatch(each -> each.target().equals(node.program().etcd()))) {
@@ -140,7 +140,7 @@ public final class InstallBinaries extends InformedStep<List<NodeProgram>> {
         }
         EtcdVersion wanted = node.version();
         Optional<EtcdVersion> version =
-                EtcdProgram.versionAt(node.host(), node.program().etcd());
+                EtcdProgram.versionOfPresent(node.host(), node.program().etcd());
         if (version.equals(Optional.of(wanted))) {
             return StepState.done("etcd " + wanted + " at " + node.program().etcd());
         }

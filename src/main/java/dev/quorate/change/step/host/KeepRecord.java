@@ -1,6 +1,5 @@
 package dev.quorate.change.step.host;
 
-import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
@@ -36,7 +35,6 @@ public record KeepRecord(Host here, String title, Path file, Optional<String> co
             here.files().delete(file);
             return;
         }
-        here.files().makeDirectory(file.resolveSibling(""), FileAccess.PRIVATE_DIRECTORY);
-        here.files().write(file, content.get().getBytes(StandardCharsets.UTF_8), FileAccess.PRIVATE);
+        here.files().writePrivate(file, content.get().getBytes(StandardCharsets.UTF_8));
     }
 }

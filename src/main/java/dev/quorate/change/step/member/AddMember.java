@@ -54,10 +54,11 @@ public record AddMember(MemberIdentity newcomer, RunningCluster cluster, boolean
                     ? StepState.unknownUntil(MoveFormerDataAside.TITLE, List.of(command()))
                     : judge(known.get());
         }
-        if (hasData() && parked) {
+        boolean hasData = hasData();
+        if (hasData && parked) {
             return StepState.unknownUntil(MoveFormerDataAside.TITLE);
         }
-        if (hasData()) {
+        if (hasData) {
             return StepState.blocked(
                     "%s contains data of a member that has left %s"
                             .formatted(newcomer.managed().orElseThrow().dataDirectory(), cluster.name()),

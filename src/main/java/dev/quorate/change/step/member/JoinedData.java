@@ -190,11 +190,22 @@ public final class JoinedData {
                         .formatted(ShellCommand.quote(name)));
     }
 
-    /** Empty unless this very member answers. */
-    private Optional<Reply<EndpointStatus>> status(EtcdClient client, Member member) throws InterruptedException {
-        List<Endpoint> own = endpoints.isEmpty()
+    /** Far away, the handshake with a member that has started then shares its round trips with the checks before its first status. */
+    void connectInAdvance(EtcdClient client, Member member) {
+        if (client.isDistant() && member.started()) {
+            client.connectInAdvance(endpointsOf(member));
+        }
+    }
+
+    private List<Endpoint> endpointsOf(Member member) {
+        return endpoints.isEmpty()
                 ? member.clientUrls().stream().map(Endpoint::new).toList()
                 : endpoints;
+    }
+
+    /** Empty unless this very member answers. */
+    private Optional<Reply<EndpointStatus>> status(EtcdClient client, Member member) throws InterruptedException {
+        List<Endpoint> own = endpointsOf(member);
         return own.isEmpty()
                 ? Optional.empty()
                 : Optional.of(first(client, own))

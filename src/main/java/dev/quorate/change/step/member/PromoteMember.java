@@ -76,6 +76,7 @@ public final class PromoteMember implements Step {
             if (member.isEmpty()) {
                 return StepState.unknownUntil(AddMember.TITLE);
             }
+            data.connectInAdvance(client, member.get());
             if (!alive(member.get())) {
                 return newcomer.managed().isPresent()
                         ? StepState.unknownUntil("start member")
@@ -118,10 +119,16 @@ public final class PromoteMember implements Step {
                                 .orElse("check its log; if it has lost its data again, run: member remove "
                                         + ShellCommand.quote(newcomer.name())));
             }
+            awaitVote(client);
+        }
+    }
+
+    private void awaitVote(EtcdClient client) throws InterruptedException {
+        try (var listed = client.ask(() -> find(client))) {
             cluster.awaitKnown(
                     client,
                     members -> newcomer.among(members).filter(Member::learner).isEmpty());
-            Optional<Member> voter = find(client);
+            Optional<Member> voter = listed.get();
             if (voter.isPresent()) {
                 compared = Optional.of(data.afterPromotion(client, voter.get(), cluster.polling(), VOTES));
             }
@@ -162,17 +169,24 @@ public final class PromoteMember implements Step {
     }
 
     private boolean promoted(EtcdClient client) throws InterruptedException {
-        requireAlive();
-        measure(client);
-        Optional<Member> member = find(client).filter(Member::started);
+        Optional<Member> member;
+        try (var listed = client.ask(() -> find(client))) {
+            requireAlive();
+            measure(client);
+            member = listed.get().filter(Member::started);
+        }
         if (member.isEmpty()) {
             return false;
         }
         if (member.get().learner() && !data.isApplying(client, member.get())) {
             data.requireSameHash(client, member.get());
-            refused = refusal(client, member.get());
-            if (refused.isEmpty()) {
-                promote(client, member.get().id());
+            try (var leader = client.ask(() -> RunningCluster.leader(client))) {
+                refused = refusal(client, member.get());
+                if (refused.isEmpty()) {
+                    promote(
+                            leader.get().map(client::at).orElse(client),
+                            member.get().id());
+                }
             }
         }
         return find(client).filter(known -> !known.learner()).isPresent();
@@ -197,9 +211,8 @@ public final class PromoteMember implements Step {
      * Asks the leader. With authentication, a request to a follower times out: it is forwarded without the user of a client
      * certificate, and before etcd 3.5.28 and 3.6.6 without any user.
      */
-    private static void promote(EtcdClient client, long id) {
+    private static void promote(EtcdClient leader, long id) {
         try {
-            EtcdClient leader = RunningCluster.leader(client).map(client::at).orElse(client);
             RunningCluster.send(() -> leader.membership().promote(id));
         } catch (OperatorException e) {
             if (!TRANSIENT.contains(e.failure().refusal())) {

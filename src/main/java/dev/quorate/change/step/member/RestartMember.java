@@ -4,6 +4,7 @@ import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.remote.OnDemandHost;
 import dev.quorate.adapter.remote.ServiceStatus.State;
+import dev.quorate.base.concurrent.Pending;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.GoDuration;
@@ -85,11 +86,12 @@ public final class RestartMember extends InformedStep<StepState> implements Retu
         if (!(foresee() instanceof StepState.Needed)) {
             return 0;
         }
-        if (!alive()) {
-            return TURN_OF_THE_DEAD;
+        try (Pending<ClusterState> state = cluster.ask(cluster::probe)) {
+            if (!alive()) {
+                return TURN_OF_THE_DEAD;
+            }
+            return state.get().leader().filter(this::isNode).isPresent() ? LEADERS_TURN : 0;
         }
-        boolean leads = cluster.probe().leader().filter(this::isNode).isPresent();
-        return leads ? LEADERS_TURN : 0;
     }
 
     @Override
@@ -97,14 +99,22 @@ public final class RestartMember extends InformedStep<StepState> implements Retu
         if (!(cause instanceof StepState.Needed(String why, List<Change> changes))) {
             return cause;
         }
+        try (var votes = cluster.ask(() -> judgeVotes(why))) {
+            return judgeHost(votes);
+        }
+    }
+
+    /** What is wrong on the host comes before {@code votes}, which {@link #change} counts again. */
+    private StepState judgeHost(Pending<StepState> votes) throws InterruptedException {
         if (!alive()) {
             return starting.inspect();
         }
         Optional<StepState.Blocked> withoutData = OnDemandHost.unlessSpared(() -> StartMember.refusalOfRestart(node));
         Optional<StepState.Blocked> noReturn = withoutData.isPresent() ? withoutData : StopMember.refusalOfStop(node);
-        if (noReturn.isPresent()) {
-            return noReturn.get();
-        }
+        return noReturn.isPresent() ? noReturn.get() : votes.get();
+    }
+
+    private StepState judgeVotes(String why) throws InterruptedException {
         Optional<ClusterState> state = probe();
         return state.isPresent()
                 ? judge(state.get(), why)

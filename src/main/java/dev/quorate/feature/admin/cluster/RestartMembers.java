@@ -50,6 +50,13 @@ record RestartMembers(Set<String> members, RestartRules rules, boolean resumed) 
     }
 
     @Override
+    public void survey(OperationContext cluster) {
+        if (cluster.isDistant() && !cluster.cluster().isNew()) {
+            cluster.etcd().connectInAdvance();
+        }
+    }
+
+    @Override
     public List<Stage> plan(OperationContext cluster) {
         List<Node> chosen = OperationContext.nodes(cluster.current()).stream()
                 .filter(node -> members.contains(node.name()))

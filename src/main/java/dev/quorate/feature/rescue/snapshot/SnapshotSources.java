@@ -105,8 +105,13 @@ record SnapshotSources(EtcdClient client, Timeouts timeouts) {
         if (own.isEmpty()) {
             throw undecided();
         }
-        Map<Long, String> names = names(own.getFirst().endpoint());
-        Set<Long> alarmed = alarmed();
+        try (var alarmed = client.ask(this::alarmed)) {
+            return sources(own, names(own.getFirst().endpoint()), alarmed.get());
+        }
+    }
+
+    private static List<SnapshotSource> sources(
+            List<Reply<EndpointStatus>> own, Map<Long, String> names, Set<Long> alarmed) {
         return own.stream()
                 .flatMap(reply -> reply.value().stream().map(status -> {
                     long id = status.header().memberId();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.adapter.remote.FileAccess;
+import dev.quorate.adapter.remote.FileFacts;
 import dev.quorate.adapter.remote.HostFiles;
 import dev.quorate.adapter.remote.NewFile;
 import dev.quorate.adapter.remote.ShellCommand;
@@ -125,6 +126,25 @@ class ProgramHostTest {
 
             Path program = Path.of("/proc", Files.readString(child).strip(), "exe");
             Waits.await("the child has exited").until(() -> !Files.exists(program));
+        }
+    }
+
+    @Test
+    void writesAPrivateFileTogetherWithItsDirectory() throws Exception {
+        Path file = directory.resolve("run/a b/record");
+        try (var pod = busybox()) {
+            HostFiles files = pod.host().files();
+
+            files.writePrivate(file, "first".getBytes(UTF_8));
+            files.writePrivate(file, "second".getBytes(UTF_8));
+
+            assertThat(file).hasContent("second");
+            assertThat(files.stats(List.of(directory.resolve("run"), file.getParent(), file))
+                            .values())
+                    .extracting(FileFacts::mode)
+                    .containsExactly(0755, 0700, 0600);
+            assertThatThrownBy(() -> files.writePrivate(file.resolve("below"), new byte[1]))
+                    .hasMessageStartingWith("cannot create directory " + file);
         }
     }
 }

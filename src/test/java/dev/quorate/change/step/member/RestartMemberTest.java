@@ -295,6 +295,31 @@ class RestartMemberTest {
         assertThat(cause.inspect()).isEqualTo(StepState.done());
     }
 
+    @Test
+    void countsTheVotesOfADistantClusterAgainBeforeTheRestart() throws Exception {
+        owing.add("etcd1");
+        FakeCluster cluster = threeLedBy(2).distant(Duration.ofSeconds(2));
+        Step step = restart("etcd1", cluster);
+        assertThat(step.inspect()).isInstanceOf(StepState.Needed.class);
+
+        cluster.answering("http://e3", 3, 0, 100);
+
+        assertThatThrownBy(step::apply).hasMessageContaining("no quorum without this member");
+        assertThat(step.inspect()).isInstanceOf(StepState.Blocked.class);
+        assertThat(host.changes()).isEmpty();
+    }
+
+    @Test
+    void reportsAFaultOfTheHostAlthoughADistantClusterDoesNotAnswer() throws Exception {
+        owing.add("etcd1");
+        host.withOpenFiles("deleted\n");
+
+        StepState state = restart("etcd1", new FakeCluster("http://e1").distant(Duration.ofSeconds(2)))
+                .inspect();
+
+        assertThat(state).asString().contains("a restart would lose its data");
+    }
+
     /** Has this to change, always. */
     private record Changing(Change change) implements Step {
         @Override
