@@ -495,7 +495,7 @@ _quorate_at() { # what may stand at a place among the command words
     recover)
         words=(collect timeline member restore force-new-cluster auth fence abort certificates)
         also=(assess)
-        flags=(--file --hosts --ssh-user --unit --namespace --kube-context --kubeconfig --statefulset --helper-image --sudo-password-file --sudo-password-env --snapshot)
+        flags=(--file --hosts --ssh-user --unit --namespace --kube-context --kubeconfig --statefulset --helper-image --sudo-password-file --sudo-password-env --snapshot --repair)
         kinds=('--file=file' '--hosts=' '--ssh-user=' '--unit=' '--namespace=' '--kube-context=' '--kubeconfig=file' '--statefulset=' '--helper-image=' '--sudo-password-file=file' '--sudo-password-env=' '--snapshot=live' '1=live')
         ;;
     'recover collect')
@@ -535,7 +535,7 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--file=file' '--without=live' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '1=live')
         ;;
     'recover assess')
-        flags=(--file --hosts --ssh-user --unit --namespace --kube-context --kubeconfig --statefulset --helper-image --sudo-password-file --sudo-password-env --snapshot)
+        flags=(--file --hosts --ssh-user --unit --namespace --kube-context --kubeconfig --statefulset --helper-image --sudo-password-file --sudo-password-env --snapshot --repair)
         kinds=('--file=file' '--hosts=' '--ssh-user=' '--unit=' '--namespace=' '--kube-context=' '--kubeconfig=file' '--statefulset=' '--helper-image=' '--sudo-password-file=file' '--sudo-password-env=' '--snapshot=live' '1=live')
         ;;
     runbook)

@@ -52,17 +52,25 @@ import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandParser;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.DryRuns;
+import dev.quorate.kernel.command.InnerCommands;
+import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.output.View;
 import dev.quorate.session.NamedMembers;
 import dev.quorate.session.passphrase.SudoSecrets;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Builds the parts that read and run lines, with the commands of all features. */
 final class ConsoleWiring {
+
+    /** Creates the features, of which some parse, try or run other commands. */
+    @FunctionalInterface
+    interface Features {
+        List<Feature> with(CommandParser parser, DryRuns dryRuns, Function<Invocation, InnerCommands> inner);
+    }
 
     private final SharedServices shared;
     private final ActiveQuestions questions;
@@ -86,19 +94,16 @@ final class ConsoleWiring {
      * @param versions asks the members of the session's cluster for their versions
      */
     ConsoleWiring(
-            SharedServices shared,
-            ActiveQuestions questions,
-            BiFunction<CommandParser, DryRuns, List<Feature>> features,
-            Callable<View> versions,
-            Jobs jobs) {
+            SharedServices shared, ActiveQuestions questions, Features features, Callable<View> versions, Jobs jobs) {
         this.jobs = jobs;
         this.shared = shared;
         this.questions = questions;
-        this.features = features.apply(
+        this.features = features.with(
                 text -> new BindingParser(binder()).parse(text),
                 (commands, timeout) -> new SilentDryRuns(
                                 binder(), shared.resolver(), shared.sessions(), shared.protection())
-                        .of(commands, timeout));
+                        .of(commands, timeout),
+                outer -> executor().innerCommands(outer));
         this.versions = versions;
         this.every = new EveryCommands(binder, executor, shared.clock());
         this.completion = new CompletionWiring(shared, binder, this.features);
@@ -116,7 +121,7 @@ final class ConsoleWiring {
 
     private Optional<ConsoleWiring> forLine(List<String> line, FrequentCommand command) {
         List<Feature> needed = features.stream().filter(command::isDeclaredBy).toList();
-        ConsoleWiring small = new ConsoleWiring(shared, questions, (_, _) -> needed, versions, jobs);
+        ConsoleWiring small = new ConsoleWiring(shared, questions, (_, _, _) -> needed, versions, jobs);
         List<Word> before = SourceText.ofArguments(line).words().subList(0, command.positionIn(line));
         try {
             boolean runs = Scan.areGlobalOptions(before)

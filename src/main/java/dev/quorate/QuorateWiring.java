@@ -60,7 +60,7 @@ record QuorateWiring(SharedServices shared, ConsoleWiring console) implements Au
         var console = new ConsoleWiring(
                 shared,
                 questions,
-                (parser, dryRuns) -> features(
+                (parser, dryRuns, inner) -> features(
                         shared,
                         snapshots,
                         status,
@@ -71,6 +71,7 @@ record QuorateWiring(SharedServices shared, ConsoleWiring console) implements Au
                                 snapshots::toRestoreContext,
                                 parser,
                                 dryRuns,
+                                inner,
                                 snapshots::lastBackup)),
                 status::versions,
                 jobs);

@@ -3,6 +3,7 @@ package dev.quorate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.etcd.grpc.GrpcClients;
+import dev.quorate.console.run.Questions;
 import dev.quorate.console.run.StreamQuestions;
 import dev.quorate.console.run.Streams;
 import dev.quorate.kernel.output.Surface;
@@ -36,6 +37,8 @@ public final class Program {
     private Consumer<String> listener = note -> {};
     private Supplier<ByteArrayOutputStream> outputs = ByteArrayOutputStream::new;
 
+    private Optional<Questions> person = Optional.empty();
+
     public Program(Path home) {
         environment.put("QUORATE_HOME", home.toString());
     }
@@ -68,6 +71,12 @@ public final class Program {
         public String text() {
             return output + errorText();
         }
+    }
+
+    /** {@code operator} answers the questions, in place of standard input. */
+    public Program asking(Questions operator) {
+        person = Optional.of(operator);
+        return this;
     }
 
     /** Writes results as for a terminal of 80 columns. */
@@ -222,7 +231,7 @@ public final class Program {
                     listener.accept(line);
                 },
                 surface,
-                new StreamQuestions(in, false));
+                person.orElseGet(() -> new StreamQuestions(in, false)));
         List<String> arguments = new ArrayList<>(leadingOptions);
         arguments.addAll(List.of(words));
         arguments.addAll(trailingOptions);

@@ -296,6 +296,21 @@ public enum Action {
         return this == NAME_ENDPOINTS || this == RECOVER_SPACE || this == DISARM_SPACE_ALARM || this == REDUCE_LOAD;
     }
 
+    /** Changes of the member list are excluded: an adoption after them would miss the members that must join again. */
+    boolean needsNoClusterFile() {
+        return Set.of(
+                        DIAGNOSE,
+                        DIAGNOSE_SLOWLY,
+                        COMPARE_SLOWLY,
+                        COMPARE_HASHES,
+                        RECOVER_SPACE,
+                        DISARM_ALARM,
+                        DISARM_SPACE_ALARM,
+                        MOVE_LEADER,
+                        REVERT_KEYS)
+                .contains(this);
+    }
+
     /** Whether it only helps to find out why members do not take part, and is not needed once a cause is known. */
     public boolean seeksCause() {
         return this == READ_LOGS || this == READ_LOGS_ON_HOST || this == DIAGNOSE_SLOWLY;

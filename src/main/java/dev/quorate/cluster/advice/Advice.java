@@ -164,7 +164,7 @@ public record Advice(
     }
 
     /** @param further whether it follows another step of its option */
-    Tree tree(boolean further) {
+    public Tree tree(boolean further) {
         Tree.Builder lost = Tree.fields()
                 .put("kind", loss.kind().id())
                 .put("writes", loss.writes())

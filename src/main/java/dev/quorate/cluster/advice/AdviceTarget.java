@@ -12,9 +12,20 @@ import java.util.stream.Collectors;
  * @param adoption the arguments of {@code cluster adopt}; empty if the cluster has a cluster file
  * @param connected false if only SSH reaches the cluster, so that every command needs the cluster file first
  * @param options what else has reached the cluster, such as {@code --user root}; every command gets those that it lacks
+ * @param direct for the actions that need no cluster file, if the cluster was found over SSH and this machine reaches its endpoints too
  */
 public record AdviceTarget(
-        String scope, String context, Optional<String> adoption, boolean connected, List<String> options) {
+        String scope,
+        String context,
+        Optional<String> adoption,
+        boolean connected,
+        List<String> options,
+        Optional<AdviceTarget> direct) {
+
+    public AdviceTarget(
+            String scope, String context, Optional<String> adoption, boolean connected, List<String> options) {
+        this(scope, context, adoption, connected, options, Optional.empty());
+    }
 
     /** A cluster that commands reach with {@code flags}. */
     public static AdviceTarget of(String flags) {
@@ -33,7 +44,8 @@ public record AdviceTarget(
 
     /** Advice about the members {@code names}, or about the whole cluster if there are none. */
     public Advice advise(Action action, List<String> names, String... arguments) {
-        return new Advice(action, names, List.of(arguments), this, Loss.NONE, List.of(), List.of());
+        AdviceTarget target = action.needsNoClusterFile() ? direct.orElse(this) : this;
+        return new Advice(action, names, List.of(arguments), target, Loss.NONE, List.of(), List.of());
     }
 
     private String text(AdvisedCommand.Scope needed) {

@@ -85,23 +85,37 @@ public record AdviceText(Advice advice) {
     /** What must be confirmed, for advice that has preconditions. */
     public String condition() {
         return advice.preconditions().stream()
-                .map(precondition -> fill(precondition.kind().text(), precondition.members()))
+                .map(AdviceText::statement)
                 .collect(Collectors.joining(" and ", "only if ", ""));
+    }
+
+    /** What {@code precondition} assumes. */
+    public static String statement(Precondition precondition) {
+        return inNumber(precondition.kind().text(), precondition.members())
+                .replace("{members}", names(precondition.members()));
+    }
+
+    private static String inNumber(String template, List<String> members) {
+        return members.size() == 1
+                ? template.replace("hosts of {members} are", "host of {members} is")
+                        .replace("hosts of {members}", "host of {members}")
+                : template;
+    }
+
+    private static String names(List<String> members) {
+        return members.stream().map(ProperName::of).collect(Collectors.joining(", "));
     }
 
     /** Values are not searched for placeholders, because they can come from outside. */
     private String fill(String template, List<String> members) {
-        String text = members.size() == 1
-                ? template.replace("hosts of {members} are", "host of {members} is")
-                        .replace("hosts of {members}", "host of {members}")
-                : template;
+        String text = inNumber(template, members);
         return PLACEHOLDER.matcher(text).replaceAll(found -> Matcher.quoteReplacement(value(found.group(1), members)));
     }
 
     private String value(String placeholder, List<String> members) {
         AdviceTarget target = advice.target();
         return switch (placeholder) {
-            case "members" -> members.stream().map(ProperName::of).collect(Collectors.joining(", "));
+            case "members" -> names(members);
             case "member" -> Quoting.of(members.getFirst());
             case "hosts" -> Quoting.of(String.join(",", members));
             case "start" -> target.spell(AdvisedCommand.onCluster("cluster up").and(" --start-only"));

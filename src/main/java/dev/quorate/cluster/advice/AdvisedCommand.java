@@ -52,6 +52,11 @@ record AdvisedCommand(String words, Scope scope, String flags, boolean usesHosts
         return new AdvisedCommand(fill.apply(words), scope, fill.apply(flags), usesHosts);
     }
 
+    /** Whether an argument supplies even the name of the command. */
+    boolean isFreeText() {
+        return words.startsWith("{");
+    }
+
     boolean repeats(AdvisedCommand other) {
         return scope == other.scope && (words + flags).equals(other.words + other.flags);
     }

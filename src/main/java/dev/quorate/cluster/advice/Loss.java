@@ -63,6 +63,11 @@ public record Loss(Kind kind, long keptRevision, Optional<Instant> since, V2 v2)
         return new Loss(kind, keptRevision, since, keys);
     }
 
+    /** Whether even old revisions are kept. */
+    boolean isNothing() {
+        return kind == Kind.NONE && v2 == V2.UNAFFECTED;
+    }
+
     /** Whether writes that the cluster has acknowledged may be lost. */
     public boolean writes() {
         return (kind != Kind.NONE && kind != Kind.HISTORY) || v2 != V2.UNAFFECTED;

@@ -42,6 +42,12 @@ public record Option(List<Advice> steps) {
         return new Option(steps.stream().takeWhile(unwanted.negate()).toList());
     }
 
+    /** Whether the operator runs other programs or sets variables in it. */
+    public boolean isProcedure() {
+        return steps.stream()
+                .anyMatch(step -> !step.shell().isEmpty() || !step.settings().isEmpty());
+    }
+
     public Option then(List<Advice> more) {
         return new Option(Stream.concat(steps.stream(), more.stream()).toList());
     }

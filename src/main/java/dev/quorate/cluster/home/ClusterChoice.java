@@ -12,6 +12,8 @@ import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.ValueType;
 import dev.quorate.kernel.command.ValueTypes;
 import dev.quorate.kernel.command.Values;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.MemberUrls;
 import dev.quorate.model.spec.StatefulSetSpec;
 import dev.quorate.model.spec.file.ClusterDocument;
 import dev.quorate.model.spec.file.ClusterFile;
@@ -102,6 +104,22 @@ public final class ClusterChoice {
                         .filter(saved -> saved.uid().equals(statefulSet.uid()))
                         .isPresent())
                 .findFirst();
+    }
+
+    /** The saved cluster that has the token of {@code found} and all its members, on the same hosts. The one in use is preferred. */
+    public Optional<KnownCluster> describing(ClusterSpec found) {
+        return Stream.concat(sessions.current().cluster().filter(files::has).stream(), files.names().stream())
+                .flatMap(this::readable)
+                .filter(cluster -> !cluster.isNew()
+                        && cluster.spec().token().equals(found.token())
+                        && places(cluster.spec()).containsAll(places(found)))
+                .findFirst();
+    }
+
+    private static List<List<String>> places(ClusterSpec spec) {
+        return spec.members().stream()
+                .map(member -> List.of(member.name(), member.sshHost(), new MemberUrls(spec).advertisePeers(member)))
+                .toList();
     }
 
     private Stream<KnownCluster> readable(String name) {

@@ -9,7 +9,10 @@ import dev.quorate.console.line.Binder;
 import dev.quorate.console.line.Lexed;
 import dev.quorate.console.line.ParsedCommand;
 import dev.quorate.console.line.SourceText;
+import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.Effect;
+import dev.quorate.kernel.command.InnerCommands;
+import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.finding.Finding;
 import dev.quorate.session.Session;
 import java.io.IOException;
@@ -110,11 +113,7 @@ public final class CommandExecutor {
             ParsedCommand parsed = secrets.resolved(bound);
             session = sessions.overlaid(parsed);
             session = sessions.narrowed(session, parsed);
-            if (parsed.command().effect() == Effect.DISRUPTS
-                    || (parsed.command().effect() == Effect.DESTROYS
-                            && parsed.command().longRunning())) {
-                disruptions.incrementAndGet();
-            }
+            countDisruption(parsed.command());
             run(parsed, new ProtectionGuard(safeguards.protection(), session, false), streams);
             sessions.questionsNote(before).ifPresent(streams.error()::line);
             return Outcome.DONE;
@@ -124,6 +123,28 @@ public final class CommandExecutor {
             return new Outcome(BrokenPipeException.STATUS, true);
         } catch (Throwable thrown) {
             return report(sessions.withSafeHint(reporter.explain(thrown), bound, session), streams, session);
+        }
+    }
+
+    private void countDisruption(CommandSpec command) {
+        if (command.effect() == Effect.DISRUPTS || (command.effect() == Effect.DESTROYS && command.longRunning())) {
+            disruptions.incrementAndGet();
+        }
+    }
+
+    /** For {@code outer}, a command that this executor is running. */
+    public InnerCommands innerCommands(Invocation outer) {
+        return new InnerCommandRunner((CommandInvocation) outer, this, binder, sessions);
+    }
+
+    void runInner(ParsedCommand parsed, ProtectionGuard guard, Streams streams) {
+        countDisruption(parsed.command());
+        try {
+            run(parsed, guard, streams);
+        } catch (LeaveException | BrokenPipeException e) {
+            throw e;
+        } catch (Throwable thrown) {
+            throw reporter.explain(thrown);
         }
     }
 

@@ -68,6 +68,10 @@ public final class CommandInvocation implements Invocation, ParsedValues {
         }
     }
 
+    ProtectionGuard guard() {
+        return guard;
+    }
+
     /** The columns of the last table that was printed without filters; empty if there was none. */
     List<String> shownColumns() {
         return parsed.pipeline().filters().isEmpty() ? views.columns() : List.of();

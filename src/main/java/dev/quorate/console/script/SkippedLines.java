@@ -3,6 +3,7 @@ package dev.quorate.console.script;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.console.line.BindException;
+import dev.quorate.console.line.ParsedCommand;
 import dev.quorate.console.line.SourceText;
 import dev.quorate.console.script.Statement.Value;
 import dev.quorate.kernel.command.CommandSpec;
@@ -149,9 +150,14 @@ final class SkippedLines {
     }
 
     private boolean onlyReads(SourceText line) {
-        return declared(line)
-                .filter(command -> command.effect() == Effect.READS && !command.longRunning())
-                .isPresent();
+        try {
+            ParsedCommand parsed = lines.check(line);
+            CommandSpec command = parsed.command();
+            Effect effect = line.open().isEmpty() ? command.effectOf().apply(parsed) : command.effect();
+            return effect == Effect.READS && !command.longRunning();
+        } catch (BindException _) {
+            return false;
+        }
     }
 
     private Optional<CommandSpec> declared(SourceText line) {

@@ -62,6 +62,19 @@ public record AssessedCluster(
                 name, scope, known, Optional.of(connected), Optional.empty(), itsSettings, unknown, context);
     }
 
+    /** Lets its advice use the endpoints of its client. */
+    public AssessedCluster advisedAtEndpoints() {
+        return new AssessedCluster(
+                name,
+                scope,
+                known,
+                client,
+                obstacle,
+                settings,
+                unknown.map(found -> found.reachedWith(settings)),
+                context);
+    }
+
     /** With the reason why it has no client. */
     public AssessedCluster failing(Failure why) {
         return new AssessedCluster(name, scope, known, Optional.empty(), Optional.of(why), settings, unknown, context);

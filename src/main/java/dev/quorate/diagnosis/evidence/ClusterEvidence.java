@@ -142,12 +142,16 @@ public record ClusterEvidence(
         String context = subject.unknown()
                 .map(UnknownCluster::connection)
                 .orElse(subject.scope().isEmpty() ? "" : " --context " + cluster());
+        Optional<AdviceTarget> direct = subject.unknown()
+                .filter(found -> hosts() && !found.connection().isEmpty())
+                .map(found -> new AdviceTarget(found.reach(), context, Optional.empty(), true, subject.options()));
         return new AdviceTarget(
                 subject.scope(),
-                context,
+                direct.isPresent() ? "" : context,
                 subject.unknown().map(found -> " " + found.name() + found.reach()),
                 subject.unknown().isEmpty() || !hosts(),
-                subject.options());
+                subject.options(),
+                direct);
     }
 
     /** The names of the members that are in {@code condition}. */

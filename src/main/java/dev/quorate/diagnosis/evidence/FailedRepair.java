@@ -61,6 +61,7 @@ public record FailedRepair(AuditEntry run, Outcome outcome, List<String> advised
         List<AuditEntry> own = log.stream()
                 .filter(entry -> entry.cluster().equals(evidence.cluster()))
                 .filter(entry -> entry.time().plus(entry.took()).isAfter(now.minus(RECENT)))
+                .filter(entry -> !ranOthers(entry, parser))
                 .toList();
         List<FailedRepair> failures = new ArrayList<>();
         Set<CommandParser.Command> seen = new HashSet<>();
@@ -81,6 +82,14 @@ public record FailedRepair(AuditEntry run, Outcome outcome, List<String> advised
         }
         lastSuccess(own, fingerprint(evidence), same).ifPresent(failures::add);
         return failures;
+    }
+
+    /** The commands that {@code recover --repair} has run have entries of their own. */
+    private static boolean ranOthers(AuditEntry entry, CommandParser parser) {
+        return entry.event().kind() == Kind.CHANGE
+                && parser.parse(entry.event().text())
+                        .filter(command -> command.name().equals("recover"))
+                        .isPresent();
     }
 
     /** When a plan was last completed on {@code cluster}. */

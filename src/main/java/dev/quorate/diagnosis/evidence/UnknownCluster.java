@@ -35,7 +35,7 @@ import java.util.function.Function;
  * @param name that its file would get
  * @param hosts for SSH: those that the operator has named, else those of the endpoints; none for a StatefulSet
  * @param flags what else is needed to adopt it, each with a space before it
- * @param connection the flags that other commands need to connect to it; empty if the session has them
+ * @param connection the flags that other commands need to connect to it; empty if the session has them, or if only SSH reaches it
  * @param uninspected see {@link Adoption#uninspected}
  */
 public record UnknownCluster(
@@ -109,7 +109,12 @@ public record UnknownCluster(
                 && settings.tls().certificate().isEmpty()
                 && MemberOwner.of(found).issuer() != MemberOwner.Issuer.KUBEADM;
         return new UnknownCluster(
-                name, hosts, flags + (lacks ? " --copy-certificate" : ""), connection, adoption.uninspected());
+                name, hosts, flags + (lacks ? " --copy-certificate" : ""), "", adoption.uninspected());
+    }
+
+    /** For a cluster that was found over SSH, and that answers to {@code settings}. */
+    public UnknownCluster reachedWith(EtcdSettings settings) {
+        return new UnknownCluster(name, hosts, flags, ConnectionFlags.of(settings), uninspected);
     }
 
     /** What a command needs to connect besides {@code --endpoints}, which {@link ConnectionFlags} puts first. */

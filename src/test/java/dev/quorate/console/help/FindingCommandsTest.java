@@ -221,6 +221,9 @@ class FindingCommandsTest {
                         _ -> Optional.empty(),
                         _ -> Optional.empty(),
                         (_, _) -> Map.of(),
+                        _ -> {
+                            throw new AssertionError("completion runs no command");
+                        },
                         (_, _) -> Optional.empty()),
                 line);
     }

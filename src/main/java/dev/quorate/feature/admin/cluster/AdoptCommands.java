@@ -3,6 +3,7 @@ package dev.quorate.feature.admin.cluster;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adoption.Adoption;
+import dev.quorate.adoption.RepairAdoption;
 import dev.quorate.adoption.StatefulSetChoice;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
@@ -35,6 +36,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -127,7 +129,7 @@ public record AdoptCommands(
 
     private void adoptHosts(Invocation invocation, NewCluster newCluster, String name)
             throws IOException, InterruptedException {
-        Adoption adoption = new ClusterAdopter(connections, hosts).adopt(invocation);
+        Adoption adoption = RepairAdoption.foundOr(() -> new ClusterAdopter(connections, hosts).adopt(invocation));
         adoption.remarks().forEach(invocation::note);
         dropped(adoption.spec()).ifPresent(invocation::note);
         newCluster.write(invocation, adoption.spec(), "The cluster " + name + ", as found on its hosts.");
@@ -135,8 +137,7 @@ public record AdoptCommands(
             remember(adoption);
             saveConnection(invocation, adoption.spec());
             recordRevision(name);
-            rehearse(adoption).forEach(invocation::note);
-            invocation.note(next(invocation, name));
+            advise(invocation, () -> rehearse(adoption), next(invocation, name));
         }
     }
 
@@ -174,7 +175,7 @@ public record AdoptCommands(
             var settings = chosen.session().etcd().withEndpoints(ClientSettings.endpoints(adoption.spec()));
             saving.save(invocation, name, _ -> settings);
             recordRevision(name);
-            invocation.note("next: run 'recover " + name + "' to check the cluster's health");
+            advise(invocation, List::of, "next: run 'recover " + name + "' to check the cluster's health");
         }
     }
 
@@ -192,6 +193,13 @@ public record AdoptCommands(
         Path file = new ClusterDirectory(stateDirectory.cluster(name)).file();
         if (Files.exists(file)) {
             revisions.record(KnownCluster.of(ClusterFile.read(file), stateDirectory));
+        }
+    }
+
+    private static void advise(Invocation invocation, Supplier<List<String>> warnings, String next) {
+        if (!RepairAdoption.isActive()) {
+            warnings.get().forEach(invocation::note);
+            invocation.note(next);
         }
     }
 

@@ -28,9 +28,7 @@ public final class AdviceLines {
         for (Option each : options.all()) {
             List<Advice> option = each.steps();
             String lead = lines.isEmpty() ? "do: " : "or: ";
-            boolean procedure = option.stream()
-                    .anyMatch(
-                            step -> !step.shell().isEmpty() || !step.settings().isEmpty());
+            boolean procedure = each.isProcedure();
             if (spaced) {
                 lines.add("");
             }

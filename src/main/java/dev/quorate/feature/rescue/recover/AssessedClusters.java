@@ -13,7 +13,9 @@ import dev.quorate.cluster.records.RecordedRetirements;
 import dev.quorate.diagnosis.collect.AssessedCluster;
 import dev.quorate.diagnosis.evidence.UnknownCluster;
 import dev.quorate.feature.SharedServices;
+import dev.quorate.kernel.command.ChangeTarget;
 import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.Values;
 import dev.quorate.kernel.output.Quoting;
 import dev.quorate.model.spec.StatefulSetSpec;
 import dev.quorate.session.Session;
@@ -22,7 +24,9 @@ import dev.quorate.session.SettingName;
 import dev.quorate.session.SettingValues;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -32,6 +36,7 @@ final class AssessedClusters {
     private final ClusterChoice choice;
     private final Sessions sessions;
     private final SharedServices shared;
+    private final Consumer<Adoption> onFound;
 
     /** What is done with the cluster while there is a connection. */
     @FunctionalInterface
@@ -40,6 +45,12 @@ final class AssessedClusters {
     }
 
     AssessedClusters(SharedServices shared) {
+        this(shared, _ -> {});
+    }
+
+    /** @param onFound receives what was read from the hosts of a cluster that has no cluster file */
+    AssessedClusters(SharedServices shared, Consumer<Adoption> onFound) {
+        this.onFound = onFound;
         this.shared = shared;
         this.sessions = shared.sessions();
         this.choice = new ClusterChoice(shared.stateDirectory(), sessions);
@@ -54,6 +65,14 @@ final class AssessedClusters {
         return statefulSet.isPresent()
                 ? inKubernetes(invocation, statefulSet.get(), work)
                 : elsewhere(invocation, work);
+    }
+
+    /** The cluster that a repair changes. The endpoints of one that must first be found are not known yet. */
+    ChangeTarget target(Values values) {
+        if (values.given(UnknownCluster.HOSTS) || values.given(StatefulSetChoice.NAMESPACE)) {
+            return new ChangeTarget.Reached(List.of());
+        }
+        return ClusterChoice.isNamed(values) ? choice.target(values) : new ChangeTarget.InUse();
     }
 
     /** The StatefulSet that the command is about, unless its cluster file says all that is needed. */
@@ -166,6 +185,7 @@ final class AssessedClusters {
         UnknownCluster unknown = unknown(true).with(invocation);
         Adoption adoption = unknown.find(invocation, shared.clusterHosts());
         adoption.uninspected().forEach((address, why) -> invocation.note(Adoption.assumed(address, why)));
+        onFound.accept(adoption);
         KnownCluster found = UnknownCluster.unsaved(adoption.spec(), shared.stateDirectory());
         return new AssessedCluster(
                 unknown.name(),

@@ -16,6 +16,8 @@ import dev.quorate.feature.SharedServices;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.MemberUrls;
 import dev.quorate.session.EndpointQuery;
+import dev.quorate.session.Session;
+import dev.quorate.session.SettingLayers;
 import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.ProbeResult;
@@ -82,7 +84,16 @@ record DirectConnection(SharedServices shared, EtcdSettings given) {
                 return refusal.filter(this::isWrongPassword).map(found::failing).orElse(found);
             }
         }
-        return found.through(client, settings);
+        AssessedCluster connected = found.through(client, settings);
+        return quorum && isSessionNeutral() ? connected.advisedAtEndpoints() : connected;
+    }
+
+    /** Whether a command with {@code --endpoints} would use neither the context nor the login of another cluster. */
+    private boolean isSessionNeutral() {
+        Session standing = shared.sessions().standing();
+        return standing.login().isEmpty()
+                && standing.etcd().credentials().isEmpty()
+                && standing.layers().base().filter(SettingLayers.Base::chosen).isEmpty();
     }
 
     /** A user may have few permissions. */

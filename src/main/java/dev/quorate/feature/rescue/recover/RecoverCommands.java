@@ -2,6 +2,7 @@ package dev.quorate.feature.rescue.recover;
 
 import dev.quorate.adoption.StatefulSetChoice;
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.PointInTime;
 import dev.quorate.cluster.home.ClusterChoice;
@@ -9,11 +10,14 @@ import dev.quorate.diagnosis.collect.AssessedCluster;
 import dev.quorate.diagnosis.collect.Assessments;
 import dev.quorate.diagnosis.evidence.UnknownCluster;
 import dev.quorate.diagnosis.rules.Assessment;
+import dev.quorate.kernel.command.ChangeTarget;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.CompletionKind;
+import dev.quorate.kernel.command.Effect;
 import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.OnProtected;
 import dev.quorate.kernel.command.ValueType;
 import dev.quorate.kernel.command.ValueTypes;
 import dev.quorate.kernel.command.Values;
@@ -26,7 +30,11 @@ import java.util.function.Function;
 
 /** {@code recover} and {@code recover collect}. */
 record RecoverCommands(
-        AssessedClusters clusters, Function<Values, Assessments> assessments, EvidenceArchive archive, Clock clock)
+        AssessedClusters clusters,
+        Function<Values, Assessments> assessments,
+        CommandSpec.Handler repairs,
+        EvidenceArchive archive,
+        Clock clock)
         implements CommandGroup {
 
     private static final Flag<Optional<Path>> TO = Flag.optional(
@@ -39,22 +47,31 @@ record RecoverCommands(
             ValueTypes.FILE.completing(CompletionKind.SNAPSHOT),
             "if only the endpoints are known: print the commands that restore each member from this snapshot");
 
+    private static final Flag<Boolean> REPAIR =
+            Flag.bool("repair", "also carry out the repair, step by step, and ask before each step");
+
     @Override
     public List<CommandSpec> commands() {
         return List.of(
                 command("recover", "Diagnoses a broken cluster, and shows how to repair it")
                         .alias("recover assess")
                         .details("""
-                    Queries all members, and checks processes, disks, clocks, certificates, configuration and data on all hosts. Then reports what is wrong, which command repairs it, what data that repair loses, and what the alternatives are. This command only diagnoses. On a StatefulSet, it may create a temporary pod to read the volume of a member that is not serving, and says so first.
+                    Queries all members, and checks processes, disks, clocks, certificates, configuration and data on all hosts. Then reports what is wrong, which command repairs it, what data that repair loses, and what the alternatives are. Without --repair, this command only diagnoses. On a StatefulSet, it may create a temporary pod to read the volume of a member that is not serving, and says so first.
 
                     It works without a quorum, and when members or hosts are lost. Without a cluster file it queries the endpoints or, with --hosts, uses only SSH. With --namespace, it finds a StatefulSet with kubectl, and reads the volumes from temporary pods. If only the endpoints are known, it prints the repair as numbered steps for you to follow. The exit status is 0 if the cluster is healthy.
+
+                    With --repair, it adopts the cluster if the repair needs that, shows the plan of the first step, and asks. It then runs the step and checks again, until the cluster is healthy or the next step is manual. With --yes, it runs only steps that lose nothing and have no precondition.
 
                       recover
                       recover prod
                       recover --hosts 10.0.0.1,10.0.0.2 --ssh-user root
+                      recover --hosts 10.0.0.1 --repair
                       recover --namespace milvus""")
-                        .flags(SNAPSHOT)
-                        .runs(this::assess),
+                        .flags(SNAPSHOT, REPAIR)
+                        .effect(Effect.DESTROYS, values -> values.get(REPAIR) ? Effect.DESTROYS : Effect.READS)
+                        .onProtected(OnProtected.RUNS) // each command that it runs is checked
+                        .changes(values -> values.get(REPAIR) ? clusters.target(values) : new ChangeTarget.InUse())
+                        .runs(this::recover),
                 command("recover collect", "Saves logs, configurations and status of a cluster in one file")
                         .details("""
                     Run this command before you repair anything, so that you can find the cause later. The archive (tar.gz) contains the diagnosis of recover and, for each host, the end of etcd's log, its configuration without secrets, its unit and a listing of the data directory. The file evidence.json has everything that the diagnosis is based on, for a bug report; its format can change. Only you can read the file.
@@ -81,12 +98,28 @@ record RecoverCommands(
                 .flags(SudoFlags.FILE, SudoFlags.ENVIRONMENT);
     }
 
+    private void recover(Invocation invocation) throws Exception {
+        if (!invocation.get(REPAIR)) {
+            assess(invocation);
+        } else if (invocation.given(SNAPSHOT)) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS,
+                    "--snapshot prints manual steps, so it cannot be combined with --repair",
+                    "omit --repair; to let Quorate restore an adopted cluster, run 'recover restore FILE'");
+        } else {
+            repairs.run(invocation);
+        }
+    }
+
     private void assess(Invocation invocation) throws Exception {
         Assessment assessment = clusters.with(
                 invocation, cluster -> assessments.apply(invocation).of(cluster, invocation.get(SNAPSHOT)));
         invocation.print(new AssessmentView(assessment));
         if (!assessment.diagnosis().healthy()) {
-            throw OperatorException.of(ExitCode.ERROR, assessment.evidence().cluster() + " is not healthy");
+            boolean possible = !invocation.given(SNAPSHOT)
+                    && new NextStep(assessment.diagnosis().options()).exists();
+            throw RepairLoop.notHealthy(
+                    assessment, possible ? Hint.fix("to carry out the repair step by step, add --repair") : Hint.NONE);
         }
     }
 

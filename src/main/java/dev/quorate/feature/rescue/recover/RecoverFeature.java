@@ -17,6 +17,8 @@ import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandParser;
 import dev.quorate.kernel.command.CompletionKind;
 import dev.quorate.kernel.command.DryRuns;
+import dev.quorate.kernel.command.InnerCommands;
+import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.Values;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.session.audit.AuditFile;
@@ -41,6 +43,7 @@ public record RecoverFeature(
         Function<String, Optional<LastSnapshot>> contextSnapshots,
         CommandParser parser,
         DryRuns dryRuns,
+        Function<Invocation, InnerCommands> inner,
         BiFunction<String, Long, Optional<LastSnapshot>> backups)
         implements Feature {
 
@@ -48,7 +51,7 @@ public record RecoverFeature(
     public List<CommandGroup> commands() {
         AssessedClusters clusters = new AssessedClusters(shared);
         return List.of(
-                new RecoverCommands(clusters, this::assessments, archive(), shared.clock()),
+                new RecoverCommands(clusters, this::assessments, this::repair, archive(), shared.clock()),
                 new RunbookCommands(new ClusterChoice(shared.stateDirectory(), shared.sessions())),
                 new TimelineCommands(shared.stateDirectory(), shared.sessions(), shared.clock()));
     }
@@ -64,6 +67,11 @@ public record RecoverFeature(
     public Assessment diagnose(Values command, Depth depth) throws InterruptedException {
         return new AssessedClusters(shared)
                 .inUse(depth.hosts(), cluster -> assessments(command).asRoutine(cluster, depth));
+    }
+
+    private void repair(Invocation invocation) throws Exception {
+        InnerCommands commands = inner.apply(invocation);
+        RepairLoop.run(invocation, commands, new DiagnosedTarget(shared, this::assessments, invocation, commands));
     }
 
     private Assessments assessments(Values command) {

@@ -78,6 +78,10 @@ record Lab(Scenario scenario, Site site, Path home, Transcript transcript, Atomi
         return run(loggedIn(line));
     }
 
+    Program.Result type(String line, Program console) throws InterruptedException {
+        return run(loggedIn(line), console);
+    }
+
     String loggedIn(String line) {
         return scenario.login() == Scenario.Login.PASSWORD && !site.keepsPassword()
                 ? withFlag(line.replace(" --user root", ""), "--user root:" + PASSWORD)
@@ -101,8 +105,12 @@ record Lab(Scenario scenario, Site site, Path home, Transcript transcript, Atomi
 
     private Program.Result run(String line) throws InterruptedException {
         addScreen(line);
+        return run(line, console(home));
+    }
+
+    private Program.Result run(String line, Program console) throws InterruptedException {
         Instant start = Instant.now();
-        Program.Result result = console(home).run("-c", line);
+        Program.Result result = console.run("-c", line);
         transcript.add("> %s%nstatus %d after %d ms%n%s%s"
                 .formatted(
                         line,

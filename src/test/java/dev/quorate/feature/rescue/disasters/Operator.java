@@ -29,6 +29,7 @@ final class Operator {
     private final Lab lab;
     private final Incident incident;
     private final Rules rules;
+    private final boolean guided;
     private final List<String> typed = new ArrayList<>();
     private Optional<Fault> consoleKill;
 
@@ -37,7 +38,9 @@ final class Operator {
 
     private Optional<Instant> firstLine = Optional.empty();
 
-    Operator(Lab lab, Incident incident, Rules rules) {
+    /** @param guided whether they let {@code recover --repair} run the commands that it can */
+    Operator(Lab lab, Incident incident, Rules rules, boolean guided) {
+        this.guided = guided;
         this.lab = lab;
         this.incident = incident;
         this.rules = rules;
@@ -115,8 +118,24 @@ final class Operator {
         if (step.command().isEmpty() || step.needsOtherSnapshot() || noHost) {
             return false;
         }
-        type(withHosts(step.command()), step);
+        if (!repairs(step)) {
+            type(withHosts(step.command()), step);
+        }
         return true;
+    }
+
+    /** False if the command must be typed. One that is killed is typed too, because it leaves no report of its steps. */
+    private boolean repairs(Step step) throws IOException, InterruptedException {
+        if (!guided
+                || consoleKill.isPresent()
+                || NEW_HOST.matcher(step.command()).find()) {
+            return false;
+        }
+        firstLine = firstLine.or(() -> Optional.of(Instant.now()));
+        List<String> commands = new GuidedRepair(lab, incident, rules).run();
+        commands.forEach(command -> typed.add("--repair: " + command));
+        outdated |= !commands.isEmpty();
+        return !commands.isEmpty();
     }
 
     /** Does what the advice asks of a person, if it applies. */

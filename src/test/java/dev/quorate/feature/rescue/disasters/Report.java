@@ -66,6 +66,17 @@ record Report(JsonNode json) {
         return each(json.path("advice")).map(Report::step).toList();
     }
 
+    /** A step that was taken. */
+    record Run(Step step, boolean succeeded) {}
+
+    /** Those of {@code recover --repair}. */
+    List<Run> runs() {
+        return each(json.at("/repair/commands"))
+                .map(run -> new Run(
+                        step(run.path("step")), run.path("result").asText().equals("done")))
+                .toList();
+    }
+
     private static Step step(JsonNode advice) {
         List<String> gone = new ArrayList<>();
         for (JsonNode precondition : advice.path("preconditions")) {

@@ -136,16 +136,21 @@ final class Rules {
     }
 
     void afterLine(Step step, Program.Result result) throws IOException, InterruptedException {
-        step.keptRevision().ifPresent(kept -> losses.add(new Loss(kept, Instant.now())));
+        afterStep(new Report.Run(step, result.status() == 0), result.text(), Instant.now());
+        judgeClaim(step.command(), result);
+    }
+
+    void afterStep(Report.Run run, String output, Instant ended) throws IOException, InterruptedException {
+        Step step = run.step();
+        step.keptRevision().ifPresent(kept -> losses.add(new Loss(kept, ended)));
         if (lab.scenario().version().equals(EtcdBinaries.V3_4) && REPLACE_DATA.contains(step.action())) {
             require(
                     3,
-                    result.status() != 0 || result.text().contains("cannot raise the revision"),
+                    !run.succeeded() || output.contains("cannot raise the revision"),
                     "the revision may have fallen, and there was no warning");
             clients.restart();
         }
         clients.release();
-        judgeClaim(step.command(), result);
     }
 
     /** @param repairing whether an advised command has run */

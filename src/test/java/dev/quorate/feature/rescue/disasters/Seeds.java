@@ -93,7 +93,7 @@ final class Seeds implements AutoCloseable {
         Instant start = Instant.now();
         try (Site site = sites.open(scenario, home)) {
             open.put(seed, site);
-            String outcome = rescue(new Lab(scenario, site, home, transcript));
+            String outcome = rescue(new Lab(scenario, site, home, transcript), seed);
             report(
                     transcript,
                     "%s passed in %d s: %s => %s"
@@ -120,7 +120,7 @@ final class Seeds implements AutoCloseable {
         System.out.println(line);
     }
 
-    private String rescue(Lab lab) throws IOException, InterruptedException {
+    private String rescue(Lab lab, long seed) throws IOException, InterruptedException {
         lab.build();
         try (var clients = new Clients(lab);
                 var incident = new Incident(lab, clients)) {
@@ -132,7 +132,7 @@ final class Seeds implements AutoCloseable {
             incident.happen(
                     halfway.isPresent() ? halfway.get().stop() : lab.scenario().faults());
             var rules = new Rules(lab, incident, clients);
-            var operator = new Operator(lab, incident, rules);
+            var operator = new Operator(lab, incident, rules, isGuided(lab, seed));
             Instant start = Instant.now();
             boolean rescued = operator.rescue();
             lab.site().requireNoTraces();
@@ -164,6 +164,13 @@ final class Seeds implements AutoCloseable {
             }
             throw e;
         }
+    }
+
+    /** Odd seeds on processes use {@code recover --repair}, unless {@code -Drepair} decides. Rule 8 needs the commands one by one. */
+    private static boolean isGuided(Lab lab, long seed) {
+        boolean usually = lab.site() instanceof SandboxSite && seed % 2 == 1;
+        return lab.scenario().change().isEmpty()
+                && Boolean.parseBoolean(System.getProperty("repair", Boolean.toString(usually)));
     }
 
     /** Counts the faults that {@code recover} has named, and lists the others. A killed console is no fault of the cluster. */

@@ -266,7 +266,7 @@ class StatefulSetRepairsIT {
         try (var incident = new Incident(lab, clients)) {
             incident.live();
             incident.happen(lab.scenario().faults());
-            var operator = new Operator(lab, incident, new Rules(lab, incident, clients));
+            var operator = new Operator(lab, incident, new Rules(lab, incident, clients), false);
             assertThat(timed(operator::rescue))
                     .as("healthy after %s", operator.typed())
                     .isTrue();

@@ -2,6 +2,8 @@ package dev.quorate.feature.rescue.recover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.console.run.FakeStreams;
+import dev.quorate.console.run.Questions;
 import dev.quorate.feature.admin.cluster.AdoptE2E;
 import dev.quorate.testing.BuiltProgram;
 import dev.quorate.testing.PlanHashes;
@@ -213,11 +215,33 @@ class RecoverE2E {
         List.of("etcd1", "etcd3")
                 .forEach(lost -> hosts.run(lost, "sh", "-c", "systemctl disable --now etcd && rm -r /var/lib/etcd/*"));
 
-        cluster.run(advice(cluster, "recover", "--hosts", "deploy@" + cluster.address(1)));
-        cluster.run(advice(cluster, "recover") + " --yes");
+        if (form.equals("plain")) {
+            repairInOneCommand(cluster);
+        } else {
+            cluster.run(advice(cluster, "recover", "--hosts", "deploy@" + cluster.address(1)));
+            cluster.run(advice(cluster, "recover") + " --yes");
+        }
 
         assertThat(cluster.run("get kept").output()).isEqualTo("kept\n1\n");
         return cluster;
+    }
+
+    /** The second attempt finds the cluster file that the first has written. */
+    private void repairInOneCommand(HostedCluster cluster) {
+        String repair = "recover --repair --hosts deploy@" + cluster.address(1);
+        Questions operator =
+                new FakeStreams("").answering("no", "etcd").streams().questions();
+        assertThat(HostedCluster.console(stranger)
+                        .asking(operator)
+                        .commandFails(repair)
+                        .errorText())
+                .contains("done: cluster adopt etcd", "declined: recover force-new-cluster");
+        assertThat(HostedCluster.console(stranger)
+                        .asking(operator)
+                        .commandSucceeds(repair)
+                        .errorText())
+                .contains("done: recover force-new-cluster")
+                .doesNotContain("cluster adopt");
     }
 
     private static String advice(HostedCluster cluster, String... line) {

@@ -1,0 +1,64 @@
+package dev.quorate.cluster.advice;
+
+import java.util.EnumSet;
+import java.util.Set;
+
+/** How far {@code recover --repair} may go with a step. */
+public enum Automation {
+    /** It is another diagnosis, which takes the place of the present one. */
+    DIAGNOSIS,
+    /** It loses nothing and has no precondition, so {@code --yes} confirms it. */
+    UNATTENDED,
+    /** Only a person at a terminal can confirm it. */
+    ATTENDED,
+    /** Its command is text from a record, which somebody else may have written. The operator must read it and type it. */
+    RECORDED,
+    /** A person must act, read a result or complete the command. */
+    MANUAL;
+
+    private static final Set<Action> DIAGNOSES = EnumSet.of(
+            Action.DIAGNOSE,
+            Action.DIAGNOSE_RECOVERED,
+            Action.DIAGNOSE_SLOWLY,
+            Action.COMPARE_SLOWLY,
+            Action.DIAGNOSE_OVER_SSH,
+            Action.VERIFY_REPAIR);
+
+    /** These have a command, but it is of no use without a person. */
+    private static final Set<Action> FOR_A_PERSON = EnumSet.of(
+            Action.LOG_IN,
+            Action.COMPARE_AS_ROOT,
+            Action.EXPLAIN_CONTEXT,
+            Action.CHECK_HOSTS,
+            Action.READ_LOGS,
+            Action.SHOW_DRIFT,
+            Action.COMPARE_HASHES,
+            Action.LIST_SNAPSHOTS,
+            Action.REPLACE_THROUGH_API,
+            Action.CONTINUE_REPLACEMENT);
+
+    /** These lose no data, but decide what the cluster is to be. */
+    private static final Set<Action> DECISIONS = EnumSet.of(
+            Action.CREATE_CLUSTER, Action.UPGRADE, Action.DOWNGRADE, Action.SHRINK_CLUSTER, Action.ADOPT_NODES);
+
+    public static Automation of(Advice step) {
+        Action action = step.action();
+        if (step.isManual() || action.needsInput() || FOR_A_PERSON.contains(action)) {
+            return MANUAL;
+        }
+        if (action.command().orElseThrow().isFreeText()) {
+            return RECORDED;
+        }
+        if (DIAGNOSES.contains(action)) {
+            return DIAGNOSIS;
+        }
+        boolean harmless = step.loss().isNothing()
+                && !step.conditional()
+                && step.sideEffects().isEmpty();
+        return harmless && !DECISIONS.contains(action) ? UNATTENDED : ATTENDED;
+    }
+
+    public boolean runs() {
+        return this != RECORDED && this != MANUAL;
+    }
+}

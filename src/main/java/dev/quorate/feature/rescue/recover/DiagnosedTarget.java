@@ -1,0 +1,99 @@
+package dev.quorate.feature.rescue.recover;
+
+import dev.quorate.adoption.Adoption;
+import dev.quorate.adoption.RepairAdoption;
+import dev.quorate.cluster.advice.Advice;
+import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.records.UnfinishedOperations;
+import dev.quorate.diagnosis.collect.Assessments;
+import dev.quorate.diagnosis.rules.Assessment;
+import dev.quorate.feature.SharedServices;
+import dev.quorate.kernel.command.InnerCommands;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.Values;
+import dev.quorate.kernel.output.Quoting;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Follows one cluster through a repair: from its endpoints to its hosts, and from there to its cluster file. */
+final class DiagnosedTarget implements RepairTarget {
+
+    private final SharedServices shared;
+    private final Function<Values, Assessments> assessments;
+    private final Invocation outer;
+    private final InnerCommands commands;
+
+    /** Empty while the operator's own command finds the cluster. */
+    private Optional<String> diagnosis = Optional.empty();
+
+    private Optional<Adoption> found = Optional.empty();
+    private List<String> options = List.of();
+
+    DiagnosedTarget(
+            SharedServices shared,
+            Function<Values, Assessments> assessments,
+            Invocation outer,
+            InnerCommands commands) {
+        this.shared = shared;
+        this.assessments = assessments;
+        this.outer = outer;
+        this.commands = commands;
+    }
+
+    @Override
+    public Assessment diagnose() throws Exception {
+        found = Optional.empty();
+        Assessment result =
+                diagnosis.isPresent() ? commands.as(diagnosis.get(), this::assess) : commands.asOuter(this::assess);
+        options = result.evidence().subject().options().stream()
+                .filter(option -> !option.startsWith(" --context "))
+                .toList();
+        return result;
+    }
+
+    private Assessment assess(Invocation invocation) throws Exception {
+        return new AssessedClusters(shared, adoption -> found = Optional.of(adoption))
+                .with(invocation, assessments.apply(invocation)::of);
+    }
+
+    @Override
+    public void diagnoseWith(String command) {
+        diagnosis = Optional.of(command);
+    }
+
+    @Override
+    public boolean useSavedFile() {
+        Optional<String> saved = found.flatMap(
+                        adoption -> shared.clusterChoice().describing(adoption.spec()))
+                .map(KnownCluster::name);
+        saved.ifPresent(name -> {
+            outer.note("this machine already knows the cluster as %s, so its cluster file is used".formatted(name));
+            use(name);
+        });
+        return saved.isPresent();
+    }
+
+    @Override
+    public Optional<Advice> adopt(Advice step) {
+        RepairAdoption.during(found, () -> commands.run(step.command()));
+        if (outer.dryRun()) {
+            return Optional.empty();
+        }
+        String name = shared.sessions().standing().cluster().orElseThrow();
+        use(name);
+        boolean unfinished = !UnfinishedOperations.of(
+                        new ClusterDirectory(shared.stateDirectory().cluster(name)))
+                .isEmpty();
+        return found.isPresent() && !unfinished && options.equals(step.target().options())
+                ? step.afterAdoption()
+                : Optional.empty();
+    }
+
+    private void use(String name) {
+        String context = shared.contexts().find(name).isPresent() ? " --context " + Quoting.of(name) : "";
+        // The alias keeps a cluster with a name such as "restore" from being read as a command.
+        diagnoseWith("recover assess " + Quoting.of(name) + context + String.join("", options));
+    }
+}

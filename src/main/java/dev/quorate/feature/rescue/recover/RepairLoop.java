@@ -1,0 +1,267 @@
+package dev.quorate.feature.rescue.recover;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Hint;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Refusal;
+import dev.quorate.change.view.PlanHash;
+import dev.quorate.cluster.advice.Action;
+import dev.quorate.cluster.advice.Advice;
+import dev.quorate.cluster.advice.AdviceText;
+import dev.quorate.cluster.advice.Automation;
+import dev.quorate.cluster.advice.Precondition;
+import dev.quorate.diagnosis.evidence.FailedRepair;
+import dev.quorate.diagnosis.repair.MemberAdvice;
+import dev.quorate.diagnosis.rules.Assessment;
+import dev.quorate.feature.rescue.recover.RepairView.Result;
+import dev.quorate.feature.rescue.recover.RepairView.Run;
+import dev.quorate.kernel.command.InnerCommands;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.guard.Confirmation;
+import dev.quorate.kernel.guard.Risk;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * One run of {@code recover --repair}: it takes the first step of the advice, diagnoses again, and repeats that. It only runs the commands
+ * that the diagnosis prints, so their guards look at the cluster themselves. No command runs twice.
+ */
+final class RepairLoop {
+
+    /** Far more than any repair needs. It ends a run whose advice has other arguments each time. */
+    private static final int MAX_STEPS = 30;
+
+    private final Invocation invocation;
+    private final InnerCommands commands;
+    private final RepairTarget target;
+    private final List<Run> runs = new ArrayList<>();
+    private final List<Advice> tried = new ArrayList<>();
+
+    /** They hold until the cluster is changed. */
+    private final Map<Precondition, Boolean> answers = new HashMap<>();
+
+    private Assessment latest;
+    private boolean shown;
+
+    /** That of the last command, until it has been reported. */
+    private Optional<OperatorException> failure = Optional.empty();
+
+    private RepairLoop(Invocation invocation, InnerCommands commands, RepairTarget target, Assessment first) {
+        this.invocation = invocation;
+        this.commands = commands;
+        this.target = target;
+        this.latest = first;
+    }
+
+    /** @throws OperatorException unless the cluster is healthy in the end, or a dry run has shown its step */
+    static void run(Invocation invocation, InnerCommands commands, RepairTarget target) throws Exception {
+        var loop = new RepairLoop(invocation, commands, target, target.diagnose());
+        RepairEnd end = RepairEnd.INTERRUPTED;
+        try {
+            end = loop.repair();
+        } finally {
+            loop.report(end);
+        }
+        if (loop.failure.isPresent()) {
+            throw loop.failure.get();
+        }
+        if (end != RepairEnd.HEALTHY && end != RepairEnd.DRY_RUN) {
+            throw notHealthy(loop.latest, end.hint());
+        }
+    }
+
+    static OperatorException notHealthy(Assessment assessment, Hint hint) {
+        return OperatorException.of(ExitCode.ERROR, assessment.evidence().cluster() + " is not healthy", hint);
+    }
+
+    private RepairEnd repair() throws Exception {
+        for (int steps = 0; !latest.diagnosis().healthy(); steps++) {
+            Optional<RepairEnd> end = steps < MAX_STEPS ? advance() : Optional.of(RepairEnd.NO_PROGRESS);
+            if (end.isPresent()) {
+                return failure.map(last -> last.stoppedByOperator() ? RepairEnd.DECLINED : RepairEnd.FAILED)
+                        .orElse(end.get());
+            }
+        }
+        // A command can fail on something that the diagnosis does not see, such as a client that it has locked out.
+        return failure.isPresent() ? RepairEnd.FAILED : RepairEnd.HEALTHY;
+    }
+
+    /** Takes one step. Returns empty if there is a new diagnosis to go on with. */
+    private Optional<RepairEnd> advance() throws Exception {
+        if (target.useSavedFile()) {
+            return diagnose();
+        }
+        var next = new NextStep(latest.diagnosis().options());
+        if (next.choose(_ -> true).filter(first -> wasTried(first.step())).isPresent()) {
+            return Optional.of(RepairEnd.NO_PROGRESS);
+        }
+        Optional<NextStep.Candidate> chosen = next.choose(this::isConfirmed);
+        if (chosen.isEmpty()) {
+            return Optional.of(next.exists() && !isAttended() ? RepairEnd.NEEDS_CONFIRMATION : RepairEnd.MANUAL);
+        }
+        Advice step = chosen.get().step();
+        return switch (chosen.get().automation()) {
+            case MANUAL -> Optional.of(RepairEnd.MANUAL);
+            case RECORDED -> Optional.of(RepairEnd.RECORDED);
+            case ATTENDED -> isAttended() ? take(step) : Optional.of(RepairEnd.NEEDS_CONFIRMATION);
+            case UNATTENDED, DIAGNOSIS -> take(step);
+        };
+    }
+
+    private boolean wasTried(Advice step) {
+        return tried.stream().anyMatch(step::repeats);
+    }
+
+    /** A dry run shows what a person would be asked, unless it is that of {@code --yes}. */
+    private boolean isAttended() {
+        return invocation.interactive() || (invocation.dryRun() && !invocation.assumeYes());
+    }
+
+    private boolean isConfirmed(Precondition precondition) {
+        return isAttended() && answers.computeIfAbsent(precondition, this::ask);
+    }
+
+    private boolean ask(Precondition precondition) {
+        show();
+        String statement = AdviceText.statement(precondition);
+        if (invocation.dryRun()) {
+            invocation.note("dry run: would ask whether " + statement);
+            return true;
+        }
+        invocation.note("");
+        invocation.note("The repair depends on something that Quorate cannot check: " + statement + ".");
+        return Confirmation.isYes(invocation.readLine("Is that true? (yes/no) "));
+    }
+
+    private Optional<RepairEnd> take(Advice step) throws Exception {
+        if (wasTried(step)) {
+            return Optional.of(RepairEnd.NO_PROGRESS);
+        }
+        reportFailure();
+        if (step.afterAdoption().isPresent()) {
+            return adoptFor(step);
+        }
+        tried.add(step);
+        if (Automation.of(step) != Automation.DIAGNOSIS) {
+            return change(step);
+        }
+        invocation.note("checking further: " + step.command());
+        target.diagnoseWith(step.command());
+        return diagnose();
+    }
+
+    private Optional<RepairEnd> adoptFor(Advice step) throws Exception {
+        List<Advice> adopted = new ArrayList<>();
+        attempt(step, () -> {
+            if (!isAttended()) {
+                confirm(step); // no file is written for a repair that nobody can confirm
+            }
+            target.adopt(step).ifPresent(adopted::add);
+        });
+        if (failure.isPresent()) {
+            return Optional.of(RepairEnd.FAILED);
+        }
+        if (invocation.dryRun()) {
+            invocation.note("dry run: would then run '%s'; its plan can be shown only after the adoption"
+                    .formatted(new AdviceText(step).ownCommand()));
+            return Optional.of(RepairEnd.DRY_RUN);
+        }
+        return !adopted.isEmpty() && needsNoDryRun(step) ? take(adopted.getFirst()) : diagnose();
+    }
+
+    /** Before the adoption, no dry run could show what else the step would do. A person sees that in its plan. */
+    private boolean needsNoDryRun(Advice step) {
+        return Automation.of(step) != Automation.DIAGNOSIS
+                && (invocation.interactive()
+                        || step.action() == Action.REPLACE_MEMBER
+                        || step.arguments().contains(MemberAdvice.START_ONLY));
+    }
+
+    private Optional<RepairEnd> change(Advice step) throws Exception {
+        String before = FailedRepair.fingerprint(latest.evidence());
+        attempt(step, () -> {
+            if (!commands.declaration(step.command()).flags().contains(PlanHash.APPROVE)) {
+                confirm(step); // it has no plan, and may not ask by itself
+            }
+            commands.run(step.command());
+        });
+        if (invocation.dryRun()) {
+            return Optional.of(RepairEnd.DRY_RUN);
+        }
+        if (failure.filter(RepairLoop::wasStopped).isPresent()) {
+            return Optional.of(RepairEnd.DECLINED);
+        }
+        answers.clear();
+        invocation.note("");
+        invocation.note("checking the cluster again");
+        Optional<RepairEnd> end = diagnose();
+        // A start can succeed for some members and report an error about another, which the next step repairs.
+        boolean stuck = failure.isPresent() && before.equals(FailedRepair.fingerprint(latest.evidence()));
+        return stuck ? Optional.of(RepairEnd.FAILED) : end;
+    }
+
+    private static boolean wasStopped(OperatorException failure) {
+        return failure.stoppedByOperator()
+                || Set.of(Refusal.NOT_ASKED, Refusal.NOT_CONFIRMED, Refusal.PAUSED)
+                        .contains(failure.failure().refusal());
+    }
+
+    private void confirm(Advice step) {
+        new Confirmation(invocation).of(new Risk.Disruption(new AdviceText(step).outcome()), "the step was not run");
+    }
+
+    private void attempt(Advice step, Runnable command) {
+        show();
+        invocation.note("");
+        invocation.note("step %d: %s".formatted(runs.size() + 1, step.command()));
+        Result result = Result.INTERRUPTED;
+        try {
+            command.run();
+            result = Result.DONE;
+        } catch (OperatorException e) {
+            failure = Optional.of(e);
+            result = e.stoppedByOperator() ? Result.DECLINED : Result.FAILED;
+        } finally {
+            if (!invocation.dryRun()) {
+                runs.add(new Run(step, result));
+            }
+        }
+    }
+
+    private Optional<RepairEnd> diagnose() throws Exception {
+        latest = target.diagnose();
+        shown = false;
+        return Optional.empty();
+    }
+
+    private void show() {
+        if (!shown) {
+            commands.show(new AssessmentView(latest));
+            shown = true;
+        }
+    }
+
+    private void reportFailure() {
+        failure.ifPresent(last -> invocation.note(
+                "warning: the last step failed: " + last.failure().what()));
+        failure = Optional.empty();
+    }
+
+    private void report(RepairEnd end) {
+        if (end == RepairEnd.INTERRUPTED) {
+            reportFailure();
+        }
+        var view = new RepairView(new AssessmentView(latest), runs, end);
+        if (commands.sharesOutput()) {
+            show();
+        } else {
+            invocation.print(view);
+        }
+        invocation.note("");
+        view.summary().forEach(invocation::note);
+    }
+}
