@@ -1,8 +1,10 @@
 package dev.quorate.console.run;
 
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Refusal;
 import dev.quorate.base.job.JobScope;
 import dev.quorate.kernel.command.Effect;
 import dev.quorate.kernel.command.Invocation;
@@ -74,10 +76,11 @@ record ProtectionGuard(Protection protection, Session session, boolean script) {
     private void refuseUnlessAskable(Values values, String context, OnProtected rule, Invocation asker) {
         refuseIfNever(values, context, rule);
         if (rule == OnProtected.NEEDS_UNLOCK || script || !asker.interactive()) {
-            throw OperatorException.of(
-                    ExitCode.INVALID_INPUT,
+            throw new OperatorException(new Failure(
                     context + " is protected, so " + values.command().words() + " was not run",
-                    unlocking(context));
+                    unlocking(context),
+                    ExitCode.INVALID_INPUT,
+                    Refusal.NOT_ASKED));
         }
     }
 

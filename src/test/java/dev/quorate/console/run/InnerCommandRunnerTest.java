@@ -2,6 +2,7 @@ package dev.quorate.console.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.base.failure.Refusal;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.Effect;
 import dev.quorate.kernel.command.OnProtected;
@@ -51,13 +52,14 @@ class InnerCommandRunnerTest {
     }
 
     @Test
-    void yesDoesNotOverrideProtection() {
+    void yesDoesNotOverrideProtectionAndTheRefusalIsNoFailedAttempt() throws IOException {
         shell.protection.protect("prod");
 
         assertThat(shell.run("outer --yes", streams).status()).isEqualTo(3);
 
         assertThat(ran).isEmpty();
         assertThat(streams.error()).contains("Error: prod is protected, so change was not run");
+        assertThat(shell.auditLines()).anyMatch(line -> line.contains(Refusal.NOT_CONFIRMED.name()));
     }
 
     @Test

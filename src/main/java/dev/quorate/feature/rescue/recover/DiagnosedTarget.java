@@ -13,9 +13,12 @@ import dev.quorate.kernel.command.InnerCommands;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.Values;
 import dev.quorate.kernel.output.Quoting;
+import dev.quorate.session.ConnectionFlags;
+import dev.quorate.session.passphrase.SudoFlags;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Follows one cluster through a repair: from its endpoints to its hosts, and from there to its cluster file. */
 final class DiagnosedTarget implements RepairTarget {
@@ -29,6 +32,8 @@ final class DiagnosedTarget implements RepairTarget {
     private Optional<String> diagnosis = Optional.empty();
 
     private Optional<Adoption> found = Optional.empty();
+
+    /** The login and the timeouts for later diagnoses, which name their own context. */
     private List<String> options = List.of();
 
     DiagnosedTarget(
@@ -45,34 +50,32 @@ final class DiagnosedTarget implements RepairTarget {
     @Override
     public Assessment diagnose() throws Exception {
         found = Optional.empty();
-        Assessment result =
+        Optional<Assessment> result =
                 diagnosis.isPresent() ? commands.as(diagnosis.get(), this::assess) : commands.asOuter(this::assess);
-        options = result.evidence().subject().options().stream()
-                .filter(option -> !option.startsWith(" --context "))
-                .toList();
-        return result;
+        return result.isPresent() ? result.get() : diagnose();
     }
 
-    private Assessment assess(Invocation invocation) throws Exception {
-        return new AssessedClusters(shared, adoption -> found = Optional.of(adoption))
-                .with(invocation, assessments.apply(invocation)::of);
+    /** Empty if the cluster on the hosts turns out to have a cluster file, which the next diagnosis uses. */
+    private Optional<Assessment> assess(Invocation invocation) throws Exception {
+        return new AssessedClusters(shared, adoption -> found = Optional.of(adoption)).with(invocation, cluster -> {
+            options = Stream.concat(
+                            ConnectionFlags.ofLine(shared.sessions()).stream(), SudoFlags.given(invocation).stream())
+                    .filter(option -> !option.startsWith(" --context "))
+                    .toList();
+            Optional<KnownCluster> saved = found.map(Adoption::spec).flatMap(shared.clusterChoice()::describing);
+            if (saved.isEmpty()) {
+                return Optional.of(assessments.apply(invocation).of(cluster));
+            }
+            outer.note("this machine already knows the cluster as %s, so its cluster file is used"
+                    .formatted(saved.get().name()));
+            use(saved.get().name());
+            return Optional.empty();
+        });
     }
 
     @Override
     public void diagnoseWith(String command) {
         diagnosis = Optional.of(command);
-    }
-
-    @Override
-    public boolean useSavedFile() {
-        Optional<String> saved = found.flatMap(
-                        adoption -> shared.clusterChoice().describing(adoption.spec()))
-                .map(KnownCluster::name);
-        saved.ifPresent(name -> {
-            outer.note("this machine already knows the cluster as %s, so its cluster file is used".formatted(name));
-            use(name);
-        });
-        return saved.isPresent();
     }
 
     @Override

@@ -9,9 +9,11 @@ import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
 import dev.quorate.cluster.advice.AdviceText;
 import dev.quorate.cluster.advice.Automation;
+import dev.quorate.cluster.advice.Option;
 import dev.quorate.cluster.advice.Precondition;
 import dev.quorate.diagnosis.evidence.FailedRepair;
 import dev.quorate.diagnosis.repair.MemberAdvice;
+import dev.quorate.diagnosis.result.Diagnosis;
 import dev.quorate.diagnosis.rules.Assessment;
 import dev.quorate.feature.rescue.recover.RepairView.Result;
 import dev.quorate.feature.rescue.recover.RepairView.Run;
@@ -41,7 +43,7 @@ final class RepairLoop {
     private final List<Run> runs = new ArrayList<>();
     private final List<Advice> tried = new ArrayList<>();
 
-    /** They hold until the cluster is changed. */
+    /** Those about members hold for the whole run, the others until the next change. */
     private final Map<Precondition, Boolean> answers = new HashMap<>();
 
     private Assessment latest;
@@ -92,9 +94,7 @@ final class RepairLoop {
 
     /** Takes one step. Returns empty if there is a new diagnosis to go on with. */
     private Optional<RepairEnd> advance() throws Exception {
-        if (target.useSavedFile()) {
-            return diagnose();
-        }
+
         var next = new NextStep(latest.diagnosis().options());
         if (next.choose(_ -> true).filter(first -> wasTried(first.step())).isPresent()) {
             return Optional.of(RepairEnd.NO_PROGRESS);
@@ -195,7 +195,7 @@ final class RepairLoop {
         if (failure.filter(RepairLoop::wasStopped).isPresent()) {
             return Optional.of(RepairEnd.DECLINED);
         }
-        answers.clear();
+        answers.keySet().removeIf(precondition -> precondition.members().isEmpty());
         invocation.note("");
         invocation.note("checking the cluster again");
         Optional<RepairEnd> end = diagnose();
@@ -251,11 +251,27 @@ final class RepairLoop {
         failure = Optional.empty();
     }
 
+    /** The steps of the option that the operator's answers lead to. */
+    private List<Advice> remaining() {
+        Diagnosis diagnosis = latest.diagnosis();
+        if (diagnosis.healthy()) {
+            return diagnosis.steps();
+        }
+        List<Option> options = diagnosis.options().all();
+        return options.stream()
+                .filter(option -> option.first().conditional()
+                        && option.first().preconditions().stream().allMatch(each -> answers.getOrDefault(each, false)))
+                .findFirst()
+                .or(() -> options.stream().findFirst())
+                .map(Option::steps)
+                .orElse(List.of());
+    }
+
     private void report(RepairEnd end) {
         if (end == RepairEnd.INTERRUPTED) {
             reportFailure();
         }
-        var view = new RepairView(new AssessmentView(latest), runs, end);
+        var view = new RepairView(new AssessmentView(latest), runs, remaining(), end);
         if (commands.sharesOutput()) {
             show();
         } else {

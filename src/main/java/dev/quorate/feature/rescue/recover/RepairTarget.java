@@ -12,9 +12,6 @@ interface RepairTarget {
     /** Later diagnoses are those of this {@code recover} command. */
     void diagnoseWith(String command);
 
-    /** Switches to the cluster file that this machine already has for the cluster that was found, if any. */
-    boolean useSavedFile();
-
     /**
      * Runs the adoption that {@code step} needs.
      *

@@ -13,8 +13,8 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The last diagnosis of {@code recover --repair}, with the commands that it has run. */
-record RepairView(AssessmentView last, List<Run> runs, RepairEnd end) implements View {
+/** The last diagnosis of {@code recover --repair}, with the commands that it has run and the steps that are {@code left}. */
+record RepairView(AssessmentView last, List<Run> runs, List<Advice> left, RepairEnd end) implements View {
 
     /** How a command has ended. The names are stable, because they appear in JSON. */
     enum Result {
@@ -57,13 +57,11 @@ record RepairView(AssessmentView last, List<Run> runs, RepairEnd end) implements
         boolean adopted = runs.stream()
                 .anyMatch(run -> run.result() == Result.DONE
                         && run.step().afterAdoption().isPresent());
-        List<Advice> steps = diagnosis.steps().isEmpty() && !diagnosis.healthy()
-                ? diagnosis.advice().stream().limit(1).toList()
-                : diagnosis.steps();
-        if (steps.isEmpty()) {
+
+        if (left.isEmpty()) {
             return diagnosis.healthy() ? "nothing" : diagnosis.verdict();
         }
-        return steps.stream()
+        return left.stream()
                 .flatMap(step -> step.afterAdoption()
                         .map(later -> adopted ? Stream.of(later) : Stream.of(step, later))
                         .orElseGet(() -> Stream.of(step)))

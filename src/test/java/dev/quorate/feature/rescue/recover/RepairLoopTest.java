@@ -98,6 +98,21 @@ class RepairLoopTest {
         assertThat(cluster.ran).containsExactly("recover force-new-cluster");
     }
 
+    @Test
+    void remembersThatAHostIsLost() {
+        operator.atTerminal().typing("yes");
+        Advice shrink = step(Action.SHRINK_CLUSTER).onlyIf(Precondition.Kind.MEMBER_UNWANTED);
+
+        assertEnds(
+                "manual",
+                HOST_OFF,
+                RepairOptions.of(step(Action.START_HOSTS))
+                        .or(ifGone(step(Action.REPLACE_HOST)))
+                        .or(shrink));
+
+        assertThat(operator.notes().getLast()).startsWith("remaining: member replace m --host ADDRESS");
+    }
+
     static Stream<RepairOptions> manual() {
         return Stream.of(
                 RepairOptions.of(step(Action.CORRECT_CLOCK), START),
@@ -223,17 +238,12 @@ class RepairLoopTest {
                     : new Diagnosis(broken, broken.severity(), List.of(), advice.remove(), List.of(), List.of(broken));
             ClusterEvidence evidence = ClusterEvidence.ofEndpoints(
                     new ProbeResult.Nothing(List.of()), "", ServingEvidence.NONE, Optional.empty(), LocalRecords.NONE);
-            return new Assessment(evidence, diagnosis, List.of(), List.of());
+            return new Assessment(evidence, diagnosis, List.of(), List.of(), List.of());
         }
 
         @Override
         public void diagnoseWith(String command) {
             ran.add(command);
-        }
-
-        @Override
-        public boolean useSavedFile() {
-            return false;
         }
 
         @Override
