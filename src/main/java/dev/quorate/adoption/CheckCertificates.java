@@ -66,7 +66,7 @@ public record CheckCertificates(NodeLayout layout, Clock clock, List<NodeLayout>
     }
 
     /** The ways to get certificates for a cluster whose CA is not on this machine. */
-    static Hint remedy(ClusterSpec spec) {
+    public static Hint remedy(ClusterSpec spec) {
         String imports = spec.certificates().peerAuthority().isPresent()
                 ? "both CAs with 'pki import' (use --peer for the peer CA)"
                 : "the CA with 'pki import'";

@@ -184,6 +184,11 @@ public interface ClusterOperation {
         return failure;
     }
 
+    /** Steps of the plan that are inspected before {@link #begin}, so that a refusal leaves even the cluster file as it was. */
+    default Stage prerequisites(OperationContext cluster) {
+        return Stage.NONE;
+    }
+
     /** Called when the operator has agreed, before the first change. */
     default void begin(KnownCluster cluster) {}
 

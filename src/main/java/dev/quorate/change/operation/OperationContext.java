@@ -192,19 +192,22 @@ public record OperationContext(
     }
 
     /**
-     * Whether the hosts keep the certificates they have. This is so if they need none or have kubeadm's or those of their containers, and in an adopted cluster for which no certificate was issued
+     * Whether the hosts keep the certificates they have. This is so if they need none or have kubeadm's or those of their containers, and in an adopted or a colleague's cluster for which no certificate was issued
      * here, unless a member that is new, renamed or has a new address needs one and there is a CA to sign it.
      */
     public boolean keepsCertificates() {
         if (!spec().tls().needsCertificates() || !MemberOwner.of(spec()).allows(OwnerTask.REPLACE_CA)) {
             return true;
         }
-        if (!clusterDirectory().isAdopted() || AppliedFile.isWithoutCertificates(clusterDirectory())) {
+        if (!clusterDirectory().hasCertificatesFromElsewhere() || AppliedFile.isWithoutCertificates(clusterDirectory())) {
             return false;
         }
         boolean needed = all.stream()
                 .anyMatch(member -> member.joins()
                         || member.move().filter(MemberMove::changesNames).isPresent());
+        if (!clusterDirectory().isAdopted()) {
+            return !(needed && ClusterAuthority.of(spec()).stream().allMatch(authority -> authority.isAvailable(pki())));
+        }
         return !(knowsAuthorities() && (needed || !pki().certificates().isEmpty()));
     }
 

@@ -1,5 +1,8 @@
 package dev.quorate.change.recovery;
 
+import dev.quorate.change.stages.ClusterStages;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.kernel.plan.Stage;
 import dev.quorate.base.failure.FailureException;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.cluster.home.KnownCluster;
@@ -39,6 +42,11 @@ interface RecoveryOperation extends ClusterOperation {
     @Override
     default FailureException explained(KnownCluster cluster, FailureException failure) {
         return FailureAdvice.of(cluster).explained(failure);
+    }
+
+    @Override
+    default Stage prerequisites(OperationContext cluster) {
+        return ClusterStages.needingAuthority(cluster, recovery().options(), ClusterStages::provideCertificates);
     }
 
     @Override

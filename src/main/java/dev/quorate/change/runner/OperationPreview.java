@@ -1,5 +1,7 @@
 package dev.quorate.change.runner;
 
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.kernel.plan.CheckPreconditions;
 import dev.quorate.adapter.etcd.CachedClients;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ReadOnlyHost;
@@ -73,6 +75,18 @@ record OperationPreview(
             var context = new OperationContext(cluster, members, survey.fit(), readOnly, reading, saved, timestamp);
             new UnfinishedCheck(operation, cluster).require(survey.fit(), reading, forCommand);
             return survey.before(runner.preview(plan(operation, context), PlanListener.NONE));
+        }
+    }
+
+    /** @throws OperatorException if one of {@link ClusterOperation#prerequisites} is refused */
+    static void requirePrerequisites(ClusterOperation operation, OperationContext context) {
+        try {
+            if (new CheckPreconditions(context.name(), List.of(operation.prerequisites(context))).inspect()
+                    instanceof StepState.Blocked refusal) {
+                throw refusal.failure();
+            }
+        } catch (InterruptedException e) {
+            throw new Interruption(e);
         }
     }
 

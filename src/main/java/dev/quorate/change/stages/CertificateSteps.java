@@ -1,5 +1,9 @@
 package dev.quorate.change.stages;
 
+import dev.quorate.cluster.node.OwnerTask;
+import dev.quorate.cluster.node.MemberOwner;
+import dev.quorate.adoption.CheckCertificates;
+import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.adapter.x509.AuthorityRequest;
 import dev.quorate.adapter.x509.CertificateRequest;
 import dev.quorate.adapter.x509.PassphraseSource;
@@ -56,10 +60,38 @@ record CertificateSteps(OperationContext cluster, PassphraseSource passphrases, 
     }
 
     /** Installs the certificates of a member, or compares them with the cluster file if its host keeps its own. */
-    Step install(NodeLayout layout) {
+    Step install(NodeLayout layout, PlanOptions options) {
+        if (areOfColleague()) {
+            KeepCertificates.Demand toApply = options.recovering() ? KeepCertificates.Demand.WORKING : KeepCertificates.Demand.MATCHING;
+            return keep(layout, options.comparing() ? KeepCertificates.Demand.NONE : toApply);
+        }
         return cluster.keepsCertificates()
                 ? new CompareCertificates(layout, cluster.tools().clock(), cluster.currentBut(layout.name()))
                 : new DistributeCertificates(files(layout), this::awaited, cluster.reached());
+    }
+
+    /** For a repair of a member whose host keeps its certificates. */
+    Step requireWorking(NodeLayout layout) {
+        return areOfColleague()
+                ? keep(layout, KeepCertificates.Demand.WORKING)
+                : new CheckCertificates(layout, cluster.tools().clock(), peersOf(layout), false);
+    }
+
+    /** Whether Quorate issued them on another machine, and the hosts keep them. */
+    boolean areOfColleague() {
+        return !cluster.clusterDirectory().isAdopted()
+                && cluster.spec().tls().needsCertificates()
+                && MemberOwner.of(cluster.spec()).allows(OwnerTask.REPLACE_CA)
+                && cluster.keepsCertificates();
+    }
+
+    private Step keep(NodeLayout layout, KeepCertificates.Demand demand) {
+        return new KeepCertificates(layout, pki.directory(), cluster.tools().clock(), peersOf(layout), demand);
+    }
+
+    /** The other members whose hosts can be worked on. */
+    private List<NodeLayout> peersOf(NodeLayout layout) {
+        return cluster.reached().stream().filter(other -> !other.member().equals(layout.member())).toList();
     }
 
     Stage record() {

@@ -1,5 +1,7 @@
 package dev.quorate.change.stages;
 
+import dev.quorate.cluster.node.OwnerTask;
+import dev.quorate.cluster.node.MemberOwner;
 import static dev.quorate.change.operation.OperationContext.nodes;
 
 import dev.quorate.adapter.etcd.Endpoint;
@@ -77,7 +79,7 @@ public final class ClusterStages {
         return MemberSteps.of(
                 layout,
                 source.stepAfterUpload(layout),
-                certificates.install(layout),
+                certificates.install(layout, options),
                 cluster.timestamp(),
                 EditScope.EVERYTHING);
     }
@@ -186,17 +188,22 @@ public final class ClusterStages {
         return cluster.keepsCertificates()
                 ? Stage.parallel(
                                 reached,
-                                layout -> new CheckCertificates(
-                                        layout, cluster.tools().clock(), peersOf(layout), false))
+                                certificates::requireWorking)
                         .onlyIf(spec.tls().needsCertificates())
                 : distributeCertificates();
     }
 
-    /** The other members whose hosts can be worked on. */
-    private List<NodeLayout> peersOf(NodeLayout layout) {
-        return reached.stream()
-                .filter(other -> !other.member().equals(layout.member()))
+    /**
+     * The part of {@code stage}, which provides certificates, that is refused if a member needs a new one and this machine cannot issue it.
+     * In an adopted cluster, only the hosts of new and moved members are asked.
+     */
+    public static Stage needingAuthority(OperationContext cluster, PlanOptions options, Function<ClusterStages, Stage> stage) { if (!cluster.spec().tls().needsCertificates() || !cluster.keepsCertificates() || !MemberOwner.of(cluster.spec()).allows(OwnerTask.REPLACE_CA)) {
+            return Stage.NONE;
+        }
+        List<NodeLayout> asked = cluster.reached().stream()
+                .filter(layout -> !layout.adopted() || layout.joins() || layout.move().isPresent())
                 .toList();
+        return stage.apply(new ClusterStages(cluster.only(asked), options));
     }
 
     /** Records which certificates are on which host. */

@@ -114,6 +114,12 @@ public record ClusterUp(Optional<NodeSpec> added, PlanOptions options, Ending en
                 List.of(stages.restartOutdated(), stages.writeAndRead()));
     }
 
+    @Override
+    public Stage prerequisites(OperationContext cluster) {
+        return ClusterStages.needingAuthority(cluster, options, ClusterStages::distributeCertificates)
+                .onlyIf(UnfinishedOperations.of(cluster.clusterDirectory()).stream().noneMatch(this::onlyStartsBeside));
+    }
+
     private Stage moveMembers(OperationContext cluster, ClusterStages stages) {
         return AddressChange.sinceApplied(cluster.cluster())
                 .filter(ClientChange::endsOldAccess)

@@ -257,6 +257,13 @@ public record ReplaceMember(
                         options.park() ? " --park" : "");
     }
 
+    /** For a member that is still in the cluster, the plan begins with this check. */
+    @Override
+    public Stage prerequisites(OperationContext cluster) {
+        List<NodeLayout> joining = cluster.joining().stream().filter(layout -> layout.member().equals(member)).toList();
+        return ClusterStages.needingAuthority(cluster.only(joining), options, ClusterStages::provideCertificates);
+    }
+
     @Override
     public void begin(KnownCluster cluster) {
         cluster.unlockAuthority(options.passphrases());

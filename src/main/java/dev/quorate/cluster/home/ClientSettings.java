@@ -36,8 +36,8 @@ public final class ClientSettings {
     private ClientSettings() {}
 
     /**
-     * Uses the certificates kept on this machine. If there are none and the cluster was adopted, uses the connection
-     * that was saved then.
+     * Uses the certificates kept on this machine. If they were issued elsewhere, uses the connection
+     * that was saved when this machine adopted or joined the cluster.
      *
      * @throws OperatorException if no certificate of the cluster authenticates clients, or no connection to an adopted
      *     cluster was saved
@@ -56,12 +56,29 @@ public final class ClientSettings {
         if (clusterDirectory.isAdopted() && !here && !AppliedFile.isWithoutCertificates(clusterDirectory)) {
             return withMembers(wayIn.require(spec.name()), spec);
         }
+        if (!here && !clusterDirectory.isAdopted() && clusterDirectory.hasCertificatesFromElsewhere()) {
+            return ofColleague(spec, clusterDirectory, wayIn);
+        }
         EtcdSettings own =
                 of(spec, authority(spec, store), store.directory(), client.orElseThrow(() -> nobodyIsLetIn(spec)));
         Optional<EtcdSettings.Identity> user = clusterDirectory.isAdopted()
                 ? wayIn.to(spec.name()).flatMap(EtcdSettings::credentials)
                 : Optional.empty();
         return new EtcdSettings(own.endpoints(), own.tls(), user, own.timeouts(), own.keepAlive());
+    }
+
+    /** A connection that was saved before a switch to TLS has no files, so the copies from a member's host serve then. */
+    private static EtcdSettings ofColleague(ClusterSpec spec, ClusterDirectory directory, SavedConnection wayIn) {
+        Optional<EtcdSettings> saved = wayIn.to(spec.name());
+        boolean hasFiles = saved.flatMap(settings -> settings.tls().caCertificate()).filter(Files::exists).isPresent();
+        EtcdSettings.Tls tls = hasFiles || !Files.exists(directory.memberAuthority())
+                ? wayIn.require(spec.name()).tls()
+                : new EtcdSettings.Tls(
+                        Optional.of(directory.memberAuthority()),
+                        Optional.of(directory.memberCertificate()).filter(Files::exists),
+                        Optional.of(directory.memberKey()).filter(Files::exists),
+                        false);
+        return new EtcdSettings(endpoints(spec), tls, Optional.empty(), EtcdSettings.Timeouts.DEFAULT, EtcdSettings.KeepAlive.DEFAULT);
     }
 
     /** The TLS settings of a client that needs no files; empty if it needs some. */

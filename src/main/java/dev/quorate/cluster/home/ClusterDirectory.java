@@ -1,5 +1,8 @@
 package dev.quorate.cluster.home;
 
+import dev.quorate.model.spec.ClusterAuthority;
+import java.time.Clock;
+import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.spec.file.ClusterFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +26,11 @@ public record ClusterDirectory(Path directory) {
     /** The copy of a certificate of a member's host, with which this machine logs in to an adopted cluster. */
     public Path memberCertificate() {
         return directory.resolve("member.crt");
+    }
+
+    /** The copy of the CAs that the host of {@link #memberCertificate} trusts. */
+    public Path memberAuthority() {
+        return directory.resolve("member-ca.crt");
     }
 
     /** The key of {@link #memberCertificate}. */
@@ -70,6 +78,19 @@ public record ClusterDirectory(Path directory) {
     /** Whether the cluster was adopted, not built by this console. */
     public boolean isAdopted() {
         return Files.exists(adopted()) && Files.exists(joined());
+    }
+
+    /**
+     * Whether the members got their certificates from another tool or from a colleague's machine. A CA that is missing here then exists
+     * elsewhere, and must not be created.
+     */
+    public boolean hasCertificatesFromElsewhere() {
+        return isAdopted() || (Files.exists(joined()) && !hasMemberCertificates() && !AppliedFile.isWithoutCertificates(this));
+    }
+
+    private boolean hasMemberCertificates() {
+        PkiStore store = PkiStore.at(pki(), Clock.systemUTC());
+        return store.hasMemberCertificates() || store.below(ClusterAuthority.PEER_DIRECTORY).hasMemberCertificates();
     }
 
     /** See {@link CompletedMoves}. */

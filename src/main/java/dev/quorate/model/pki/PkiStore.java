@@ -286,6 +286,11 @@ public final class PkiStore {
         return latest().values().stream().filter(this::isThere).map(this::load).toList();
     }
 
+    /** Whether a certificate for a member was ever issued or imported here. */
+    public boolean hasMemberCertificates() {
+        return latest().values().stream().anyMatch(entry -> !entry.get("profile").equals(CertificateProfile.CLIENT.word()));
+    }
+
     public Optional<IssuedCertificate> find(String name) {
         return Optional.ofNullable(latest().get(name)).filter(this::isThere).map(this::load);
     }

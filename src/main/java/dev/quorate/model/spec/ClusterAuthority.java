@@ -1,5 +1,6 @@
 package dev.quorate.model.spec;
 
+import java.nio.file.Files;
 import dev.quorate.adapter.x509.CertificateProfile;
 import dev.quorate.adapter.x509.CertificateRequest;
 import dev.quorate.base.failure.ExitCode;
@@ -77,17 +78,22 @@ public record ClusterAuthority(ClusterSpec spec, Scope scope) {
         return store(pki).hasAuthority() || settings().source().isPresent();
     }
 
+    /** Like {@link #isKnown}, for a cluster file that may name a directory of a colleague's machine. */
+    public boolean isAvailable(PkiStore pki) {
+        return store(pki).hasAuthority() || settings().source().filter(Files::exists).isPresent();
+    }
+
     public boolean signsHere(PkiStore pki) {
         PkiStore store = store(pki);
         return store.hasAuthority() && store.signsHere();
     }
 
-    /** The error for an adopted cluster whose CA has not been imported. */
+    /** The error for a cluster that was built elsewhere, and whose CA has not been imported. */
     public OperatorException notImported() {
         return OperatorException.of(
                 ExitCode.INVALID_INPUT,
                 "the %s of %s is not on this machine".formatted(word(), spec.name()),
-                "copy %s and its key (often in the same directory) from a host, and run '%s'; if the key is lost, run 'recover certificates --new-ca'"
+                "get the CA (%s on the hosts) and its key from the person or tool that issued the certificates, and run '%s'; if the key is lost, run 'recover certificates --new-ca'"
                         .formatted(nodeFile(), importLine()));
     }
 

@@ -18,17 +18,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Issues the certificates of an adopted cluster from its imported CA, and lets its saved connection use them. Its own were made
+ * Issues the certificates of an adopted or a colleague's cluster from its imported CA, and lets its saved connection use them. Its own were made
  * elsewhere and their keys were never read, so they cannot be renewed here.
  *
  * @param name the command that needs them
  */
 record IssueForAdopted(String name, SharedServices shared, PassphraseSource passphrases) implements ClusterOperation {
 
-    /** Does nothing unless {@code cluster} was adopted and lacks certificates. */
+    /** Does nothing unless {@code cluster} was built elsewhere and lacks certificates. */
     void runIfNeeded(Invocation invocation, KnownCluster cluster) throws Exception {
         PkiStore pki = cluster.pki(shared.clock());
-        if (!cluster.clusterDirectory().isAdopted()) {
+        if (!cluster.clusterDirectory().hasCertificatesFromElsewhere()) {
             return;
         }
         for (ClusterAuthority authority : ClusterAuthority.of(cluster.spec())) {

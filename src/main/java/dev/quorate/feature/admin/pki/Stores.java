@@ -50,12 +50,12 @@ record Stores(Sessions sessions, StateDirectory stateDirectory, Clock clock) {
         return store;
     }
 
-    /** Like {@link #of}, for a command that needs the CA. An adopted cluster has one already, so a new one would not help. */
+    /** Like {@link #of}, for a command that needs the CA. A cluster that was built elsewhere has one already, so a new one would not help. */
     PkiStore withAuthority(Values values) {
         PkiStore store = of(values);
         if (kept(values)
                         .map(ClusterDirectory::new)
-                        .filter(ClusterDirectory::isAdopted)
+                        .filter(ClusterDirectory::hasCertificatesFromElsewhere)
                         .isPresent()
                 && !store.hasAuthority()) {
             keptFile(values).map(ClusterFile::load).ifPresent(spec -> {
