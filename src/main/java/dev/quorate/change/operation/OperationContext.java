@@ -29,6 +29,7 @@ import dev.quorate.model.spec.MemberSettings.State;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.TlsMode;
 import dev.quorate.model.spec.file.ClusterText;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -199,14 +200,16 @@ public record OperationContext(
         if (!spec().tls().needsCertificates() || !MemberOwner.of(spec()).allows(OwnerTask.REPLACE_CA)) {
             return true;
         }
-        if (!clusterDirectory().hasCertificatesFromElsewhere() || AppliedFile.isWithoutCertificates(clusterDirectory())) {
+        if (!clusterDirectory().hasCertificatesFromElsewhere()
+                || AppliedFile.isWithoutCertificates(clusterDirectory())) {
             return false;
         }
         boolean needed = all.stream()
                 .anyMatch(member -> member.joins()
                         || member.move().filter(MemberMove::changesNames).isPresent());
         if (!clusterDirectory().isAdopted()) {
-            return !(needed && ClusterAuthority.of(spec()).stream().allMatch(authority -> authority.isAvailable(pki())));
+            return !(needed
+                    && ClusterAuthority.of(spec()).stream().allMatch(authority -> authority.isAvailable(pki())));
         }
         return !(knowsAuthorities() && (needed || !pki().certificates().isEmpty()));
     }
@@ -235,7 +238,11 @@ public record OperationContext(
         if (spec().tls().clients() == TlsMode.MUTUAL
                 && keepsCertificates()
                 && spec().service().route().isEmpty()
-                && settings(all).tls().certificate().isEmpty()) {
+                && settings(all)
+                        .tls()
+                        .certificate()
+                        .filter(file -> clusterDirectory().isAdopted() || Files.exists(file))
+                        .isEmpty()) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
                     "this machine has no client certificate for %s, so Quorate would not be able to verify the result"

@@ -7,7 +7,6 @@ import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.PlanOptions;
-import dev.quorate.change.recovery.clients.PauseFiles;
 import dev.quorate.change.stages.RecordCluster;
 import dev.quorate.change.step.host.KeepRecord;
 import dev.quorate.change.step.member.DeletedDatabases;
@@ -32,8 +31,10 @@ import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.ProbeResult;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -61,6 +62,9 @@ public final class AbortRecovery implements ClusterOperation {
     private final RecoveryRecord record;
     private Outcome outcome = Outcome.LEFT;
     private List<NodeLayout> replaced = List.of();
+
+    /** The members that have been repaired in another way since, so that their old data is out of date. */
+    private final Set<String> repaired = new HashSet<>();
 
     public AbortRecovery(RecoveryRecord record) {
         this.record = record;
@@ -97,10 +101,16 @@ public final class AbortRecovery implements ClusterOperation {
     public void survey(OperationContext context) throws InterruptedException {
         List<NodeLayout> withNewData = new ArrayList<>();
         boolean touched = false;
+        repaired.clear();
         for (NodeLayout member : context.reached()) {
             RecoveryProgress.OnHost host = RecoveryProgress.OnHost.of(
-                    record.asRecorded(member.node()), record, JoinedMembers.of(context.clusterDirectory()));
+                    new OwnRecovery(context.clusterDirectory(), record).confirmed(member.node()),
+                    record,
+                    JoinedMembers.of(context.clusterDirectory()));
             touched |= host.touched();
+            if (host.origin() == RecoveryProgress.Origin.OTHER) {
+                repaired.add(member.name());
+            }
             if (!record.joins(member.name()) && host.hasNewData(record)) {
                 withNewData.add(member);
             }
@@ -124,7 +134,7 @@ public final class AbortRecovery implements ClusterOperation {
         if (!touched) {
             return Outcome.UNTOUCHED;
         }
-        return serves(context) ? Outcome.LEFT : Outcome.PUT_BACK;
+        return record.verified() || serves(context) ? Outcome.LEFT : Outcome.PUT_BACK;
     }
 
     private List<String> founders(OperationContext context) {
@@ -154,11 +164,17 @@ public final class AbortRecovery implements ClusterOperation {
     @Override
     public List<Stage> plan(OperationContext context) {
         List<StagedData> staged = context.reached().stream()
-                .map(member -> record.staged(record.asRecorded(member.node())))
+                .map(member ->
+                        record.staged(new OwnRecovery(context.clusterDirectory(), record).confirmed(member.node())))
                 .toList();
         var deleted = new DeletedDatabases(staged.stream().map(StagedData::node).toList());
         return Stage.sequence(
-                List.of(Stage.parallel(staged, data -> new PutBackData(data, deleted))
+                List.of(Stage.parallel(
+                                staged.stream()
+                                        .filter(data ->
+                                                !repaired.contains(data.node().name()))
+                                        .toList(),
+                                data -> new PutBackData(data, deleted))
                         .onlyIf(outcome == Outcome.PUT_BACK)),
                 outcome == Outcome.NEW_DATA
                                 && !(record.verified() && record.first().isPresent())
@@ -213,7 +229,7 @@ public final class AbortRecovery implements ClusterOperation {
             cluster.recordApplied();
             RevisionRecord.write(cluster.clusterDirectory(), 0);
         }
-        PauseFiles.deleteAll(cluster.clusterDirectory());
+        RecoveryRecord.delete(cluster.clusterDirectory());
         invocation.note("the recovery was aborted: " + outcome.text);
         invocation.note("to see what to do next, run 'recover %s'".formatted(cluster.name()));
     }

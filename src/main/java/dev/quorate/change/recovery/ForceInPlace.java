@@ -75,7 +75,8 @@ public record ForceInPlace(KnownCluster cluster, NodeSpec survivor, Recovery rec
                                 .filter(layout -> !layout.member().equals(survivor))
                                 .map(layout -> layout.withoutData().node())
                                 .toList()))),
-                Stage.of(new RecordRecovery(recovery.recordInPlace(context, survivor.name()), context)),
+                Stage.of(new RecordRecovery(
+                        recovery.recordInPlace(context, survivor.name()), Optional.empty(), context)),
                 recovery.apiServers().stop(() -> false),
                 StopMember.allForOutage(nodes),
                 Stage.of(new RecordCluster(context, List.of(member), List.of())),

@@ -90,6 +90,15 @@ public final class ForceNewCluster implements RecoveryOperation {
                 .all(nodes, node -> database(node).map(FileFacts::size).orElse(0L)).stream()
                         .reduce(0L, Math::max);
         recovery.survey(context, subject(from), Optional.empty(), from, () -> first(context, nodes));
+        for (Node node : recovery.continues() ? nodes : List.<Node>of()) {
+            if (SurvivingData.isElsewhere(context.clusterDirectory(), recovery.record(), node)) {
+                throw OperatorException.of(
+                        ExitCode.ERROR,
+                        "the interrupted recovery has saved the surviving data on another machine",
+                        "continue it on that machine; or run 'recover abort %1$s', which loses no data, and then 'recover %1$s'"
+                                .formatted(cluster));
+            }
+        }
     }
 
     /** Unless the operator has chosen a member, no plan can be made without the files of one that serves. */
@@ -134,10 +143,7 @@ public final class ForceNewCluster implements RecoveryOperation {
     public List<Stage> plan(OperationContext context) {
         RecoveryRecord record = recovery.record();
         RestoreStages stages = new RestoreStages(context, recovery);
-        Path file = context.clusterDirectory()
-                .directory()
-                .resolve("snapshots")
-                .resolve("survivor-" + record.mark() + ".db");
+        Path file = SurvivingData.file(context.clusterDirectory(), record);
         SurvivorChoice choice = choice(context, stages.nodes());
         SurvivingData surviving = new SurvivingData(file, stages.first());
         data = Optional.of(surviving);

@@ -6,6 +6,7 @@ import dev.quorate.cluster.node.Node;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
+import java.nio.file.Path;
 import java.util.Optional;
 
 /**
@@ -14,8 +15,10 @@ import java.util.Optional;
  * <p>A member that {@linkplain RecoveryRecord#first starts alone} is announced as writable while its command still runs. A restore that
  * was meant to continue that command would discard those writes, so it is refused. A recovery from survivors keeps them: no member
  * has older data by then.
+ *
+ * @param snapshot as this command names it; a recovery that it continues may have used a copy elsewhere
  */
-record RecordRecovery(RecoveryRecord record, OperationContext context) implements Step {
+record RecordRecovery(RecoveryRecord record, Optional<Path> snapshot, OperationContext context) implements Step {
 
     private Step write() {
         return record.keep("record recovery", context);
@@ -31,7 +34,10 @@ record RecordRecovery(RecoveryRecord record, OperationContext context) implement
         Optional<RecoveryRecord> earlier = RecoveryRecord.read(context.clusterDirectory())
                 .filter(found -> found.first().isPresent() && !found.text().equals(record.text()));
         if (record.request().snapshot().isEmpty() || earlier.isEmpty() || !hasDataLeft(earlier.get())) {
-            return write().inspect();
+            StepState state = write().inspect();
+            return state instanceof StepState.Done && !own().snapshot().equals(snapshot)
+                    ? StepState.needed("it continues with another copy of the snapshot")
+                    : state;
         }
         return StepState.blocked(
                 "%s may have accepted writes since the unfinished '%s', and this command would not continue that recovery"
@@ -50,7 +56,7 @@ record RecordRecovery(RecoveryRecord record, OperationContext context) implement
             boolean received = earlier.joins(node.name())
                     ? earlier.verified() && node.files().exists(node.data())
                     : host.hasNewData(earlier);
-            if (received && !host.lost()) {
+            if (received && !host.lost() && host.origin() != RecoveryProgress.Origin.OTHER) {
                 return true;
             }
         }
@@ -59,6 +65,11 @@ record RecordRecovery(RecoveryRecord record, OperationContext context) implement
 
     @Override
     public void apply() throws InterruptedException {
+        own().keep(snapshot, OperationContext.nodes(context.reached()));
         write().apply();
+    }
+
+    private OwnRecovery own() {
+        return new OwnRecovery(context.clusterDirectory(), record);
     }
 }

@@ -51,6 +51,7 @@ public final class Recovery {
 
     private Optional<RecoveryRecord> record = Optional.empty();
     private Optional<RevisionBump> revision = Optional.empty();
+    private Optional<Path> snapshot = Optional.empty();
     private Loss.V2 v2 = Loss.V2.UNAFFECTED;
     private Optional<String> splitWarning = Optional.empty();
     private Optional<String> firstRefused = Optional.empty();
@@ -122,6 +123,7 @@ public final class Recovery {
             Optional<String> from,
             Pending.Work<Optional<FirstMember>> first)
             throws InterruptedException {
+        this.snapshot = snapshot;
         RecoveryRecord fresh = fresh(
                         context.spec(),
                         subject,
@@ -137,7 +139,7 @@ public final class Recovery {
                                 found,
                                 JoinedMembers.of(context.clusterDirectory()),
                                 OperationContext.nodes(context.reached())))
-                        .filter(phase -> phase != RecoveryPhase.OBSOLETE);
+                        .filter(phase -> !phase.isObsolete());
         if (shownAsContinued && !continues()) {
             throw OperatorException.of(
                     ExitCode.ERROR,
@@ -178,6 +180,11 @@ public final class Recovery {
     /** The record of the interrupted recovery that the last {@link #survey} has found, or a new one. */
     RecoveryRecord record() {
         return record.orElseThrow();
+    }
+
+    /** The snapshot of the last {@link #survey}. */
+    Optional<Path> snapshot() {
+        return snapshot;
     }
 
     /** What else the recovery of the last {@link #survey} costs. */

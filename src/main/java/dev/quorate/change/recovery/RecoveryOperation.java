@@ -1,12 +1,12 @@
 package dev.quorate.change.recovery;
 
-import dev.quorate.change.stages.ClusterStages;
-import dev.quorate.change.operation.OperationContext;
-import dev.quorate.kernel.plan.Stage;
 import dev.quorate.base.failure.FailureException;
 import dev.quorate.change.operation.ClusterOperation;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.stages.ClusterStages;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;

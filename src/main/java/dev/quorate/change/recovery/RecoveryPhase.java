@@ -21,6 +21,10 @@ public enum RecoveryPhase {
 
     /** What this phase becomes when the recovery can no longer be continued. */
     public RecoveryPhase obsolete() {
-        return this == REPLACING ? OBSOLETE_WHILE_REPLACING : OBSOLETE;
+        return this == REPLACING || this == OBSOLETE_WHILE_REPLACING ? OBSOLETE_WHILE_REPLACING : OBSOLETE;
+    }
+
+    boolean isObsolete() {
+        return this == obsolete();
     }
 }

@@ -48,6 +48,7 @@ public final class RecoveryProgress {
         JoinedMembers joined = JoinedMembers.of(cluster.clusterDirectory());
         List<OnHost> hosts = new ArrayList<>();
         boolean spared = false;
+        boolean elsewhere = false;
         for (Node node : OperationContext.nodes(answering)) {
             try {
                 if (silent.contains(node.name())) {
@@ -55,6 +56,8 @@ public final class RecoveryProgress {
                             OnDemandHost.unlessSpared(() -> Optional.of(OnHost.of(node, record, joined)));
                     host.ifPresent(hosts::add);
                     spared |= host.isEmpty();
+                    elsewhere |=
+                            host.isPresent() && SurvivingData.isElsewhere(cluster.clusterDirectory(), record, node);
                     silent.remove(node.name());
                 }
             } catch (OperatorException _) {
@@ -63,26 +66,44 @@ public final class RecoveryProgress {
         }
         RecoveryPhase phase =
                 record.request().inPlace().isPresent() ? RecoveryPhase.IN_PLACE : of(record, joined, hosts);
+        Optional<RecoveryRequest> own = ownRequest(cluster, record);
+        phase = matches(record, own, cluster, clock) ? phase : phase.obsolete();
         return Optional.of(new UnfinishedRecovery(
-                record.request().line(),
+                own.orElse(record.request()).line(),
                 Duration.between(record.begun(), clock.instant()),
-                matches(record, cluster, clock) ? phase : phase.obsolete(),
+                phase,
                 List.copyOf(silent),
                 ClusterLock.holder(cluster.clusterDirectory())
                         .filter(holder -> RECOVERIES.contains(holder.command()))
                         .map(ClusterLock.Holder::text),
-                !spared || !hosts.isEmpty() || record.verified()));
+                !spared || !hosts.isEmpty() || record.verified(),
+                phase.isObsolete() ? Optional.empty() : lack(own.isEmpty(), elsewhere)));
+    }
+
+    private static Optional<UnfinishedRecovery.Lack> lack(boolean snapshot, boolean survivingData) {
+        if (snapshot) {
+            return Optional.of(UnfinishedRecovery.Lack.SNAPSHOT);
+        }
+        return survivingData ? Optional.of(UnfinishedRecovery.Lack.SURVIVING_DATA) : Optional.empty();
+    }
+
+    /** Empty for a restore whose snapshot was not named on this machine. */
+    private static Optional<RecoveryRequest> ownRequest(KnownCluster cluster, RecoveryRecord record) {
+        return record.request().snapshot().isEmpty()
+                ? Optional.of(record.request())
+                : new OwnRecovery(cluster.clusterDirectory(), record).snapshot().map(record.request()::withSnapshot);
     }
 
     /** Whether the line would find its record: not if that is too old, or if the snapshot or the members have changed. */
-    private static boolean matches(RecoveryRecord record, KnownCluster cluster, Clock clock) {
-        RecoveryRequest request = record.request();
+    private static boolean matches(
+            RecoveryRecord record, Optional<RecoveryRequest> own, KnownCluster cluster, Clock clock) {
+        RecoveryRequest request = own.orElse(record.request());
         var recovery = new Recovery(PlanOptions.NONE, request.bump(), record.token(), request.without(), clock);
-        if (request.isRemote()) { // only the command itself reads the snapshot
-            return record.isValidAt(clock.instant())
-                    && record.subject().endsWith(" " + recovery.commonTo(cluster.spec()));
-        }
         try {
+            if (own.isEmpty() || request.isRemote()) { // only the command itself reads the snapshot
+                return record.isValidAt(clock.instant())
+                        && record.subject().endsWith(" " + recovery.commonTo(cluster.spec()));
+            }
             String subject = request.snapshot()
                     .map(file -> new RestoreCluster(cluster, VerifiedSnapshot.ofSnapshotOrDatabase(file), recovery)
                             .subject())
@@ -93,13 +114,27 @@ public final class RecoveryProgress {
         }
     }
 
+    /** Whose data a member has, according to the cluster ID in it. */
+    enum Origin {
+        /** It has none, or the recovery has not replaced it. */
+        UNKNOWN,
+        THIS_RECOVERY,
+        /** The recovery has replaced its data, and something else has replaced that again. */
+        OTHER
+    }
+
     /**
      * What a host has of a recovery.
      *
      * @param touched whether its old data was moved aside or replaced
      * @param lost whether its member has no data that etcd can start with
      */
-    record OnHost(StagedData.Progress progress, boolean touched, boolean lost) {
+    record OnHost(StagedData.Progress progress, boolean touched, boolean lost, Origin origin) {
+
+        OnHost(StagedData.Progress progress, boolean touched, boolean lost) {
+            this(progress, touched, lost, Origin.UNKNOWN);
+        }
+
         static OnHost of(Node node, RecoveryRecord record, JoinedMembers joined) throws InterruptedException {
             return MemberData.ifOnVolume(() -> Optional.of(read(node, record, joined)))
                     .orElse(new OnHost(StagedData.Progress.NOTHING, false, true));
@@ -110,19 +145,45 @@ public final class RecoveryProgress {
             StagedData.Progress progress = staged.progress();
             boolean replaced = progress == StagedData.Progress.REPLACED;
             boolean needsData = !staged.joins() || (record.verified() && joined.has(node.name()));
-            boolean lost = needsData
-                    && (!node.files().exists(node.data()) || ((replaced || record.verified()) && isDamaged(node)));
-            return new OnHost(progress, staged.isTouched(), lost);
+            boolean touched = staged.isTouched();
+            boolean received = record.verified() ? needsData : replaced;
+            // Another machine may have completed the recovery, and deleted the files that show its progress.
+            boolean cleared = touched && progress == StagedData.Progress.NOTHING;
+            Optional<DataDirectory> data = received || cleared ? node.readData() : Optional.empty();
+            boolean damaged = received
+                    && data.filter(DataDirectory::startable).isEmpty()
+                    && !node.status().alive();
+            boolean lost = needsData && (damaged || !node.files().exists(node.data()));
+            return new OnHost(progress, touched, lost, origin(data, record, received));
+        }
+
+        private static Origin origin(Optional<DataDirectory> data, RecoveryRecord record, boolean received) {
+            Optional<Long> found = data.map(DataDirectory::clusterId).filter(id -> id != 0);
+            if (found.isEmpty() || record.clusterId().isEmpty()) {
+                return Origin.UNKNOWN;
+            }
+            if (found.equals(record.clusterId())) {
+                return Origin.THIS_RECOVERY;
+            }
+            return received ? Origin.OTHER : Origin.UNKNOWN;
         }
 
         /** Of a member that does not join another one. After the verification, the files that show the progress may be gone. */
         boolean hasNewData(RecoveryRecord record) {
-            return record.verified() || progress == StagedData.Progress.REPLACED;
+            return switch (origin) {
+                case THIS_RECOVERY -> true;
+                case OTHER -> false;
+                case UNKNOWN -> record.verified() || progress == StagedData.Progress.REPLACED;
+            };
         }
 
-        private static boolean isDamaged(Node node) throws InterruptedException {
-            return !node.status().alive()
-                    && node.readData().filter(DataDirectory::startable).isEmpty();
+        /** Whether the files of the recovery say that the member has its new data, although it no longer has. */
+        private boolean isUndone() {
+            return origin == Origin.OTHER || (lost && progress == StagedData.Progress.REPLACED);
+        }
+
+        private boolean isCompleted() {
+            return origin == Origin.THIS_RECOVERY && progress == StagedData.Progress.NOTHING;
         }
     }
 
@@ -172,7 +233,7 @@ public final class RecoveryProgress {
      * would bring back older data than the other members have.
      */
     static RecoveryPhase of(boolean verified, List<OnHost> hosts) {
-        boolean lost = hosts.stream().anyMatch(OnHost::lost);
+        boolean lost = hosts.stream().anyMatch(host -> host.lost() || host.isUndone());
         if (verified) {
             return lost ? RecoveryPhase.OBSOLETE : RecoveryPhase.VERIFIED;
         }
@@ -182,6 +243,13 @@ public final class RecoveryProgress {
             return lost || progress.contains(StagedData.Progress.NOTHING)
                     ? RecoveryPhase.OBSOLETE
                     : RecoveryPhase.STARTING;
+        }
+        if (hosts.stream().anyMatch(OnHost::isCompleted)) {
+            return RecoveryPhase.OBSOLETE;
+        }
+        if (hosts.stream().anyMatch(OnHost::isUndone)) {
+            boolean mixed = hosts.stream().anyMatch(host -> host.touched() && host.origin() != Origin.OTHER);
+            return mixed ? RecoveryPhase.OBSOLETE_WHILE_REPLACING : RecoveryPhase.OBSOLETE;
         }
         return hosts.stream().anyMatch(OnHost::touched) ? RecoveryPhase.REPLACING : RecoveryPhase.PREPARING;
     }

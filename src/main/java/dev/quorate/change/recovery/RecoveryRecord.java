@@ -10,6 +10,7 @@ import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.model.nodeconfig.Setting;
+import dev.quorate.model.spec.NodeSpec;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -24,14 +25,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What an interrupted recovery needs to continue.
+ * What an interrupted recovery needs to continue. It may have come from a host; see {@link OwnRecovery}.
  *
  * @param begun when it began
- * @param subject what it restores: only the same command with the same file continues it
+ * @param subject what it restores: only the same command with the same data continues it
  * @param mark a timestamp, part of the names of directories on the hosts
  * @param token the token of the new cluster
  * @param verified whether the new cluster is complete, so that only temporary files are left to delete
@@ -53,6 +55,12 @@ public record RecoveryRecord(
         boolean pauses) {
     private static final String FIRST = "first ";
     private static final String PAUSES = "pause patroni";
+
+    /** The mark and the token become parts of file names. */
+    private static final Pattern WORD = Pattern.compile("[A-Za-z0-9]{1,64}");
+
+    private static final int MAX_SIZE = 64 << 10;
+    private static final Instant LATEST = Instant.parse("9999-01-01T00:00:00Z");
 
     /** After this time, a recovery begins again: the hosts may have changed too much. */
     private static final Duration VALID = Duration.ofHours(24);
@@ -76,6 +84,7 @@ public record RecoveryRecord(
     /** Ends the recovery: the next one begins anew. Belongs after the operator was told that it is complete. */
     public static void delete(ClusterDirectory clusterDirectory) {
         delete(file(clusterDirectory));
+        delete(OwnRecovery.file(clusterDirectory));
         PauseFiles.deleteAll(clusterDirectory);
     }
 
@@ -91,7 +100,9 @@ public record RecoveryRecord(
     public static Optional<RecoveryRecord> read(ClusterDirectory clusterDirectory) {
         Path file = file(clusterDirectory);
         try {
-            return Files.exists(file) ? parse(Files.readAllLines(file)) : Optional.empty();
+            return Files.exists(file) && Files.size(file) <= MAX_SIZE
+                    ? parse(Files.readAllLines(file)).filter(RecoveryRecord::isWellFormed)
+                    : Optional.empty();
         } catch (IllegalArgumentException | DateTimeException | CharacterCodingException _) {
             return Optional.empty();
         } catch (IOException e) {
@@ -118,6 +129,34 @@ public record RecoveryRecord(
                                 .findFirst(),
                         lines.stream().skip(11).anyMatch(PAUSES::equals)))
                 : Optional.empty();
+    }
+
+    private boolean isWellFormed() {
+        return WORD.matcher(mark).matches()
+                && WORD.matcher(token).matches()
+                && begun.getEpochSecond() >= 0
+                && begun.isBefore(LATEST)
+                && highest >= 0
+                && request.isWellFormed()
+                && Stream.concat(first.stream(), directories.keySet().stream()).allMatch(NodeSpec::isValidName)
+                && directories.values().stream().flatMap(List::stream).allMatch(RecoveryRecord::isDirectory);
+    }
+
+    private static boolean isDirectory(Path path) {
+        return path.normalize().getNameCount() > 0 && path.toString().chars().noneMatch(Character::isISOControl);
+    }
+
+    /** The ID of the cluster that it makes; empty if it keeps the old one. The subject ends with {@link Recovery#commonTo}. */
+    Optional<Long> clusterId() {
+        List<String> founders = List.of(subject.split(" ")).reversed().stream()
+                .skip(1)
+                .limit(1)
+                .flatMap(members -> Stream.of(members.split(",")))
+                .filter(entry -> entry.contains("=") && !joins(entry.split("=", 2)[0]))
+                .toList();
+        return founders.isEmpty() || request.inPlace().isPresent()
+                ? Optional.empty()
+                : Optional.of(RestoredClusterId.of(founders, token));
     }
 
     RecoveryRecord afterVerification() {
@@ -160,11 +199,16 @@ public record RecoveryRecord(
     /** {@code node} with the directories that the recovery worked on, whatever the cluster file says now. */
     Node asRecorded(Node node) {
         List<Path> recorded = directories.get(node.name());
-        if (recorded == null || recorded.equals(List.of(node.dataDirectory(), node.logDirectory()))) {
+        if (recorded == null || hasDirectoriesOf(node)) {
             return node;
         }
         return node.with(
                 node.settings().with(Setting.DATA_DIR, recorded.getFirst()).with(Setting.WAL_DIR, recorded.getLast()));
+    }
+
+    boolean hasDirectoriesOf(Node node) {
+        List<Path> present = List.of(node.dataDirectory(), node.logDirectory());
+        return directories.getOrDefault(node.name(), present).equals(present);
     }
 
     /** The step that writes it. */

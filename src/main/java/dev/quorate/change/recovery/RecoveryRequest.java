@@ -1,6 +1,7 @@
 package dev.quorate.change.recovery;
 
 import dev.quorate.kernel.output.Quoting;
+import dev.quorate.model.spec.NodeSpec;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -10,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The words of the line that began a recovery. New hosts are not among them: they are in the cluster file by then.
@@ -36,6 +38,19 @@ public record RecoveryRequest(
 
     private static Optional<String> unlessEmpty(String line) {
         return Optional.of(line).filter(text -> !text.isEmpty());
+    }
+
+    /** Whether a command could have had these words. The names are not quoted in {@link #line}. */
+    boolean isWellFormed() {
+        return bump >= 0
+                && bump <= Long.MAX_VALUE / 2
+                && Stream.of(from.stream(), inPlace.stream(), without.stream())
+                        .flatMap(names -> names)
+                        .allMatch(NodeSpec::isValidName);
+    }
+
+    RecoveryRequest withSnapshot(Path location) {
+        return new RecoveryRequest(Optional.of(location), from, inPlace, bump, without);
     }
 
     boolean isRemote() {

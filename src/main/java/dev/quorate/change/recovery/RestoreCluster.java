@@ -57,11 +57,15 @@ public final class RestoreCluster implements RecoveryOperation, AutoCloseable {
         return NAME;
     }
 
-    /** The path is encoded, because it may have line breaks. */
+    /** Any copy of the snapshot continues the recovery. */
     String subject() {
-        if (source.remote().isPresent()) {
-            return name() + " " + source.snapshot().sha256();
-        }
+        return recovery.isOnRecord(cluster, subjectByPath())
+                ? subjectByPath()
+                : name() + " " + source.snapshot().sha256();
+    }
+
+    /** As earlier releases have recorded it. */
+    private String subjectByPath() {
         return "%s %s %d"
                 .formatted(
                         name(),

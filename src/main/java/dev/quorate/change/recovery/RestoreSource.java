@@ -124,8 +124,7 @@ public record RestoreSource(
             Invocation invocation)
             throws InterruptedException {
         long size = found.snapshot().size();
-        boolean fetched = RecoveryRecord.read(cluster.clusterDirectory())
-                .flatMap(record -> record.request().snapshot())
+        boolean fetched = onRecord(cluster)
                 .filter(file -> file.startsWith(directory(cluster)))
                 .isPresent();
         if (fetched
@@ -208,10 +207,16 @@ public record RestoreSource(
         }
     }
 
-    private static boolean isOnRecord(KnownCluster cluster, Path file) {
+    /** Only to be compared with other paths, because it may come from a host. */
+    private static Optional<Path> onRecord(KnownCluster cluster) {
         return RecoveryRecord.read(cluster.clusterDirectory())
-                .flatMap(record -> record.request().snapshot())
-                .equals(Optional.of(file));
+                .flatMap(record -> new OwnRecovery(cluster.clusterDirectory(), record)
+                        .snapshot()
+                        .or(record.request()::snapshot));
+    }
+
+    private static boolean isOnRecord(KnownCluster cluster, Path file) {
+        return onRecord(cluster).equals(Optional.of(file));
     }
 
     @Override

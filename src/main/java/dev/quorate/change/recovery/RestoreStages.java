@@ -192,7 +192,10 @@ final class RestoreStages {
                 cluster.inspectedTogether(List.of(
                         CheckPreconditions.of(cluster.name(), cluster.inspectedTogether(later)),
                         preparation.checkAuthority())),
-                List.of(Stage.of(new RecordRecovery(record, cluster)), findClients(), stages.importAuthority()),
+                List.of(
+                        Stage.of(new RecordRecovery(record, recovery.snapshot(), cluster)),
+                        findClients(),
+                        stages.importAuthority()),
                 preparation.here(),
                 preparation.onHostsForRepair(),
                 cluster.inspectedTogether(List.of(prepareLogs(), stages.preventEmptyStart())));

@@ -7,6 +7,8 @@ import dev.quorate.backup.snapshot.DownloadedSnapshot;
 import dev.quorate.backup.snapshot.RemoteSnapshot;
 import dev.quorate.backup.snapshot.RestoreInput;
 import dev.quorate.backup.snapshot.VerifiedSnapshot;
+import dev.quorate.cluster.data.MemberData;
+import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.format.snapshot.SnapshotFile;
 import dev.quorate.kernel.plan.Stage;
@@ -36,6 +38,32 @@ final class SurvivingData implements RecoveryData {
     SurvivingData(Path file, Optional<StagedData> first) {
         this.file = file;
         this.first = first;
+    }
+
+    static Path file(ClusterDirectory cluster, RecoveryRecord record) {
+        return cluster.directory().resolve("snapshots").resolve("survivor-" + record.mark() + ".db");
+    }
+
+    /**
+     * Whether the host of {@code node} shows that another machine has saved the data of this recovery. Saving it again could give the members
+     * different data. A copy on the host serves only once it is in use: before that, the old cluster may have accepted further writes.
+     */
+    static boolean isElsewhere(ClusterDirectory cluster, RecoveryRecord record, Node node) throws InterruptedException {
+        Path file = file(cluster, record);
+        boolean salvages = record.request().snapshot().isEmpty()
+                && record.request().inPlace().isEmpty();
+        if (!salvages
+                || record.joins(node.name())
+                || Files.exists(file)
+                || SalvagedLog.with(file).isPresent()) {
+            return false;
+        }
+        StagedData staged = record.staged(node);
+        return MemberData.ifOnVolume(() -> Optional.of(
+                        node.files().exists(staged.salvaged())
+                                ? staged.progress() != StagedData.Progress.REPLACED
+                                : record.verified() || staged.progress() != StagedData.Progress.NOTHING))
+                .orElse(false);
     }
 
     Path file() {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A recovery that was begun on this machine and is not complete.
+ * A recovery that has begun and is not complete.
  *
  * @param line that began it and, unless it is obsolete, continues it; without the name of the cluster
  * @param age the time since it began
@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param silent its members whose hosts do not answer
  * @param holder the recovery that is running now, if any
  * @param phaseKnown false if only the files of serving members could show it, and those were not read
+ * @param lack what this machine needs to continue it; {@code line} must not be advised then
  */
 public record UnfinishedRecovery(
         String line,
@@ -22,11 +23,18 @@ public record UnfinishedRecovery(
         RecoveryPhase phase,
         List<String> silent,
         Optional<String> holder,
-        boolean phaseKnown) {
+        boolean phaseKnown,
+        Optional<Lack> lack) {
+
+    /** What only the machine that began a recovery has. */
+    public enum Lack {
+        SNAPSHOT,
+        SURVIVING_DATA
+    }
 
     public UnfinishedRecovery(
             String line, Duration age, RecoveryPhase phase, List<String> silent, Optional<String> holder) {
-        this(line, age, phase, silent, holder, true);
+        this(line, age, phase, silent, holder, true, Optional.empty());
     }
     /** Reads the record of a recovery, and what the hosts that answer show of its progress. */
     @FunctionalInterface

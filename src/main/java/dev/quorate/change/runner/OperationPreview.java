@@ -1,7 +1,5 @@
 package dev.quorate.change.runner;
 
-import dev.quorate.kernel.plan.StepState;
-import dev.quorate.kernel.plan.CheckPreconditions;
 import dev.quorate.adapter.etcd.CachedClients;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ReadOnlyHost;
@@ -17,10 +15,12 @@ import dev.quorate.cluster.home.SavedConnection;
 import dev.quorate.cluster.hosts.ClusterHosts;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.UsableHints;
+import dev.quorate.kernel.plan.CheckPreconditions;
 import dev.quorate.kernel.plan.Plan;
 import dev.quorate.kernel.plan.PlanListener;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.PlanRunner;
+import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.NodeSpec;
 import java.util.List;
 import java.util.Optional;

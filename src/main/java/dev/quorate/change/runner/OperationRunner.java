@@ -310,8 +310,11 @@ public final class OperationRunner {
                     .ifPresent(request -> request.take(
                             lock, open::of, member -> !spared.contains(member) && locks(member, reached, operation)));
             new UnfinishedCheck(operation, cluster).require(reached.fit(), tools, true);
-            OperationPreview.requirePrerequisites(operation, new OperationContext(cluster, cluster.layouts(audited), reached.fit(), audited, tools, saved, timestamp));
- control.begin().run();
+            OperationPreview.requirePrerequisites(
+                    operation,
+                    new OperationContext(
+                            cluster, cluster.layouts(audited), reached.fit(), audited, tools, saved, timestamp));
+            control.begin().run();
             List<NodeLayout> members = cluster.layouts(audited);
             HostSurvey survey = reached.check(runner, operation, members, operator.listener())
                     .require(member -> operation.needs(member, cluster));

@@ -1,21 +1,21 @@
 package dev.quorate.change.stages;
 
-import dev.quorate.cluster.node.OwnerTask;
-import dev.quorate.cluster.node.MemberOwner;
-import dev.quorate.adoption.CheckCertificates;
-import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.adapter.x509.AuthorityRequest;
 import dev.quorate.adapter.x509.CertificateRequest;
 import dev.quorate.adapter.x509.PassphraseSource;
+import dev.quorate.adoption.CheckCertificates;
 import dev.quorate.adoption.CompareCertificates;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.step.certificate.DistributeCertificates;
 import dev.quorate.change.step.certificate.HostCertificates;
 import dev.quorate.change.step.certificate.ImportAuthority;
 import dev.quorate.change.step.certificate.IssueCertificates;
 import dev.quorate.change.step.certificate.RecordInstallations;
 import dev.quorate.cluster.home.ClientSettings;
+import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.model.pki.PkiStore;
@@ -62,7 +62,8 @@ record CertificateSteps(OperationContext cluster, PassphraseSource passphrases, 
     /** Installs the certificates of a member, or compares them with the cluster file if its host keeps its own. */
     Step install(NodeLayout layout, PlanOptions options) {
         if (areOfColleague()) {
-            KeepCertificates.Demand toApply = options.recovering() ? KeepCertificates.Demand.WORKING : KeepCertificates.Demand.MATCHING;
+            KeepCertificates.Demand toApply =
+                    options.recovering() ? KeepCertificates.Demand.WORKING : KeepCertificates.Demand.MATCHING;
             return keep(layout, options.comparing() ? KeepCertificates.Demand.NONE : toApply);
         }
         return cluster.keepsCertificates()
@@ -91,7 +92,9 @@ record CertificateSteps(OperationContext cluster, PassphraseSource passphrases, 
 
     /** The other members whose hosts can be worked on. */
     private List<NodeLayout> peersOf(NodeLayout layout) {
-        return cluster.reached().stream().filter(other -> !other.member().equals(layout.member())).toList();
+        return cluster.reached().stream()
+                .filter(other -> !other.member().equals(layout.member()))
+                .toList();
     }
 
     Stage record() {

@@ -1,12 +1,9 @@
 package dev.quorate.change.stages;
 
-import dev.quorate.cluster.node.OwnerTask;
-import dev.quorate.cluster.node.MemberOwner;
 import static dev.quorate.change.operation.OperationContext.nodes;
 
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.remote.Host;
-import dev.quorate.adoption.CheckCertificates;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.step.host.AdmitUsers;
@@ -26,9 +23,11 @@ import dev.quorate.cluster.node.EditScope;
 import dev.quorate.cluster.node.FirewallRule;
 import dev.quorate.cluster.node.JoiningMember;
 import dev.quorate.cluster.node.MemberMove;
+import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.cluster.node.SettingsEdits;
 import dev.quorate.kernel.plan.BestEffort;
@@ -186,9 +185,7 @@ public final class ClusterStages {
     /** Like {@link #distributeCertificates}, for a repair: certificates that hosts keep need only work, not match the cluster file. */
     public Stage provideCertificates() {
         return cluster.keepsCertificates()
-                ? Stage.parallel(
-                                reached,
-                                certificates::requireWorking)
+                ? Stage.parallel(reached, certificates::requireWorking)
                         .onlyIf(spec.tls().needsCertificates())
                 : distributeCertificates();
     }
@@ -197,11 +194,16 @@ public final class ClusterStages {
      * The part of {@code stage}, which provides certificates, that is refused if a member needs a new one and this machine cannot issue it.
      * In an adopted cluster, only the hosts of new and moved members are asked.
      */
-    public static Stage needingAuthority(OperationContext cluster, PlanOptions options, Function<ClusterStages, Stage> stage) { if (!cluster.spec().tls().needsCertificates() || !cluster.keepsCertificates() || !MemberOwner.of(cluster.spec()).allows(OwnerTask.REPLACE_CA)) {
+    public static Stage needingAuthority(
+            OperationContext cluster, PlanOptions options, Function<ClusterStages, Stage> stage) {
+        if (!cluster.spec().tls().needsCertificates()
+                || !cluster.keepsCertificates()
+                || !MemberOwner.of(cluster.spec()).allows(OwnerTask.REPLACE_CA)) {
             return Stage.NONE;
         }
         List<NodeLayout> asked = cluster.reached().stream()
-                .filter(layout -> !layout.adopted() || layout.joins() || layout.move().isPresent())
+                .filter(layout ->
+                        !layout.adopted() || layout.joins() || layout.move().isPresent())
                 .toList();
         return stage.apply(new ClusterStages(cluster.only(asked), options));
     }

@@ -81,6 +81,9 @@ public record ClusterUp(Optional<NodeSpec> added, PlanOptions options, Ending en
     }
 
     private List<Stage> applyFile(OperationContext cluster, ClusterStages stages) {
+        if (!cluster.clusterDirectory().isAdopted()) {
+            cluster.requireClientCertificate();
+        }
         HostPreparation preparation = new HostPreparation(cluster, stages);
         return Stage.sequence(
                 cluster.inspectedTogether(List.of(
@@ -117,7 +120,8 @@ public record ClusterUp(Optional<NodeSpec> added, PlanOptions options, Ending en
     @Override
     public Stage prerequisites(OperationContext cluster) {
         return ClusterStages.needingAuthority(cluster, options, ClusterStages::distributeCertificates)
-                .onlyIf(UnfinishedOperations.of(cluster.clusterDirectory()).stream().noneMatch(this::onlyStartsBeside));
+                .onlyIf(UnfinishedOperations.of(cluster.clusterDirectory()).stream()
+                        .noneMatch(this::onlyStartsBeside));
     }
 
     private Stage moveMembers(OperationContext cluster, ClusterStages stages) {

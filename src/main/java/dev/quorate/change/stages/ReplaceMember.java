@@ -257,11 +257,16 @@ public record ReplaceMember(
                         options.park() ? " --park" : "");
     }
 
-    /** For a member that is still in the cluster, the plan begins with this check. */
+    /** For an adopted member that is still in the cluster, the plan begins with this check. */
     @Override
     public Stage prerequisites(OperationContext cluster) {
-        List<NodeLayout> joining = cluster.joining().stream().filter(layout -> layout.member().equals(member)).toList();
-        return ClusterStages.needingAuthority(cluster.only(joining), options, ClusterStages::provideCertificates);
+        List<NodeLayout> joining = cluster.reached().stream()
+                .filter(layout -> layout.member().equals(member) && (layout.joins() || !layout.adopted()))
+                .toList();
+        return ClusterStages.needingAuthority(
+                cluster.joining(cluster.layout(member, State.EXISTING)).only(joining),
+                options,
+                ClusterStages::provideCertificates);
     }
 
     @Override

@@ -52,7 +52,10 @@ record TlsRequirements(KnownCluster cluster, TlsSwitch change) {
     void require(OperationContext present, OperationContext wanted) {
         requireSamePlaces(present);
         // Every host has its certificates before the first phase begins.
- if (change.phase() == TlsSwitch.Phase.PLAIN && change.ofClients() && change.to().clients().needsCertificate() && wanted.keepsCertificates()) {
+        if (change.phase() == TlsSwitch.Phase.PLAIN
+                && change.ofClients()
+                && change.to().clients().needsCertificate()
+                && wanted.keepsCertificates()) {
             throw refusal(
                     "its certificates were issued elsewhere, so Quorate cannot issue those for the client port",
                     "undo the change, set certificates.authority.import to the CA, and run 'pki renew --install'; then turn TLS on");

@@ -70,7 +70,9 @@ public final class ClientSettings {
     /** A connection that was saved before a switch to TLS has no files, so the copies from a member's host serve then. */
     private static EtcdSettings ofColleague(ClusterSpec spec, ClusterDirectory directory, SavedConnection wayIn) {
         Optional<EtcdSettings> saved = wayIn.to(spec.name());
-        boolean hasFiles = saved.flatMap(settings -> settings.tls().caCertificate()).filter(Files::exists).isPresent();
+        boolean hasFiles = saved.flatMap(settings -> settings.tls().caCertificate())
+                .filter(Files::exists)
+                .isPresent();
         EtcdSettings.Tls tls = hasFiles || !Files.exists(directory.memberAuthority())
                 ? wayIn.require(spec.name()).tls()
                 : new EtcdSettings.Tls(
@@ -78,7 +80,8 @@ public final class ClientSettings {
                         Optional.of(directory.memberCertificate()).filter(Files::exists),
                         Optional.of(directory.memberKey()).filter(Files::exists),
                         false);
-        return new EtcdSettings(endpoints(spec), tls, Optional.empty(), EtcdSettings.Timeouts.DEFAULT, EtcdSettings.KeepAlive.DEFAULT);
+        return new EtcdSettings(
+                endpoints(spec), tls, Optional.empty(), EtcdSettings.Timeouts.DEFAULT, EtcdSettings.KeepAlive.DEFAULT);
     }
 
     /** The TLS settings of a client that needs no files; empty if it needs some. */

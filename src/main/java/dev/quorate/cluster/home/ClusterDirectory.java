@@ -1,11 +1,11 @@
 package dev.quorate.cluster.home;
 
-import dev.quorate.model.spec.ClusterAuthority;
-import java.time.Clock;
 import dev.quorate.model.pki.PkiStore;
+import dev.quorate.model.spec.ClusterAuthority;
 import dev.quorate.model.spec.file.ClusterFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 
 /** The directory in which the console keeps the files of one cluster. */
 public record ClusterDirectory(Path directory) {
@@ -85,12 +85,14 @@ public record ClusterDirectory(Path directory) {
      * elsewhere, and must not be created.
      */
     public boolean hasCertificatesFromElsewhere() {
-        return isAdopted() || (Files.exists(joined()) && !hasMemberCertificates() && !AppliedFile.isWithoutCertificates(this));
+        return isAdopted()
+                || (Files.exists(joined()) && !hasMemberCertificates() && !AppliedFile.isWithoutCertificates(this));
     }
 
     private boolean hasMemberCertificates() {
         PkiStore store = PkiStore.at(pki(), Clock.systemUTC());
-        return store.hasMemberCertificates() || store.below(ClusterAuthority.PEER_DIRECTORY).hasMemberCertificates();
+        return store.hasMemberCertificates()
+                || store.below(ClusterAuthority.PEER_DIRECTORY).hasMemberCertificates();
     }
 
     /** See {@link CompletedMoves}. */
@@ -101,6 +103,11 @@ public record ClusterDirectory(Path directory) {
     /** Records a recovery until it is complete. */
     public Path recovery() {
         return directory.resolve("journal").resolve("recovery");
+    }
+
+    /** See {@code OwnRecovery}. It is never shared. */
+    public Path ownRecovery() {
+        return recovery().resolveSibling("own-recovery");
     }
 
     /** Records the places of its continuous backups. */

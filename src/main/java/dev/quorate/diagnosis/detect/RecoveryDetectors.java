@@ -1,6 +1,7 @@
 package dev.quorate.diagnosis.detect;
 
 import dev.quorate.base.time.DurationText;
+import dev.quorate.change.recovery.RecoveryPhase;
 import dev.quorate.change.recovery.UnfinishedRecovery;
 import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
@@ -52,6 +53,9 @@ record RecoveryDetectors(ClusterEvidence evidence, UnfinishedRecovery recovery) 
                             + ", which keeps the data that they serve",
                     Repair.NONE));
         }
+        if (recovery.lack().isPresent()) {
+            return Stream.of(ofOtherMachine(recovery.lack().get()));
+        }
         return switch (recovery.phase()) {
             case PREPARING -> Stream.of(preparing());
             case REPLACING -> Stream.of(obsolete(ProblemKind.RECOVERY_OUTLIVED), replacing());
@@ -67,6 +71,42 @@ record RecoveryDetectors(ClusterEvidence evidence, UnfinishedRecovery recovery) 
                 Stream.of(serves() ? obsolete(ProblemKind.RECOVERY_OPTIONAL) : beginAgain());
             case OBSOLETE -> Stream.of(obsolete(ProblemKind.RECOVERY_OPTIONAL));
         };
+    }
+
+    /** An abort cancels nothing if all members have their new data, or if the data can be taken from the survivor again. */
+    private Problem ofOtherMachine(UnfinishedRecovery.Lack lack) {
+        RecoveryPhase phase = recovery.phase();
+        Continuation abort = repairs -> repairs.step(Action.ABORT_RECOVERY);
+        if (phase != RecoveryPhase.PREPARING && phase != RecoveryPhase.REPLACING) {
+            return continued(
+                    ProblemKind.RECOVERY_TO_CONTINUE,
+                    "the new cluster has its data, and keeps it if the recovery is aborted; this machine does not have the source of that data",
+                    abort);
+        }
+        boolean halfDone = phase == RecoveryPhase.REPLACING && !serves();
+        String state = phase == RecoveryPhase.REPLACING
+                ? "only some members have their new data"
+                : "no data has been replaced yet";
+        if (lack == UnfinishedRecovery.Lack.SURVIVING_DATA) {
+            return continued(
+                    halfDone ? ProblemKind.RECOVERY_HALF_DONE : ProblemKind.RECOVERY_TO_CONTINUE,
+                    state
+                            + "; the surviving data was saved on another machine, so continue there, or abort the recovery and begin again",
+                    abort);
+        }
+        String howToContinue =
+                state + "; to continue the recovery, run that command with your own copy of the snapshot";
+        if (!halfDone) {
+            return problem(ProblemKind.RECOVERY_OPTIONAL, orAbort(howToContinue), Repair.NONE);
+        }
+        return problem(
+                ProblemKind.RECOVERY_HALF_DONE,
+                howToContinue,
+                repairs -> RepairOptions.of(repairs.rebuild()
+                                .restoreOther(
+                                        "continues the recovery with a copy of its snapshot, or restarts it with another one")
+                                .losing(REPLACES))
+                        .or(abort.apply(repairs).onlyIf(Precondition.Kind.RECOVERY_UNWANTED)));
     }
 
     private Problem preparing() {

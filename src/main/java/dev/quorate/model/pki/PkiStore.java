@@ -288,7 +288,8 @@ public final class PkiStore {
 
     /** Whether a certificate for a member was ever issued or imported here. */
     public boolean hasMemberCertificates() {
-        return latest().values().stream().anyMatch(entry -> !entry.get("profile").equals(CertificateProfile.CLIENT.word()));
+        return latest().values().stream()
+                .anyMatch(entry -> !entry.get("profile").equals(CertificateProfile.CLIENT.word()));
     }
 
     public Optional<IssuedCertificate> find(String name) {

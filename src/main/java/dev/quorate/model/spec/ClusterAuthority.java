@@ -1,6 +1,5 @@
 package dev.quorate.model.spec;
 
-import java.nio.file.Files;
 import dev.quorate.adapter.x509.CertificateProfile;
 import dev.quorate.adapter.x509.CertificateRequest;
 import dev.quorate.base.failure.ExitCode;
@@ -8,6 +7,7 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.model.pki.AuthorityFiles;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.spec.ClusterCertificates.Pair;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -80,7 +80,8 @@ public record ClusterAuthority(ClusterSpec spec, Scope scope) {
 
     /** Like {@link #isKnown}, for a cluster file that may name a directory of a colleague's machine. */
     public boolean isAvailable(PkiStore pki) {
-        return store(pki).hasAuthority() || settings().source().filter(Files::exists).isPresent();
+        return store(pki).hasAuthority()
+                || settings().source().filter(Files::exists).isPresent();
     }
 
     public boolean signsHere(PkiStore pki) {

@@ -13,6 +13,7 @@ import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.step.member.StopMember;
+import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.node.MemberStorage;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.kernel.plan.PlanListener;
@@ -145,6 +146,64 @@ class AbortRecoveryIT {
                 .contains("do: cluster up");
     }
 
+    @Tag("long")
+    @Test
+    void aRestoreBeginsAgainIfAMemberHasGotOtherDataSince() throws Exception {
+        RecoveryRecord record = interruptedAfter(StopMember.TITLE);
+        Node first = cluster.layout("etcd1").node();
+        record.staged(first).replace();
+        Files.move(first.data(), home.resolve("restored"));
+        Files.move(record.staged(first).parked().getFirst().resolve("member"), first.data());
+
+        program().scriptSucceeds("recover restore %s --bump-revision 1000 --yes".formatted(home.resolve("backup.db")));
+
+        assertThat(cluster.missing(List.of("kept", "later"))).containsExactly("later");
+        assertThat(cluster.state().votes().healthy()).isEqualTo(3);
+    }
+
+    @Test
+    void aColleagueContinuesWithAnotherCopyOfTheSnapshot() throws Exception {
+        RecoveryRecord record = interruptedAfter(StopMember.TITLE);
+        record.staged(cluster.layout("etcd1").node()).replace();
+        ClusterDirectory directory = cluster.known().clusterDirectory();
+        Files.delete(OwnRecovery.file(directory));
+        Path copy = Files.copy(home.resolve("backup.db"), home.resolve("copy.db"));
+
+        String said = program().runScript("recover").output();
+
+        assertThat(said)
+                .contains("only some members have their new data", "or: recover abort")
+                .doesNotContain("do: recover restore " + home);
+        program().scriptSucceeds("recover restore %s --bump-revision 1000 --yes".formatted(copy));
+        assertThat(record.clusterId()).hasValue(cluster.state().clusterId());
+
+        // The first operator still has the record, and must not bring the old data back.
+        cluster.close();
+        Files.writeString(directory.recovery(), record.text());
+        assertThat(program().scriptSucceeds("recover abort --yes").errorText())
+                .contains("the new cluster keeps the new data");
+    }
+
+    @Tag("long")
+    @Test
+    void aColleagueDoesNotSaveTheSurvivingDataASecondTime() throws Exception {
+        cluster = LocalCluster.of(home, 3);
+        cluster.up();
+        program().scriptSucceeds("cluster up lab --yes; put kept 1; get kept");
+        var recovery = new Recovery(PlanOptions.NONE, 1000, "fresh", Set.of(), Clock.systemUTC());
+        RecoveryRecord record = interrupt(
+                new ForceNewCluster("lab", recovery, Optional.of("etcd1"), Optional.empty()), RestoreData.TITLE);
+        record.staged(cluster.layout("etcd1").node()).replace();
+        Files.move(cluster.known().clusterDirectory().directory().resolve("snapshots"), home.resolve("elsewhere"));
+        String line = "recover force-new-cluster --from etcd1 --bump-revision 1000 --yes";
+
+        assertThat(program().runScript(line).errorText()).contains("saved the surviving data on another machine");
+        assertThat(program().runScript("recover").output()).contains("do: recover abort");
+        program().scriptSucceeds("recover abort --yes; " + line);
+
+        assertThat(cluster.missing(List.of("kept"))).isEmpty();
+    }
+
     /** The cluster is one of an earlier release, whose members would start empty. */
     private RecoveryRecord interruptedAfter(String stage) throws IOException {
         cluster = LocalCluster.of(home, 3);
@@ -155,7 +214,10 @@ class AbortRecoveryIT {
             cluster.allowEmptyStart(member);
         }
         var recovery = new Recovery(PlanOptions.NONE, 1000, "fresh", Set.of(), Clock.systemUTC());
-        var restore = new RestoreCluster(cluster.known(), VerifiedSnapshot.of(file), recovery);
+        return interrupt(new RestoreCluster(cluster.known(), VerifiedSnapshot.of(file), recovery), stage);
+    }
+
+    private RecoveryRecord interrupt(RecoveryOperation recovery, String stage) {
         PlanListener interruption = new PlanListener() {
             @Override
             public void stageFinished(Stage finished, List<StepOutcome> outcomes, Duration took) {
@@ -164,7 +226,7 @@ class AbortRecoveryIT {
                 }
             }
         };
-        assertThatThrownBy(() -> cluster.operations().change(cluster.known(), restore, interruption))
+        assertThatThrownBy(() -> cluster.operations().change(cluster.known(), recovery, interruption))
                 .isInstanceOf(Interruption.class);
         return RecoveryRecord.read(cluster.known().clusterDirectory()).orElseThrow();
     }

@@ -14,6 +14,19 @@ class RecoveryProgressTest {
             new RecoveryProgress.OnHost(StagedData.Progress.REPLACED, true, false);
 
     @Test
+    void aReplacementCountsOnlyWhileTheMemberHasThatData() {
+        var wiped = new RecoveryProgress.OnHost(StagedData.Progress.REPLACED, true, true);
+        var rebuilt =
+                new RecoveryProgress.OnHost(StagedData.Progress.REPLACED, true, false, RecoveryProgress.Origin.OTHER);
+
+        assertThat(RecoveryProgress.of(false, List.of(wiped, STAGED)))
+                .isEqualTo(RecoveryPhase.OBSOLETE_WHILE_REPLACING);
+        assertThat(RecoveryProgress.of(false, List.of(rebuilt, STAGED))).isEqualTo(RecoveryPhase.OBSOLETE);
+        assertThat(RecoveryProgress.of(false, List.of(rebuilt, REPLACED))).isEqualTo(RecoveryPhase.OBSOLETE);
+        assertThat(RecoveryProgress.of(true, List.of(rebuilt, REPLACED))).isEqualTo(RecoveryPhase.OBSOLETE);
+    }
+
+    @Test
     void replacingLastsFromTheFirstRenameToTheLast() {
         assertThat(RecoveryProgress.of(false, List.of(STAGED, STAGED))).isEqualTo(RecoveryPhase.PREPARING);
         assertThat(RecoveryProgress.of(false, List.of(MOVED_ASIDE, STAGED))).isEqualTo(RecoveryPhase.REPLACING);

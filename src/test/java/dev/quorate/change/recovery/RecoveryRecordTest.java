@@ -1,6 +1,7 @@
 package dev.quorate.change.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.node.Node;
@@ -19,6 +20,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RecoveryRecordTest {
 
@@ -90,6 +93,40 @@ class RecoveryRecordTest {
         keep("garbage\n".repeat(9));
 
         assertThat(RecoveryRecord.read(new ClusterDirectory(directory))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "mark, x/../y",
+        "first, ../x",
+        "etcd1, etcd1; version",
+        "etcd2 etcd3, --yes",
+        "5, -5",
+        "16, -1",
+        "pause patroni, etcd1 %2F %2Fwal",
+        "pause patroni, etcd1 %2Fa%0Ab %2Fwal"
+    })
+    void aRecordThatNoCommandCouldHaveWrittenIsIgnored(String line, String other) throws IOException {
+        keep(fresh(NOW, "restore a.db", "first").text().replace("\n" + line + "\n", "\n" + other + "\n"));
+
+        assertThat(RecoveryRecord.read(new ClusterDirectory(directory))).isEmpty();
+    }
+
+    @Test
+    void itsPathsAreUsedOnlyIfThisMachineConfirmsThem() {
+        Node inFile = TestNode.on(new FakeHost("etcd1"), Path.of("/var/lib/etcd"));
+        Node recorded = TestNode.on(new FakeHost("etcd1"), Path.of("/srv/other"));
+        var own = new OwnRecovery(
+                new ClusterDirectory(directory),
+                fresh(NOW, "restore a.db", "first").of(List.of(recorded)));
+        assertThat(own.snapshot()).isEmpty();
+
+        own.keep(Optional.of(Path.of("/copy.db")), List.of(inFile));
+        assertThat(own.snapshot()).hasValue(Path.of("/copy.db"));
+        assertThatThrownBy(() -> own.confirmed(inFile)).hasMessageContaining("/srv/other");
+
+        own.keep(Optional.empty(), List.of(recorded));
+        assertThat(own.confirmed(inFile).dataDirectory()).isEqualTo(Path.of("/srv/other"));
     }
 
     private RecoveryRecord of(RecoveryRecord fresh) {

@@ -26,6 +26,8 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RestoreClusterTest {
 
@@ -65,11 +67,13 @@ class RestoreClusterTest {
     }
 
     /** After an interruption, the hosts have the restored data already, and perhaps no room for it twice. */
-    @Test
-    void needsRoomForTheDataOnlyOnce() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void needsRoomForTheDataOnlyOnce(boolean ofEarlierRelease) throws IOException {
         assertThat(restore.size()).isEqualTo(4096);
 
-        String subject = restore.subject() + " " + restore.recovery().commonTo(cluster.spec());
+        String subject = (ofEarlierRelease ? "recover restore file:///backup/a.db 7" : restore.subject()) + " "
+                + restore.recovery().commonTo(cluster.spec());
         Path record = RecoveryRecord.file(cluster.clusterDirectory());
         Files.createDirectories(record.resolveSibling(""));
         Files.writeString(

@@ -44,6 +44,7 @@ record DeleteSandbox(Host host, ClusterDirectory clusterDirectory) implements St
     private List<Path> inOrder() {
         return List.of(
                 clusterDirectory.recovery(),
+                clusterDirectory.ownRecovery(),
                 clusterDirectory.operations(),
                 clusterDirectory.identity(),
                 clusterDirectory.joined(),

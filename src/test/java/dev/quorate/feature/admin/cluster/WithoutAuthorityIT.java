@@ -1,19 +1,20 @@
 package dev.quorate.feature.admin.cluster;
 
-import java.nio.file.attribute.PosixFilePermissions;
-import dev.quorate.model.spec.ClusterCertificates;
 import static org.assertj.core.api.Assertions.assertThat;
-import dev.quorate.cluster.home.ClusterDirectory;
+
 import dev.quorate.Program;
+import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.model.spec.ClusterCertificates;
 import dev.quorate.testing.LocalCluster;
 import java.io.IOException;
-import java.util.List;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A colleague has the files of a cluster that Quorate built, and the certificate of a member, but not the CA. */
 @Timeout(300)
@@ -34,7 +35,10 @@ class WithoutAuthorityIT {
             assertRefused(directory, "pki renew --all --install");
             assertRefused(directory, "pki rotate-ca");
             assertThat(directory.members().resolve("etcd4")).doesNotExist();
-            Files.writeString(directory.file(), file + "certificates: {names: {extra: [etcd.example]}}\n");
+            Files.writeString(
+                    directory.file(),
+                    file.replaceAll("(?m)^ *extra-names:.*\n", "")
+                            .replaceFirst("(?m)^certificates:.*", "certificates:\n  extra-names: [etcd.example]"));
             assertRefused(directory, "cluster up");
 
             Files.writeString(directory.file(), file);
@@ -52,7 +56,9 @@ class WithoutAuthorityIT {
         try (LocalCluster cluster = LocalCluster.of(home, 3)) {
             ClusterDirectory directory = handOver(cluster);
             Path snapshot = home.resolve("backup.db");
-            Files.writeString(directory.file(), Files.readString(directory.file()).replaceFirst("(election-timeout: .?)500", "$1600"));
+            Files.writeString(
+                    directory.file(),
+                    Files.readString(directory.file()).replaceFirst("(election-timeout: .?)500", "$1600"));
 
             for (String line : List.of(
                     "cluster up",
@@ -68,7 +74,9 @@ class WithoutAuthorityIT {
             assertThat(directory.pki()).doesNotExist();
 
             String before = Files.readString(served(cluster).certificate());
-            program().scriptSucceeds("pki import %1$s/ca.crt %1$s/ca.key; pki renew --all --install --yes".formatted(home.resolve("pki")));
+            program()
+                    .scriptSucceeds("pki import %1$s/ca.crt %1$s/ca.key; pki renew --all --install --yes"
+                            .formatted(home.resolve("pki")));
             assertThat(served(cluster).certificate()).content().isNotEqualTo(before);
             assertThat(program().scriptSucceeds("get kept").output()).contains("yes");
         }
@@ -83,19 +91,22 @@ class WithoutAuthorityIT {
         Files.copy(served(cluster).key(), directory.memberKey());
         Files.move(directory.pki(), home.resolve("pki"));
         Path context = directory.directory().resolve("context");
-        Files.writeString(context, Files.readString(context).replace("pki/ca.", "member-ca.").replace("pki/client.", "member."));
+        Files.writeString(
+                context,
+                Files.readString(context).replace("pki/ca.", "member-ca.").replace("pki/client.", "member."));
         return directory;
     }
 
     private static ClusterCertificates.Pair served(LocalCluster cluster) {
-        return new ClusterCertificates(cluster.layout("etcd1").spec()).server(cluster.known().member("etcd1"));
+        return new ClusterCertificates(cluster.layout("etcd1").spec())
+                .server(cluster.known().member("etcd1"));
     }
 
     private void assertRefused(ClusterDirectory directory, String line) throws IOException {
         String before = Files.readString(directory.file());
 
         Program.Result result = program().runScript(line + " --yes");
-System.out.println(line + " => " + result.status() + result.text());
+
         assertThat(result.status()).as(line).isNotZero();
         assertThat(result.errorText()).contains("pki import").doesNotContain("from a host");
         assertThat(directory.file()).hasContent(before);

@@ -103,7 +103,7 @@ public record CertificateRecoveryCommands(SharedServices shared, ClusterChoice c
                 shared.passphrases().once(invocation),
                 shared.clock());
         recovery.requireSigner(cluster);
- boolean hadOtherLogin = cluster.clusterDirectory().hasCertificatesFromElsewhere();
+        boolean hadOtherLogin = cluster.clusterDirectory().hasCertificatesFromElsewhere();
         shared.operations().run(invocation, cluster, recovery);
         if (!invocation.dryRun() && (hadOtherLogin || invocation.get(NEW_CA))) {
             shared.clusterContexts().update(cluster.name(), shared.operations().connection(cluster), invocation::note);
