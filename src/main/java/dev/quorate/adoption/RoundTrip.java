@@ -1,6 +1,7 @@
 package dev.quorate.adoption;
 
 import dev.quorate.adapter.remote.Host;
+import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.StepState;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Compares an adopted specification with the hosts it came from, in the same way as {@code cluster drift} will. A member whose
@@ -32,9 +34,13 @@ record RoundTrip(List<FoundMember> members, List<Host> hosts) {
         }
         List<NodeSpec> checked = new ArrayList<>();
         List<String> remarks = new ArrayList<>(adoption.remarks());
+        List<NodeLayout> layouts = IntStream.range(0, members.size())
+                .mapToObj(index -> new NodeLayout(spec, spec.members().get(index), hosts.get(index), State.NEW, true))
+                .toList();
+        List<List<String>> drifts = ParallelWork.onHosts(layouts, RoundTrip::certificateDrift);
         for (int index = 0; index < members.size(); index++) {
             NodeSpec member = spec.members().get(index);
-            NodeLayout layout = new NodeLayout(spec, member, hosts.get(index), State.NEW, true);
+            NodeLayout layout = layouts.get(index);
             Optional<String> unmanageable = unmanageable(members.get(index), layout);
             unmanageable.ifPresent(reason ->
                     remarks.add(("%s: %s. The member is marked 'managed: false' in the cluster file, so Quorate never"
@@ -44,10 +50,7 @@ record RoundTrip(List<FoundMember> members, List<Host> hosts) {
                     unmanageable.isPresent()
                             ? member.withOverrides(member.overrides().unmanaged())
                             : member);
-            if (spec.tls().needsCertificates()) {
-                certificateDrift(layout)
-                        .forEach(text -> remarks.add(member.name() + ": cluster drift will report that " + text));
-            }
+            drifts.get(index).forEach(text -> remarks.add(member.name() + ": cluster drift will report that " + text));
         }
         ownSettings(checked).ifPresent(remarks::add);
         remarks.addAll(otherClusters());
@@ -56,6 +59,9 @@ record RoundTrip(List<FoundMember> members, List<Host> hosts) {
     }
 
     private static List<String> certificateDrift(NodeLayout layout) throws InterruptedException {
+        if (!layout.spec().tls().needsCertificates()) {
+            return List.of();
+        }
         StepState state = new CompareCertificates(layout, Clock.systemUTC()).inspect();
         if (state instanceof StepState.Needed needed) {
             return needed.changes().stream().map(Change::text).toList();

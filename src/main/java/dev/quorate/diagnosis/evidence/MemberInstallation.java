@@ -45,26 +45,32 @@ public record MemberInstallation(
             NodeLayout layout, Optional<DataDirectory> data, boolean complete, PkiStore pki, List<NodeLayout> peers)
             throws InterruptedException {
         Node node = layout.node();
-        long index =
-                new RaftSnapshots(node.host().files().list(node.data().resolve("snap"))).newestIndex(Long.MAX_VALUE);
+        try (var certificates =
+                node.host().ask(() -> complete ? certificateObstacles(layout, peers) : List.<HostFact>of())) {
+            long index = new RaftSnapshots(node.host().files().list(node.data().resolve("snap")))
+                    .newestIndex(Long.MAX_VALUE);
 
-        StartRequirements.Result start = new StartRequirements(node).check(complete);
-        List<HostFact> obstacles = new ArrayList<>(start.obstacles());
-        data.flatMap(found -> CopiedData.in(layout, found)).ifPresent(obstacles::add);
-        if (complete) {
-            var certificates = new CertificatesInUse(layout);
-            obstacles.addAll(certificates.obstacles(peers));
-            certificates.forClients().ifPresent(obstacles::add);
+            StartRequirements.Result start = new StartRequirements(node).check(complete);
+            List<HostFact> obstacles = new ArrayList<>(start.obstacles());
+            data.flatMap(found -> CopiedData.in(layout, found)).ifPresent(obstacles::add);
+            obstacles.addAll(certificates.get());
+            if (ClusterAuthority.of(layout.spec()).stream().allMatch(authority -> authority.signsHere(pki))) {
+                obstacles.replaceAll(HostFact::withOwnAuthority);
+            }
+            return new MemberInstallation(
+                    node.programs().version(),
+                    index,
+                    List.copyOf(obstacles),
+                    start.unchecked(),
+                    node.services().lastExit(node.service()));
         }
-        if (ClusterAuthority.of(layout.spec()).stream().allMatch(authority -> authority.signsHere(pki))) {
-            obstacles.replaceAll(HostFact::withOwnAuthority);
-        }
-        return new MemberInstallation(
-                node.programs().version(),
-                index,
-                List.copyOf(obstacles),
-                start.unchecked(),
-                node.services().lastExit(node.service()));
+    }
+
+    private static List<HostFact> certificateObstacles(NodeLayout layout, List<NodeLayout> peers)
+            throws InterruptedException {
+        var certificates = new CertificatesInUse(layout);
+        return Stream.concat(certificates.obstacles(peers).stream(), certificates.forClients().stream())
+                .toList();
     }
 
     MemberInstallation with(Optional<HostFact> another) {
