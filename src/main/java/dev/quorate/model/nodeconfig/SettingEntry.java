@@ -45,6 +45,11 @@ public record SettingEntry(String setting, String source, String value, Status s
                 : USER_IN_URL.matcher(value).replaceFirst("$1***@");
     }
 
+    /** Whether {@code value} of {@code setting} is a secret, or a URL with a login. */
+    public static boolean hasSecret(String setting, String value) {
+        return SECRET.matcher(setting).matches() || value.matches(".*://[^/]*@.*");
+    }
+
     public static SettingEntry inEffect(String setting, String source, String value) {
         return new SettingEntry(setting, source, value, Status.IN_EFFECT, "");
     }

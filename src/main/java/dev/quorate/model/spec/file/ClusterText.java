@@ -221,7 +221,7 @@ public record ClusterText(String text) {
                 "start each member with \"- name:\" on a separate line");
     }
 
-    private static Optional<Node> value(Node node, String key) {
+    static Optional<Node> value(Node node, String key) {
         if (node instanceof MappingNode mapping) {
             for (NodeTuple entry : mapping.getValue()) {
                 if (text(entry.getKeyNode()).equals(Optional.of(key))) {
@@ -232,12 +232,12 @@ public record ClusterText(String text) {
         return Optional.empty();
     }
 
-    private static Optional<String> text(Node node) {
+    static Optional<String> text(Node node) {
         return node instanceof ScalarNode scalar ? Optional.of(scalar.getValue()) : Optional.empty();
     }
 
     /** The last line with content of {@code node}. Its end mark can be after comments and empty lines that follow. */
-    private static int lastLine(Node node) {
+    static int lastLine(Node node) {
         return switch (node) {
             case MappingNode mapping
             when !mapping.getValue().isEmpty() ->

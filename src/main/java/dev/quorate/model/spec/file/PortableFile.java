@@ -1,0 +1,90 @@
+package dev.quorate.model.spec.file;
+
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.model.nodeconfig.SettingEntry;
+import dev.quorate.model.spec.ClusterSpec;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/**
+ * A cluster file, divided into the settings that a team shares and those that stay on one machine: how it logs in to the hosts, its own
+ * files, and secrets. Each machine may also have its own name for the cluster.
+ */
+public record PortableFile(String text) {
+
+    private static final SettingPath NAME = SettingPath.of("name");
+    private static final SettingPath TOKEN = SettingPath.of("token");
+    private static final SettingPath SOURCE = SettingPath.of("etcd", "source");
+
+    /** Stands for a source on another machine: the hosts already have those programs. */
+    private static final String PRESENT = "present";
+
+    private static final Pattern LOCAL =
+            Pattern.compile("name|(members/[^/]+/)?ssh/.*|members/[^/]+/(host|container/endpoint)"
+                    + "|certificates/[^/]+/(import|file|key-file)|service/(kubeconfig|context)");
+
+    private static boolean isLocal(SettingPath path, FileSettings all) {
+        return LOCAL.matcher(String.join("/", path.keys())).matches()
+                || (path.isOption() && SettingEntry.hasSecret(path.keys().getLast(), all.get(path)));
+    }
+
+    private static boolean hasLocalSource(FileSettings all) {
+        return all.get(SOURCE).contains("/");
+    }
+
+    /** The settings that are the same for everybody. */
+    public FileSettings shared() {
+        FileSettings all = FileSettings.of(text);
+        return all.only(path -> !isLocal(path, all))
+                .with(TOKEN, all.values().getOrDefault(TOKEN, all.get(NAME)))
+                .with(SOURCE, hasLocalSource(all) ? PRESENT : all.get(SOURCE));
+    }
+
+    /** This file with only the shared settings, for the cluster {@code name}. */
+    public PortableFile withoutLocal(String name) {
+        return edited(shared(), new FileSettings(Map.of(NAME, YamlWriter.of(name))));
+    }
+
+    /** This file with the local settings and the name that {@code own} has. */
+    public PortableFile withLocalOf(PortableFile own) {
+        return edited(shared(), FileSettings.of(own.text));
+    }
+
+    /** This file with other shared settings. */
+    public PortableFile with(FileSettings shared) {
+        return edited(shared, FileSettings.of(text));
+    }
+
+    private PortableFile edited(FileSettings shared, FileSettings own) {
+        FileSettings all =
+                shared.with(own.only(path -> isLocal(path, own)).values().keySet(), own);
+        if (hasLocalSource(own) && shared.get(SOURCE).equals(PRESENT)) {
+            all = all.with(SOURCE, own.get(SOURCE));
+        }
+        boolean implied = all.get(TOKEN).equals(all.get(NAME))
+                && FileSettings.of(text).get(TOKEN).isEmpty();
+        return new PortableFile(SettingsEditor.edit(text, implied ? all.with(TOKEN, "") : all));
+    }
+
+    /** The file as commands read it, with its errors. */
+    public ClusterDocument document() {
+        return ClusterDocument.parse(Path.of(ClusterFile.NAME), text);
+    }
+
+    /**
+     * Whether a file from elsewhere may be used for the cluster {@code own}. It must be valid, and mean exactly what its shared settings
+     * say, so that no feature of YAML can hide a local one. It must run members in the same way, or they could become local processes.
+     */
+    public boolean isSafeFor(ClusterSpec own) {
+        try {
+            ClusterSpec spec = document().spec();
+            String name = "name: " + YamlWriter.of(spec.name()) + "\n";
+            return spec.service().manager() == own.service().manager()
+                    && spec.equals(
+                            new PortableFile(name).with(shared()).document().spec());
+        } catch (OperatorException _) {
+            return false;
+        }
+    }
+}
