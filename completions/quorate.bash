@@ -288,8 +288,8 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--file=file' '--certificate=live' '1=:kubeadm environment aliases ansible ssh-config patroni vault' '2=live')
         ;;
     'cluster adopt')
-        flags=(--host --hosts --copy-certificate --unit --ssh-user --accept-new --file --force --print --namespace --kube-context --kubeconfig --statefulset --helper-image --sudo-password-file --sudo-password-env)
-        kinds=('--host=live' '--hosts=' '--unit=' '--ssh-user=' '--file=file' '--namespace=' '--kube-context=' '--kubeconfig=file' '--statefulset=' '--helper-image=' '--sudo-password-file=file' '--sudo-password-env=' '1=')
+        flags=(--host --hosts --copy-certificate --unit --ssh-user --accept-new --file --force --print --namespace --kube-context --kubeconfig --statefulset --helper-image --sudo-password-file --sudo-password-env --update --from --keep-file)
+        kinds=('--host=live' '--hosts=' '--unit=' '--ssh-user=' '--file=file' '--namespace=' '--kube-context=' '--kubeconfig=file' '--statefulset=' '--helper-image=' '--sudo-password-file=file' '--sudo-password-env=' '--from=live' '1=')
         ;;
     'cluster plan')
         flags=(--file --sudo-password-file --sudo-password-env --park --allow-outage --full --offline)

@@ -1,10 +1,15 @@
 package dev.quorate.adoption;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.adapter.remote.ReadOnlyHost;
 import dev.quorate.adapter.x509.Certificate;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.cluster.hosts.ClusterHosts;
+import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.shared.FoundRecord;
+import dev.quorate.cluster.shared.HostRecords;
 import dev.quorate.model.nodeconfig.ConfigurationChecks;
 import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.nodeconfig.Setting;
@@ -235,5 +240,30 @@ public record Adoption(ClusterSpec spec, List<String> remarks, boolean complete,
                                     .formatted(found.member().name(), setting.flag(), now, wanted))));
         }
         return remarks;
+    }
+
+    /** The same cluster under another name. */
+    public Adoption named(String name) {
+        return new Adoption(spec.named(name), remarks, complete, uninspected);
+    }
+
+    /** Reads the record that changes have left on the hosts that were inspected. */
+    public Optional<FoundRecord> sharedRecord(ClusterHosts connections) throws InterruptedException {
+        try (ClusterHosts.Hosts open = connections.open(spec)) {
+            return FoundRecord.of(
+                    spec,
+                    HostRecords.read(
+                            spec,
+                            spec.members().stream()
+                                    .filter(member -> Stream.of(member.sshHost(), member.address(), member.name())
+                                            .noneMatch(uninspected::containsKey))
+                                    .map(member -> new NodeLayout(
+                                            spec,
+                                            member,
+                                            new ReadOnlyHost(open.of(member)),
+                                            MemberSettings.State.EXISTING,
+                                            true))
+                                    .toList()));
+        }
     }
 }

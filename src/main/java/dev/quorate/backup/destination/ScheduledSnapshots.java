@@ -9,6 +9,8 @@ import dev.quorate.backup.snapshot.SnapshotStorage;
 import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.shared.LocalCopy;
+import dev.quorate.cluster.shared.SharedRecord;
 import dev.quorate.model.spec.ClusterSpec;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,6 +20,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The snapshots that the schedule of a cluster has saved on its hosts, and has uploaded.
@@ -39,6 +42,11 @@ public record ScheduledSnapshots(List<SnapshotLocations.Found> found, List<Strin
             Function<String, NodeLayout> members,
             Function<String, SnapshotStorage> rclone)
             throws InterruptedException {
+        // A colleague may have installed the schedule under another name for the cluster.
+        List<String> names = Stream.concat(
+                        Stream.of(cluster.name()),
+                        LocalCopy.baseOf(installed.cluster()).map(SharedRecord::name).stream())
+                .toList();
         Set<String> uploads = new ConcurrentSkipListSet<>();
         List<ScheduledSnapshots> parts = new ArrayList<>(ParallelWork.onHosts(cluster.members(), member -> {
             // A host that is lost can no longer say where it has uploaded its snapshots.
@@ -56,14 +64,14 @@ public record ScheduledSnapshots(List<SnapshotLocations.Found> found, List<Strin
                 Path directory = status.map(own -> Path.of(own.directory()))
                         .orElse(ScheduleLayout.defaultDirectory(cluster.name()));
                 var storage = new HostStorage(layout.host(), directory);
-                return storage.exists() ? in(storage, cluster) : new ScheduledSnapshots(List.of(), List.of());
+                return storage.exists() ? in(storage, names) : new ScheduledSnapshots(List.of(), List.of());
             } catch (OperatorException e) {
                 return unreadable("on " + member.name(), e);
             }
         }));
         for (String upload : uploads) {
             try {
-                parts.add(in(rclone.apply(upload), cluster));
+                parts.add(in(rclone.apply(upload), names));
             } catch (OperatorException e) {
                 parts.add(unreadable("in " + RcloneStorage.PREFIX + upload, e));
             }
@@ -74,11 +82,10 @@ public record ScheduledSnapshots(List<SnapshotLocations.Found> found, List<Strin
     }
 
     /** Several clusters can share a directory, and so can a continuous backup. */
-    private static ScheduledSnapshots in(SnapshotStorage storage, ClusterSpec cluster) throws InterruptedException {
+    private static ScheduledSnapshots in(SnapshotStorage storage, List<String> names) throws InterruptedException {
         return new ScheduledSnapshots(
                 storage.newestFirst().stream()
-                        .filter(snapshot -> snapshot.cluster().isEmpty()
-                                || snapshot.cluster().equals(cluster.name()))
+                        .filter(snapshot -> snapshot.cluster().isEmpty() || names.contains(snapshot.cluster()))
                         .filter(snapshot -> SnapshotName.parse(snapshot.name()).isEmpty())
                         .map(snapshot -> new SnapshotLocations.Found(storage, snapshot))
                         .toList(),

@@ -72,6 +72,16 @@ public interface ClusterOperation {
         return false;
     }
 
+    /** Whether it brings back members or the cluster, so that a problem with the shared record on the hosts must not stop it. */
+    default boolean isRepair() {
+        return isRecovery();
+    }
+
+    /** Whether the host of {@code member} still belongs to the cluster afterwards. */
+    default boolean keepsHost(NodeSpec member) {
+        return true;
+    }
+
     /** How it is on record from its first change until it is complete; empty if an interruption leaves nothing to continue. */
     default Optional<UnfinishedOperation> record(KnownCluster cluster) {
         return Optional.empty();

@@ -33,6 +33,11 @@ import java.util.Set;
 public record RebuildMember(ReplaceMember replacement, ApiServers apiServers, OwnWrites ownWrites)
         implements ClusterOperation {
     @Override
+    public boolean isRepair() {
+        return true;
+    }
+
+    @Override
     public String name() {
         return replacement.name();
     }

@@ -1,5 +1,6 @@
 package dev.quorate.change.runner;
 
+import dev.quorate.adapter.remote.Host;
 import dev.quorate.base.concurrent.Daemons;
 import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.failure.ExitCode;
@@ -17,6 +18,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
@@ -37,6 +40,7 @@ final class ChangeLock implements StepGate, AutoCloseable {
     private final String cluster;
     private final List<Copy> copies = new CopyOnWriteArrayList<>();
     private final List<ExecutorService> renewals = new ArrayList<>();
+    private final Set<String> unreachable = ConcurrentHashMap.newKeySet();
     private volatile long confirmations;
 
     /** The lock on one host, with the last answer of that host. */
@@ -99,8 +103,20 @@ final class ChangeLock implements StepGate, AutoCloseable {
         Answer answer = host.take();
         if (answer instanceof Own) {
             copies.add(new Copy(host, answer));
+        } else if (answer instanceof Unknown(Failure failure) && failure.exitCode() == ExitCode.BAD_CONNECTION) {
+            unreachable.add(host.host().name());
         }
         return answer;
+    }
+
+    /** Whether {@code host} did not answer when the lock was taken. */
+    boolean isUnreachable(Host host) {
+        return unreachable.contains(host.name());
+    }
+
+    /** Whether a host has said that another console has the lock now. */
+    boolean isTakenOver() {
+        return !copies(copy -> copy.state instanceof Held).isEmpty();
     }
 
     private Optional<String> remark(List<Answer> answers) {

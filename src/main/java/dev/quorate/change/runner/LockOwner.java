@@ -4,6 +4,7 @@ import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.base.files.Sha256;
 import dev.quorate.change.operation.OperationTools;
 import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.shared.RecordedChange;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -37,6 +38,11 @@ record LockOwner(String run, String console, LockKind kind, String holder) {
                         tools.clock().instant().truncatedTo(ChronoUnit.SECONDS));
         String machine = user.substring(user.lastIndexOf('@') + 1);
         return new LockOwner(run, console(machine, clusterDirectory.directory(), run), kind, printable(holder));
+    }
+
+    /** How the shared record knows the copy of a cluster in {@code directory}. */
+    static String recorded(OperationTools tools, ClusterDirectory directory) throws InterruptedException {
+        return RecordedChange.consoleOf(user(tools), directory);
     }
 
     /** Who runs this console, as {@code user@machine}. */

@@ -67,7 +67,7 @@ record LockRequest(Invocation invocation, KnownCluster cluster, String operation
     }
 
     /** Not the whole line, which may contain secrets. */
-    private String change() {
+    String change() {
         return invocation.command().arguments().contains(MemberChanges.MEMBER)
                 ? operation + " " + invocation.get(MemberChanges.MEMBER)
                 : operation;

@@ -31,6 +31,7 @@ import java.util.function.UnaryOperator;
  * Finds out what an operation would do, on hosts that cannot be changed.
  *
  * @param lock of the change that follows if the operator agrees; empty in a dry run
+ * @param copy empty if no operator is shown the plan
  * @param forCommand false if the plan is only shown, and not as the dry run of the command that would run it
  */
 record OperationPreview(
@@ -38,6 +39,7 @@ record OperationPreview(
         OperationTools tools,
         SavedConnection saved,
         Optional<LockRequest> lock,
+        Optional<CopyCheck> copy,
         boolean forCommand) {
 
     PlanReport of(KnownCluster cluster, ClusterOperation operation, String timestamp) {
@@ -66,6 +68,7 @@ record OperationPreview(
             List<NodeLayout> wanted = HostSurvey.except(HostSurvey.spared(open, cluster, operation), members);
             HostSurvey reached = HostSurvey.reach(runner, cluster, operation, wanted, PlanListener.NONE);
             lock.ifPresent(request -> request.requireFree(readOnly, reached::isFit));
+            copy.ifPresent(check -> check.require(reached.fit()));
             HostSurvey survey = reached.check(runner, operation, members, PlanListener.NONE);
             if (survey.allOut()) {
                 return survey.before(PlanReport.NOTHING);

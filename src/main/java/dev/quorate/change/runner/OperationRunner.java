@@ -33,6 +33,8 @@ import dev.quorate.cluster.node.UsableHints;
 import dev.quorate.cluster.records.SeenRevision;
 import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.cluster.records.UnfinishedOperations;
+import dev.quorate.cluster.shared.HostRecords;
+import dev.quorate.cluster.shared.LocalCopy;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.plan.Plan;
 import dev.quorate.kernel.plan.PlanDetail;
@@ -50,6 +52,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Runs every change to a cluster in the same way: a dry run, which the operator confirms, then the change itself, with
@@ -68,14 +71,19 @@ public final class OperationRunner {
      */
     private record Control(
             Optional<LockRequest> lock,
+            Optional<CopyCheck> copy,
+            HeldHosts held,
             Runnable begin,
             Function<OperationContext, StepGate> gate,
             Optional<DownMembers> down) {
-        static final Control NONE = new Control(Optional.empty(), () -> {}, _ -> StepGate.OPEN, Optional.empty());
+        void take(ClusterOperation operation, Predicate<NodeSpec> members) {
+            lock.ifPresent(request -> held.take(request, copy.orElseThrow(), operation, members));
+        }
 
-        /** The same control, for steps that must pass {@code held} first. */
-        Control behind(ChangeLock held) {
-            return new Control(lock, begin, context -> held.and(gate.apply(context)), down);
+        /** For a plan that takes no lock, and that nothing holds back. */
+        static Control none(HeldHosts held) {
+            return new Control(
+                    Optional.empty(), Optional.empty(), held, () -> {}, _ -> StepGate.OPEN, Optional.empty());
         }
     }
 
@@ -111,19 +119,61 @@ public final class OperationRunner {
     /** Runs {@code operation} under the lock of the cluster, without a plan, a question or progress. */
     public void runSilently(Invocation invocation, KnownCluster cluster, ClusterOperation operation) throws Exception {
         LockRequest lock = new LockRequest(invocation, cluster, operation.name(), LockKind.CHANGE, tools);
-        Control control =
-                new Control(Optional.of(lock), () -> operation.begin(cluster), _ -> StepGate.OPEN, Optional.empty());
         Dialogue none = new Dialogue(PlanListener.NONE, PlanQuestions.NONE);
-        try {
+        try (var held = new HeldHosts(hosts, cluster)) {
+            var control = new Control(
+                    Optional.of(lock),
+                    copyCheck(invocation, cluster, operation),
+                    held,
+                    () -> operation.begin(cluster),
+                    _ -> StepGate.OPEN,
+                    Optional.empty());
             ClusterLock.during(
                             cluster.clusterDirectory(),
                             operation.name(),
                             tools.clock(),
                             () -> change(cluster, operation, tools.timestamp(), none, control))
                     .requireClear();
+            held.done();
         } catch (FailureException e) {
             throw operation.explained(cluster, e).withHint(UsableHints.of(cluster.spec())::in);
         }
+    }
+
+    /** Gives the hosts what a command has changed in the journal outside of a plan. If that fails, the next change does it. */
+    public void shareJournal(Invocation invocation, KnownCluster cluster) throws Exception {
+        if (invocation.dryRun() || !new LocalCopy(cluster).hasUnsharedChanges()) {
+            return;
+        }
+        try {
+            runSilently(
+                    invocation, cluster, new ShareJournal(invocation.command().words()));
+        } catch (OperatorException e) {
+            invocation.note("the shared record on the hosts will be updated with the next change: "
+                    + e.failure().what());
+        }
+    }
+
+    /**
+     * For a command that decides by the journal before it has a plan.
+     *
+     * @param repair see {@link ClusterOperation#isRepair}
+     * @throws OperatorException if the copy on this machine is out of date, and was not updated
+     */
+    public void requireCurrentCopy(Invocation invocation, KnownCluster cluster, boolean repair)
+            throws InterruptedException {
+        new CopyCheck(invocation, cluster, repair, new CopyCheck.Access(hosts, tools, saved))
+                .require(HostRecords.read(hosts, cluster, _ -> true));
+    }
+
+    /** See {@code RecordedChange}. */
+    public String console(KnownCluster cluster) throws InterruptedException {
+        return LockOwner.recorded(tools, cluster.clusterDirectory());
+    }
+
+    private Optional<CopyCheck> copyCheck(Invocation invocation, KnownCluster cluster, ClusterOperation operation) {
+        return Optional.of(
+                new CopyCheck(invocation, cluster, operation.isRepair(), new CopyCheck.Access(hosts, tools, saved)));
     }
 
     /** Returns what was done or, in a dry run, would be done. */
@@ -137,12 +187,18 @@ public final class OperationRunner {
         LockRequest lock = new LockRequest(
                 invocation, cluster, operation.name(), operation.isRecovery() ? LockKind.RECOVERY : kind, tools);
         DownMembers down = new DownMembers(cluster, operation, kind);
-        try {
+        try (var held = new HeldHosts(hosts, cluster)) {
             return runOrShow(
                     invocation,
                     cluster,
                     operation,
-                    new Control(Optional.of(lock), () -> operation.begin(cluster), gate, Optional.of(down)));
+                    new Control(
+                            Optional.of(lock),
+                            copyCheck(invocation, cluster, operation),
+                            held,
+                            () -> operation.begin(cluster),
+                            gate,
+                            Optional.of(down)));
         } catch (FailureException e) {
             throw down.addedTo(operation.explained(cluster, e)).withHint(UsableHints.of(cluster.spec())::in);
         }
@@ -166,9 +222,13 @@ public final class OperationRunner {
                 () -> runAlone(invocation, cluster, operation, timestamp, control));
         if (report.obstacles().none()) {
             new StepJournal(cluster.clusterDirectory(), operation.name()).clear();
+            control.held().done();
         }
         ReturnedData returned = ReturnedData.after(report, cluster.clusterDirectory(), corruption, tools.clock());
         operation.done(invocation, cluster, report);
+        if (!control.held().isTaken()) {
+            shareJournal(invocation, cluster);
+        }
         recordRevision(cluster);
         returned.report(invocation::note);
         report.requireClear();
@@ -177,7 +237,9 @@ public final class OperationRunner {
 
     private PlanReport dryRun(
             Invocation invocation, KnownCluster cluster, ClusterOperation operation, String timestamp) {
-        PlanReport found = preview(cluster, operation, timestamp, Control.NONE);
+        PlanReport found = new OperationPreview(
+                        hosts, tools, saved, Optional.empty(), copyCheck(invocation, cluster, operation), true)
+                .of(cluster, operation, timestamp);
         PlanConfirmation agreement = PlanConfirmation.of(invocation, cluster, operation);
         invocation.dryRunFound(agreement
                 .result(found, operation.isRecovery())
@@ -236,7 +298,7 @@ public final class OperationRunner {
      */
     public void show(Invocation invocation, KnownCluster cluster, ClusterOperation operation, boolean whole) {
         MemberRuntime.of(cluster.spec()).site().location(cluster.spec()).ifPresent(invocation::note);
-        PlanReport found = preview(cluster, operation);
+        PlanReport found = preview(invocation, cluster, operation);
         Optional<PlanHash> hash =
                 PlanConfirmation.of(invocation, cluster, operation).hash(found);
         PlanDetail detail = whole ? PlanDetail.FULL : detail(invocation, operation);
@@ -263,12 +325,20 @@ public final class OperationRunner {
 
     /** Returns what {@code operation} would do. Changes nothing. */
     public PlanReport preview(KnownCluster cluster, ClusterOperation operation) {
-        return new OperationPreview(hosts, tools, saved, Optional.empty(), false)
+        return new OperationPreview(hosts, tools, saved, Optional.empty(), Optional.empty(), false)
+                .of(cluster, operation, tools.timestamp());
+    }
+
+    /** Like {@link #preview(KnownCluster, ClusterOperation)}, but refuses a copy that is out of date, as the operation itself would. */
+    public PlanReport preview(Invocation invocation, KnownCluster cluster, ClusterOperation operation) {
+        return new OperationPreview(
+                        hosts, tools, saved, Optional.empty(), copyCheck(invocation, cluster, operation), false)
                 .of(cluster, operation, tools.timestamp());
     }
 
     private PlanReport preview(KnownCluster cluster, ClusterOperation operation, String timestamp, Control control) {
-        return new OperationPreview(hosts, tools, saved, control.lock(), true).of(cluster, operation, timestamp);
+        return new OperationPreview(hosts, tools, saved, control.lock(), control.copy(), true)
+                .of(cluster, operation, timestamp);
     }
 
     /**
@@ -278,23 +348,25 @@ public final class OperationRunner {
      * @throws OperatorException if a step fails, or if a member was started with old data that differs from the others'
      */
     public PlanReport change(KnownCluster cluster, ClusterOperation operation, PlanListener listener) {
-        PlanReport report =
-                change(cluster, operation, tools.timestamp(), new Dialogue(listener, PlanQuestions.NONE), Control.NONE);
-        try {
+        try (var held = new HeldHosts(hosts, cluster)) {
+            PlanReport report = change(
+                    cluster,
+                    operation,
+                    tools.timestamp(),
+                    new Dialogue(listener, PlanQuestions.NONE),
+                    Control.none(held));
             ReturnedData.after(report, cluster.clusterDirectory(), corruption, tools.clock())
                     .report(listener::warned);
+            return report;
         } catch (InterruptedException e) {
             throw new Interruption(e);
         }
-        return report;
     }
 
     private PlanReport change(
             KnownCluster cluster, ClusterOperation operation, String timestamp, Dialogue operator, Control control) {
-        try (Hosts open = hosts.open(cluster.spec());
-                CachedClients clients = new CachedClients(tools.clients());
-                ChangeLock lock = new ChangeLock(cluster.name())) {
-
+        Hosts open = control.held().hosts();
+        try (CachedClients clients = new CachedClients(tools.clients())) {
             MemberAccess.require(operation, cluster);
             PlanAudit audit = auditor.plan(cluster.name());
             Function<NodeSpec, Host> audited = member -> audit.audited(open.of(member));
@@ -306,9 +378,7 @@ public final class OperationRunner {
                     operation,
                     HostSurvey.except(spared, cluster.layouts(audited)),
                     operator.listener());
-            control.lock()
-                    .ifPresent(request -> request.take(
-                            lock, open::of, member -> !spared.contains(member) && locks(member, reached, operation)));
+            control.take(operation, member -> !spared.contains(member) && locks(member, reached, operation));
             new UnfinishedCheck(operation, cluster).require(reached.fit(), tools, true);
             OperationPreview.requirePrerequisites(
                     operation,
@@ -326,8 +396,8 @@ public final class OperationRunner {
                     tools.with(ReachedMembers.of(cluster.spec(), clients)),
                     saved,
                     timestamp);
-            PlanReport report = survey.before(() -> runPlan(
-                    operation, context, audit.and(operator.listener()), operator.questions(), control.behind(lock)));
+            PlanReport report = survey.before(
+                    () -> runPlan(operation, context, audit.and(operator.listener()), operator.questions(), control));
             return new UnfinishedCheck(operation, cluster).endAfter(report);
         }
     }
@@ -348,7 +418,12 @@ public final class OperationRunner {
                             plan,
                             recorder.and(control.down().map(listener::and).orElse(listener)),
                             questions,
-                            control.gate().apply(context).then(clients).then(recorder));
+                            control.held()
+                                    .lock()
+                                    .and(control.gate().apply(context))
+                                    .then(clients)
+                                    .then(recorder)
+                                    .then(control.held().recording()));
             clients.finish();
             return report;
         } catch (FailureException e) {

@@ -204,8 +204,13 @@ public record ReplaceMember(
 
     /** A single replacement is a repair, but a migration can wait. */
     @Override
-    public boolean runsBeside(UnfinishedOperation other) {
+    public boolean isRepair() {
         return planned.isEmpty();
+    }
+
+    @Override
+    public boolean runsBeside(UnfinishedOperation other) {
+        return isRepair();
     }
 
     private Stage checkJoin(OperationContext cluster) {

@@ -33,6 +33,11 @@ import java.util.List;
 public record StartStoppedMembers(ClusterUp.Ending ending) implements ClusterOperation {
 
     @Override
+    public boolean isRepair() {
+        return true;
+    }
+
+    @Override
     public String name() {
         return "cluster up --start-only";
     }

@@ -54,7 +54,9 @@ public final class ClientSettings {
         boolean here = client.filter(files -> Files.exists(store.directory().resolve(files.certificate())))
                 .isPresent();
         if (clusterDirectory.isAdopted() && !here && !AppliedFile.isWithoutCertificates(clusterDirectory)) {
-            return withMembers(wayIn.require(spec.name()), spec);
+            return wayIn.to(spec.name())
+                    .map(saved -> withMembers(saved, spec))
+                    .orElseGet(() -> ofColleague(spec, clusterDirectory, wayIn));
         }
         if (!here && !clusterDirectory.isAdopted() && clusterDirectory.hasCertificatesFromElsewhere()) {
             return ofColleague(spec, clusterDirectory, wayIn);

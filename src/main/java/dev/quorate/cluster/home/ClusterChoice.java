@@ -122,6 +122,11 @@ public final class ClusterChoice {
                 .toList();
     }
 
+    /** The cluster {@code name}; empty if it has no file that can be read. */
+    public Optional<KnownCluster> saved(String name) {
+        return files.names().contains(name) ? readable(name).findFirst() : Optional.empty();
+    }
+
     private Stream<KnownCluster> readable(String name) {
         try {
             return Stream.of(KnownCluster.of(ClusterFile.read(files.of(name)), stateDirectory));

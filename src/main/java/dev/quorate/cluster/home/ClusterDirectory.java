@@ -140,6 +140,16 @@ public record ClusterDirectory(Path directory) {
         return directory.resolve("journal").resolve("unfinished");
     }
 
+    /** The version of the record on the hosts that this directory was last equal to. */
+    public Path sharedBase() {
+        return directory.resolve("journal").resolve("shared");
+    }
+
+    /** The step that a CA rotation has reached on another machine, according to the hosts. */
+    public Path rotation() {
+        return directory.resolve("journal").resolve("rotation");
+    }
+
     /** See {@code StepJournal}. */
     public Path steps() {
         return directory.resolve("journal").resolve("steps");

@@ -39,13 +39,19 @@ public record KnownCluster(ClusterDocument document, ClusterSpec spec, ClusterDi
                 new ClusterDirectory(stateDirectory.cluster(document.spec().name())));
     }
 
-    private static KnownCluster of(ClusterDocument document, ClusterDirectory clusterDirectory) {
+    /** @throws OperatorException if the file has errors */
+    public static KnownCluster of(ClusterDocument document, ClusterDirectory clusterDirectory) {
         return new KnownCluster(document, TlsSwitchRecord.applyTo(document.spec(), clusterDirectory), clusterDirectory);
     }
 
     /** The same cluster file, with the records as they are now. */
     public KnownCluster reread() {
         return of(document, clusterDirectory);
+    }
+
+    /** The same cluster, as the file in its directory describes it now. */
+    public KnownCluster saved() {
+        return of(ClusterFile.read(clusterDirectory.file()), clusterDirectory);
     }
 
     /** The same cluster in another phase of a switch to TLS. */

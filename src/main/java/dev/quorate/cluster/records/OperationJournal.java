@@ -73,14 +73,12 @@ public record OperationJournal(ClusterDirectory cluster) {
         if (operations.isEmpty()) {
             Files.deleteIfExists(cluster.operations());
         } else {
-            AtomicFile.write(
-                    cluster.operations(),
-                    operations.stream().map(OperationJournal::line).collect(Collectors.joining()));
+            AtomicFile.write(cluster.operations(), text(operations));
         }
         Files.deleteIfExists(cluster.unfinished());
     }
 
-    private static Stream<String> lines(Path file) {
+    static Stream<String> lines(Path file) {
         try {
             return new String(Files.readAllBytes(file), StandardCharsets.UTF_8).lines();
         } catch (NoSuchFileException _) {
@@ -91,6 +89,11 @@ public record OperationJournal(ClusterDirectory cluster) {
             }
             throw OperatorException.of(ExitCode.IO, "cannot read " + file, e);
         }
+    }
+
+    /** The journal that has {@code operations}. */
+    public static String text(List<UnfinishedOperation> operations) {
+        return operations.stream().map(OperationJournal::line).collect(Collectors.joining());
     }
 
     private static String line(UnfinishedOperation operation) {
@@ -110,7 +113,8 @@ public record OperationJournal(ClusterDirectory cluster) {
                 .collect(Collectors.joining(SEPARATOR, "", "\n"));
     }
 
-    private static Optional<UnfinishedOperation> parse(String line) {
+    /** Reads one line of a journal. */
+    public static Optional<UnfinishedOperation> parse(String line) {
         List<String> fields = List.of(line.split(SEPARATOR, -1));
         if (fields.size() < FIELDS) {
             return Optional.empty();

@@ -106,9 +106,25 @@ public final class UnfinishedOperations {
                 .abandonedBy("recover abort " + cluster.name()));
     }
 
-    private Optional<UnfinishedOperation> rotation() {
+    /** The step that a CA rotation has reached on this machine; empty if there is none. */
+    public static Optional<Integer> rotationStep(ClusterDirectory cluster) {
         var rotation = new AuthorityRotation(PkiStore.at(cluster.pki(), Clock.systemUTC()), Clock.systemUTC());
         if (!rotation.isOpen()) {
+            return Optional.empty();
+        }
+        return Optional.of(rotation.isAdopted() ? (rotation.trustsFormer() ? 2 : 3) : 1);
+    }
+
+    private Optional<UnfinishedOperation> rotation() {
+        Optional<String> phase = rotationStep(cluster)
+                .map("it has reached step %d of 3"::formatted)
+                .or(() -> OperationJournal.lines(cluster.rotation())
+                        .filter(step -> step.matches("[123]"))
+                        .findFirst()
+                        .map(
+                                "it has reached step %s of 3, and only a machine with the new CA can continue it"
+                                        ::formatted));
+        if (phase.isEmpty()) {
             return Optional.empty();
         }
         UnfinishedOperation operation = inJournal(Kind.ROTATION)
@@ -116,8 +132,7 @@ public final class UnfinishedOperations {
         if (operation.progress().exclusive()) {
             return Optional.of(operation);
         }
-        int step = rotation.isAdopted() ? (rotation.trustsFormer() ? 2 : 3) : 1;
-        return Optional.of(operation.inPhase("it has reached step %d of 3".formatted(step), false));
+        return Optional.of(operation.inPhase(phase.get(), false));
     }
 
     private Optional<UnfinishedOperation> tlsSwitch() {

@@ -79,4 +79,9 @@ public record AssessedCluster(
     public AssessedCluster failing(Failure why) {
         return new AssessedCluster(name, scope, known, Optional.empty(), Optional.of(why), settings, unknown, context);
     }
+
+    /** With the same connection, but as {@code other} describes it. */
+    AssessedCluster as(KnownCluster other, Optional<UnknownCluster> unsaved) {
+        return new AssessedCluster(name, scope, Optional.of(other), client, obstacle, settings, unsaved, context);
+    }
 }

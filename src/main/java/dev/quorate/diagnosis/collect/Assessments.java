@@ -93,7 +93,7 @@ public record Assessments(
 
     private Assessment look(AssessedCluster cluster, Depth depth, Optional<RestorableSnapshot> snapshot)
             throws InterruptedException {
-        ClusterEvidence collected = collector.of(cluster, depth);
+        ClusterEvidence collected = new RecordProbe(collector, endpoints.stateDirectory()).collect(cluster, depth);
         ClusterEvidence evidence =
                 endpoints.addTo(cluster, collected.with(collected.subject().with(sudoFlags)), snapshot);
         Assessment found = DiagnosisRules.assess(evidence);

@@ -2,6 +2,7 @@ package dev.quorate.diagnosis.evidence;
 
 import dev.quorate.cluster.records.Replacement;
 import dev.quorate.cluster.records.UnfinishedOperation;
+import dev.quorate.cluster.shared.RecordedChange;
 import dev.quorate.diagnosis.result.SeenDiagnosis;
 import dev.quorate.kernel.command.DryRunResult;
 import java.time.Instant;
@@ -22,6 +23,7 @@ import java.util.Optional;
  * @param snapshot what a cluster without a cluster file can be restored from
  * @param lastPlan when a plan was last completed on the cluster
  * @param unfinished the operations that have begun and not ended, also those of which only the hosts know
+ * @param changes the latest ones that the hosts have on record, whoever made them; they are only shown
  */
 public record LocalRecords(
         Instant now,
@@ -33,7 +35,8 @@ public record LocalRecords(
         List<Replacement> replacements,
         Optional<RestorableSnapshot> snapshot,
         Optional<Instant> lastPlan,
-        List<UnfinishedOperation> unfinished) {
+        List<UnfinishedOperation> unfinished,
+        List<RecordedChange> changes) {
     public static final LocalRecords NONE = new LocalRecords(Instant.EPOCH, List.of(), List.of(), false, false);
 
     public LocalRecords(
@@ -52,12 +55,13 @@ public record LocalRecords(
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
+                List.of(),
                 List.of());
     }
 
     public LocalRecords with(List<Replacement> open, Optional<RestorableSnapshot> source) {
         return new LocalRecords(
-                now, remembered, failures, dryRuns, retired, recoveryOpen, open, source, lastPlan, unfinished);
+                now, remembered, failures, dryRuns, retired, recoveryOpen, open, source, lastPlan, unfinished, changes);
     }
 
     public LocalRecords with(List<FailedRepair> failed, Map<String, DryRunResult> tried) {
@@ -71,12 +75,23 @@ public record LocalRecords(
                 replacements,
                 snapshot,
                 lastPlan,
-                unfinished);
+                unfinished,
+                changes);
     }
 
     public LocalRecords afterPlan(Optional<Instant> end) {
         return new LocalRecords(
-                now, remembered, failures, dryRuns, retired, recoveryOpen, replacements, snapshot, end, unfinished);
+                now,
+                remembered,
+                failures,
+                dryRuns,
+                retired,
+                recoveryOpen,
+                replacements,
+                snapshot,
+                end,
+                unfinished,
+                changes);
     }
 
     public LocalRecords with(List<UnfinishedOperation> operations) {
@@ -90,7 +105,23 @@ public record LocalRecords(
                 replacements,
                 snapshot,
                 lastPlan,
-                operations);
+                operations,
+                changes);
+    }
+
+    public LocalRecords withChanges(List<RecordedChange> recent) {
+        return new LocalRecords(
+                now,
+                remembered,
+                failures,
+                dryRuns,
+                retired,
+                recoveryOpen,
+                replacements,
+                snapshot,
+                lastPlan,
+                unfinished,
+                recent);
     }
 
     /** Without a recovery, for which the diagnosis has rules of its own. */

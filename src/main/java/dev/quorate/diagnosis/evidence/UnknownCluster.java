@@ -76,6 +76,16 @@ public record UnknownCluster(
                 "");
     }
 
+    /** A cluster whose cluster file must be updated from the record on its hosts before it is changed. */
+    public static UnknownCluster outdated(String name) {
+        return new UnknownCluster(name, List.of(), " --update", "");
+    }
+
+    /** Under the name that the record on its hosts has. */
+    public UnknownCluster named(String recorded) {
+        return new UnknownCluster(recorded, hosts, flags, connection, uninspected);
+    }
+
     /** With what {@code values} says about its hosts. */
     public UnknownCluster with(Values values) {
         String access =

@@ -327,9 +327,9 @@ public record CommandSpec(
                     flags,
                     requests,
                     hidden,
-                    explanation
+                    CommandRestart.around(explanation
                             .map(description -> unlessExplained(handler, description))
-                            .orElse(handler));
+                            .orElse(handler)));
         }
     }
 

@@ -16,6 +16,8 @@ import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.hosts.ClusterHosts;
 import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.records.RevisionRecord;
+import dev.quorate.cluster.shared.MemberLogin;
+import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.CompletionKind;
@@ -27,6 +29,7 @@ import dev.quorate.model.spec.StatefulSetSpec;
 import dev.quorate.model.spec.TlsMode;
 import dev.quorate.model.spec.file.ClusterFile;
 import dev.quorate.model.spec.file.ClusterFiles;
+import dev.quorate.model.spec.file.PortableFile;
 import dev.quorate.session.Connections;
 import dev.quorate.session.StateDirectory;
 import dev.quorate.session.passphrase.SudoFlags;
@@ -46,6 +49,7 @@ import java.util.stream.Stream;
  * @param saving saves the session's connection under the name of the cluster, with a change made to it
  * @param offered see {@link ClusterChoice#connectionTo}
  * @param rehearsal returns warnings about members that could not be repaired
+ * @param updates runs the command with {@code --update}
  */
 public record AdoptCommands(
         StateDirectory stateDirectory,
@@ -55,7 +59,8 @@ public record AdoptCommands(
         Function<String, EtcdSettings> offered,
         RevisionRecorder revisions,
         Function<KnownCluster, List<String>> rehearsal,
-        StatefulSetChoice statefulSets)
+        StatefulSetChoice statefulSets,
+        CommandSpec.Handler updates)
         implements CommandGroup {
 
     /** Saves a context, and switches the session to it. */
@@ -70,6 +75,10 @@ public record AdoptCommands(
         void record(KnownCluster cluster) throws InterruptedException;
     }
 
+    static final Argument<Optional<String>> NAME = Argument.optional(
+            "name",
+            ValueTypes.TEXT.named("name"),
+            "name of the cluster (default with --hosts: the name in the record on the hosts)");
     static final Flag<List<String>> HOSTS = Flag.repeated(
             "host",
             ValueTypes.TEXT.named("member=host").completing(CompletionKind.HOST),
@@ -93,7 +102,7 @@ public record AdoptCommands(
         return List.of(CommandSpec.named("cluster adopt", "Creates a cluster file from a running cluster")
                 .group("Cluster")
                 .details(ClusterHelp.ADOPT)
-                .arguments(ClusterExchangeCommands.NEW_NAME)
+                .arguments(NAME)
                 .flags(
                         HOSTS,
                         ADDRESSES,
@@ -111,31 +120,64 @@ public record AdoptCommands(
                         StatefulSetChoice.NAME,
                         StatefulSetChoice.HELPER_IMAGE)
                 .flags(SudoFlags.FILE, SudoFlags.ENVIRONMENT)
-                .runs(this::adopt));
+                .flags(CopyUpdater.UPDATE, CopyUpdater.FROM, CopyUpdater.KEEP_FILE)
+                .runs(this::adoptOrUpdate));
+    }
+
+    private void adoptOrUpdate(Invocation invocation) throws Exception {
+        if (CopyUpdater.isRequested(invocation)) {
+            updates.run(invocation);
+        } else if (invocation.get(NAME).isEmpty() && invocation.get(ADDRESSES).isEmpty()) {
+            throw ClusterJoin.unnamed();
+        } else {
+            adopt(invocation);
+        }
     }
 
     private void adopt(Invocation invocation) throws IOException, InterruptedException {
-        String name = invocation.get(ClusterExchangeCommands.NEW_NAME);
         requireHostsToCopyFrom(invocation);
         NewCluster newCluster = new NewCluster(new ClusterFiles(stateDirectory.clusters()), RandomToken::next);
-        newCluster.requireFree(invocation, name);
+        invocation.get(NAME).ifPresent(name -> newCluster.requireFree(invocation, name));
         Optional<StatefulSetChoice.Chosen> statefulSet = statefulSet(invocation);
         if (statefulSet.isPresent()) {
             adoptStatefulSet(invocation, newCluster, statefulSet.get());
         } else {
-            adoptHosts(invocation, newCluster, name);
+            adoptHosts(invocation, newCluster);
         }
     }
 
-    private void adoptHosts(Invocation invocation, NewCluster newCluster, String name)
-            throws IOException, InterruptedException {
+    private void adoptHosts(Invocation invocation, NewCluster newCluster) throws IOException, InterruptedException {
         Adoption adoption = RepairAdoption.foundOr(() -> new ClusterAdopter(connections, hosts).adopt(invocation));
+        ClusterJoin join = ClusterJoin.of(invocation, stateDirectory, adoption.sharedRecord(hosts));
+        newCluster.requireFree(invocation, join.name());
+        Optional<PortableFile> recorded = join.file();
+        if (recorded.isPresent()) {
+            join(invocation, newCluster, join, recorded.get());
+        } else {
+            derive(invocation, newCluster, join, adoption.named(join.name()));
+        }
+    }
+
+    private void join(Invocation invocation, NewCluster newCluster, ClusterJoin join, PortableFile file)
+            throws IOException, InterruptedException {
+        newCluster.write(invocation, join.name(), file.text());
+        if (!invocation.get(ClusterFlags.PRINT) && !invocation.dryRun()) {
+            saveConnection(invocation, join.copyRecord(file).asRunning().spec(), true);
+            recordRevision(join.name());
+            advise(invocation, List::of, next(invocation, join.name()));
+        }
+    }
+
+    private void derive(Invocation invocation, NewCluster newCluster, ClusterJoin join, Adoption adoption)
+            throws IOException, InterruptedException {
+        String name = join.name();
         adoption.remarks().forEach(invocation::note);
         dropped(adoption.spec()).ifPresent(invocation::note);
         newCluster.write(invocation, adoption.spec(), "The cluster " + name + ", as found on its hosts.");
         if (!invocation.get(ClusterFlags.PRINT) && !invocation.dryRun()) {
             remember(adoption);
-            saveConnection(invocation, adoption.spec());
+            join.acceptRecord();
+            saveConnection(invocation, adoption.spec(), false);
             recordRevision(name);
             advise(invocation, () -> rehearse(adoption), next(invocation, name));
         }
@@ -167,7 +209,7 @@ public record AdoptCommands(
     /** No repair is rehearsed, because that would create pods. */
     private void adoptStatefulSet(Invocation invocation, NewCluster newCluster, StatefulSetChoice.Chosen chosen)
             throws IOException, InterruptedException {
-        String name = invocation.get(ClusterExchangeCommands.NEW_NAME);
+        String name = invocation.get(NAME).orElseThrow();
         Adoption adoption = inspect(invocation, chosen, name);
         newCluster.write(invocation, adoption.spec(), "The cluster " + name + ", as found in Kubernetes.");
         if (!invocation.get(ClusterFlags.PRINT) && !invocation.dryRun()) {
@@ -250,13 +292,14 @@ public record AdoptCommands(
         }
     }
 
-    private void saveConnection(Invocation invocation, ClusterSpec spec) throws IOException, InterruptedException {
+    private void saveConnection(Invocation invocation, ClusterSpec spec, boolean joined)
+            throws IOException, InterruptedException {
         if (invocation.get(ADDRESSES).isEmpty()) {
             saving.save(invocation, spec.name(), UnaryOperator.identity());
             return;
         }
         EtcdSettings.Tls tls =
-                tls(invocation, spec).orElse(offered.apply(spec.name()).tls());
+                tls(invocation, spec, joined).orElse(offered.apply(spec.name()).tls());
         List<Endpoint> members = ClientSettings.endpoints(spec);
         saving.save(invocation, spec.name(), old -> old.withEndpoints(members).withTls(tls));
         if (spec.tls().clients() == TlsMode.MUTUAL && tls.certificate().isEmpty()) {
@@ -266,10 +309,10 @@ public record AdoptCommands(
     }
 
     /** How to connect to a cluster that was found by SSH; empty to use the files of the session. */
-    private Optional<EtcdSettings.Tls> tls(Invocation invocation, ClusterSpec spec)
+    private Optional<EtcdSettings.Tls> tls(Invocation invocation, ClusterSpec spec, boolean joined)
             throws IOException, InterruptedException {
 
-        if (spec.tls().clients() != TlsMode.MUTUAL || !(invocation.get(COPY) || needsCopy(spec))) {
+        if (!copiesLogin(invocation, spec, joined)) {
             return ClientSettings.withoutFiles(spec);
         }
         Path directory = stateDirectory.cluster(spec.name());
@@ -278,6 +321,14 @@ public record AdoptCommands(
                 MemberOwner.of(spec).issuer() == MemberOwner.Issuer.KUBEADM ? "kubeadm's health checks" : "a member";
         invocation.note("copied the certificate and key of " + whose + " to " + directory);
         return Optional.of(copied);
+    }
+
+    /** A colleague who joins with nothing but SSH gets a login without asking for it. */
+    private boolean copiesLogin(Invocation invocation, ClusterSpec spec, boolean joined) {
+        boolean hasNone = ClientSettings.withoutFiles(spec).isEmpty()
+                && !offered.apply(spec.name()).tls().configured();
+        return (joined && hasNone)
+                || (spec.tls().clients() == TlsMode.MUTUAL && (invocation.get(COPY) || needsCopy(spec)));
     }
 
     /** kubeadm gives operators no certificate for etcd. An earlier copy is replaced, because kubeadm may have renewed it. */

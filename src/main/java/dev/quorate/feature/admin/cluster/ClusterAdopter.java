@@ -33,7 +33,7 @@ record ClusterAdopter(Connections connections, ClusterHosts hosts) {
         SshSpec ssh =
                 values.get(ClusterFlags.SSH_USER).map(SshSpec.UNSET::withUser).orElse(SshSpec.UNSET);
         SshSpec once = values.get(AdoptCommands.ACCEPT_NEW) ? ssh.acceptingNew() : ssh;
-        String name = values.get(ClusterExchangeCommands.NEW_NAME);
+        String name = values.get(AdoptCommands.NAME).orElse("etcd");
         List<String> addresses = values.get(AdoptCommands.ADDRESSES);
         if (!addresses.isEmpty()) {
             try (ClusterHosts.Hosts open = hosts.open(

@@ -26,6 +26,7 @@ import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.ValueTypes;
 import dev.quorate.kernel.plan.PlanDetail;
 import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.model.spec.file.PortableFile;
 import dev.quorate.session.passphrase.PassphraseFlags;
 import dev.quorate.session.passphrase.SudoFlags;
 import java.nio.charset.StandardCharsets;
@@ -162,7 +163,8 @@ public record ClusterCommands(MemberChanges changes, CommandSpec.Handler status)
 
     private void drift(Invocation invocation) throws InterruptedException {
         KnownCluster cluster = asServed(invocation);
-        PlanReport report = changes.operations().get().preview(cluster, preview(cluster, PlanOptions.COMPARISON));
+        PlanReport report =
+                changes.operations().get().preview(invocation, cluster, preview(cluster, PlanOptions.COMPARISON));
         DriftView drift = DriftView.of(report, cluster.spec(), invocation.get(FULL));
         invocation.print(drift);
         drift.remark().ifPresent(invocation::note);
@@ -201,14 +203,25 @@ public record ClusterCommands(MemberChanges changes, CommandSpec.Handler status)
         }
     }
 
+    /** It is the same for a colleague, whose file has other comments and SSH settings. */
     private static ChangeOrder orderOf(KnownCluster cluster) {
-        String sum = Sha256.of(cluster.document().text().getBytes(StandardCharsets.UTF_8));
+        return orderOf(new PortableFile(cluster.document().text()).shared().sortedText());
+    }
+
+    /** Earlier releases have identified the file by its whole text. */
+    private static boolean isOrderOf(KnownCluster cluster, ChangeOrder order) {
+        return order.isSameAs(orderOf(cluster))
+                || order.isSameAs(orderOf(cluster.document().text()));
+    }
+
+    private static ChangeOrder orderOf(String file) {
+        String sum = Sha256.of(file.getBytes(StandardCharsets.UTF_8));
         return new ChangeOrder(ChangeOrder.Kind.UP, List.of(sum), Duration.ZERO);
     }
 
     /** @throws OperatorException if {@code order} was given for another cluster file, whose changes this one would undo */
     void apply(Invocation invocation, KnownCluster cluster, ChangeOrder order) throws Exception {
-        if (!order.isSameAs(orderOf(cluster))) {
+        if (!isOrderOf(cluster, order)) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
                     "the unfinished 'cluster up' was started with a different cluster file, not with "

@@ -182,4 +182,9 @@ record ClusterDown(
     public boolean runsBeside(UnfinishedOperation other) {
         return true;
     }
+
+    @Override
+    public boolean keepsHost(NodeSpec other) {
+        return !leaves(other);
+    }
 }

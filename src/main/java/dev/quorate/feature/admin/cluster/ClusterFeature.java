@@ -72,7 +72,8 @@ public record ClusterFeature(
                 choice::connectionTo,
                 cluster -> shared.operations().recordRevision(cluster),
                 cluster -> RepairRehearsal.warnings(shared.operations(), cluster),
-                shared.statefulSets());
+                shared.statefulSets(),
+                invocation -> new CopyUpdater(shared.memberChanges(snapshots), shared.clusterHosts()).run(invocation));
     }
 
     private void saveConnection(Invocation invocation, String name, UnaryOperator<EtcdSettings> change) {

@@ -110,6 +110,8 @@ final class ClusterHelp {
 
         With --hosts, the command requires only SSH access to one host, so it also works if the cluster is down or other hosts are lost. If you have no client certificate, --copy-certificate copies a member's certificate and key. For kubeadm's static pods, kubeadm's health check certificate is copied even without that flag.
 
+        If Quorate has changed the cluster from another machine, the hosts have a record. You then get the same cluster file, backups and unfinished operation, and with --hosts, a member's certificate if you have none. The name can be omitted. Later, --update brings your copy up to date, and keeps your edits.
+
         With --namespace, the command reads a StatefulSet with kubectl instead. It creates no pod, and also works if the cluster is down. The cluster file records the context of kubectl, so later commands use it even if the current context changes.
 
         Afterwards, run cluster drift to check that the file matches the hosts. To renew the certificates, import their CA with pki import.
@@ -118,6 +120,7 @@ final class ClusterHelp {
           cluster adopt prod
           cluster adopt prod --host etcd1=203.0.113.1 --ssh-user root --unit etcd3
           cluster adopt prod --hosts 10.0.0.1 --cacert ca.crt --cert client.crt --key client.key
+          cluster adopt prod --update
           cluster adopt prod --namespace milvus --helper-image registry.example.com/busybox:1.37""";
 
     static final String RESTART = """

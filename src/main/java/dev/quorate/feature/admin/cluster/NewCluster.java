@@ -76,8 +76,11 @@ record NewCluster(ClusterFiles files, Supplier<String> tokens) {
 
     /** Writes {@code spec} to the target of the line, with {@code heading} at the top. */
     ClusterDocument write(Invocation invocation, ClusterSpec spec, String heading) throws IOException {
-        Path file = target(invocation, spec.name());
-        String text = SpecWriter.write(spec, heading);
+        return write(invocation, spec.name(), SpecWriter.write(spec, heading));
+    }
+
+    ClusterDocument write(Invocation invocation, String name, String text) throws IOException {
+        Path file = target(invocation, name);
         ClusterDocument document = ClusterDocument.parse(file, text);
         if (invocation.get(ClusterFlags.PRINT)) {
             invocation.output().write(text.getBytes(StandardCharsets.UTF_8));

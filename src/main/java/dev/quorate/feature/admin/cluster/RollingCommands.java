@@ -40,7 +40,7 @@ record RollingCommands(
 
               cluster pause prod""";
     private static final String RESUME = """
-            Finds the paused or interrupted change on the hosts, shows the remaining steps, and asks for confirmation. Works on any machine that has a copy of the cluster's directory (~/.quorate/clusters/NAME). For 'pki rotate-ca', that copy must contain the new CA. If the console that started the change is still running, it stops before the next member.
+            Finds the paused or interrupted change on the hosts, shows the remaining steps, and asks for confirmation. Works on any machine that has joined the cluster with 'cluster adopt'. For 'pki rotate-ca', that machine must have the new CA. If the console that started the change is still running, it stops before the next member.
 
               cluster resume prod
               cluster resume prod --dry-run""";
@@ -83,8 +83,14 @@ record RollingCommands(
         invocation.note("to continue, run: cluster resume " + cluster.spec().name());
     }
 
-    private void abort(Invocation invocation) throws InterruptedException {
+    private KnownCluster current(Invocation invocation, boolean urgent) throws InterruptedException {
         KnownCluster cluster = choice.cluster(invocation);
+        operations.get().requireCurrentCopy(invocation, cluster, urgent);
+        return cluster;
+    }
+
+    private void abort(Invocation invocation) throws Exception {
+        KnownCluster cluster = current(invocation, true);
         List<UnfinishedOperation> local = UnfinishedOperations.of(cluster.clusterDirectory());
         List<UnfinishedOperation> ended =
                 local.stream().filter(UnfinishedOperation::endsByAbort).toList();
@@ -94,6 +100,7 @@ record RollingCommands(
         }
         if (!invocation.dryRun()) {
             new OperationJournal(cluster.clusterDirectory()).remove(UnfinishedOperation::endsByAbort);
+            operations.get().shareJournal(invocation, cluster);
         }
         local.forEach(each -> invocation.note(each.endsByAbort() ? abandoned(each, invocation) : each.note()));
     }
@@ -130,7 +137,7 @@ record RollingCommands(
     }
 
     private void resume(Invocation invocation) throws Exception {
-        KnownCluster cluster = choice.cluster(invocation);
+        KnownCluster cluster = current(invocation, false);
         ChangeRecord change = operations.get().withRecords(cluster, records -> open(records, cluster));
         invocation.note("%s was %s by %s"
                 .formatted(

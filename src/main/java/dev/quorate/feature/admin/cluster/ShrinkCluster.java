@@ -119,4 +119,9 @@ record ShrinkCluster(NodeSpec member, PlanOptions options, SnapshotTaker snapsho
     public boolean runsBeside(UnfinishedOperation other) {
         return true;
     }
+
+    @Override
+    public boolean keepsHost(NodeSpec other) {
+        return !other.name().equals(member.name());
+    }
 }

@@ -9,6 +9,7 @@ import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
+import dev.quorate.model.spec.NodeSpec;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -52,5 +53,10 @@ record PurgeSandbox(Path directory, Runnable forget) implements ClusterOperation
     @Override
     public boolean runsBeside(UnfinishedOperation other) {
         return true;
+    }
+
+    @Override
+    public boolean keepsHost(NodeSpec member) {
+        return false;
     }
 }

@@ -10,7 +10,9 @@ import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.records.RecordedRetirements;
+import dev.quorate.cluster.shared.FoundRecord;
 import dev.quorate.diagnosis.collect.AssessedCluster;
+import dev.quorate.diagnosis.collect.TemporaryCopy;
 import dev.quorate.diagnosis.evidence.UnknownCluster;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.kernel.command.ChangeTarget;
@@ -149,7 +151,13 @@ final class AssessedClusters {
         }
         return invocation.get(UnknownCluster.HOSTS).isEmpty()
                 ? connected(known(invocation), () -> unknown(false).with(invocation), work)
-                : new DirectConnection(shared, forFoundCluster()).with(onHosts(invocation), work);
+                : bySsh(invocation, work);
+    }
+
+    private <T> T bySsh(Invocation invocation, Work<T> work) throws InterruptedException {
+        try (var copy = new TemporaryCopy(shared.stateDirectory())) {
+            return new DirectConnection(shared, forFoundCluster()).with(onHosts(invocation, copy), work);
+        }
     }
 
     /** Whether the operator has chosen a cluster, which the prompt then shows. */
@@ -174,7 +182,7 @@ final class AssessedClusters {
         return connected(hasFile ? Optional.of(choice.current()) : Optional.empty(), () -> unknown(false), work);
     }
 
-    private AssessedCluster onHosts(Invocation invocation) throws InterruptedException {
+    private AssessedCluster onHosts(Invocation invocation, TemporaryCopy copy) throws InterruptedException {
         if (invocation.get(ClusterChoice.NAME).isPresent()
                 || invocation.get(ClusterChoice.FILE).isPresent()) {
             throw OperatorException.of(
@@ -186,15 +194,21 @@ final class AssessedClusters {
         Adoption adoption = unknown.find(invocation, shared.clusterHosts());
         adoption.uninspected().forEach((address, why) -> invocation.note(Adoption.assumed(address, why)));
         onFound.accept(adoption);
-        KnownCluster found = UnknownCluster.unsaved(adoption.spec(), shared.stateDirectory());
+        Optional<FoundRecord> recorded = adoption.sharedRecord(shared.clusterHosts());
+        String name =
+                recorded.map(each -> each.record().name()).filter(this::isFree).orElse(unknown.name());
+        // In the middle of a change, the hosts alone do not show what the cluster is meant to be.
+        KnownCluster found = recorded.filter(each -> each.record().files().hasUnfinishedOperation())
+                .flatMap(each -> each.file(name).map(file -> copy.of(each.record(), file)))
+                .orElseGet(() -> UnknownCluster.unsaved(adoption.spec().named(name), shared.stateDirectory()));
         return new AssessedCluster(
-                unknown.name(),
+                name,
                 "",
                 Optional.of(found),
                 Optional.empty(),
                 Optional.empty(),
                 sessions.current().etcd(),
-                Optional.of(unknown.asFound(adoption, choice.connectionTo(unknown.name()))),
+                Optional.of(unknown.named(name).asFound(adoption, choice.connectionTo(name))),
                 Optional.empty());
     }
 
@@ -222,11 +236,15 @@ final class AssessedClusters {
                 session.etcd().endpoints().equals(sessions.standing().etcd().endpoints()));
     }
 
+    private boolean isFree(String name) {
+        return !Files.exists(shared.stateDirectory().cluster(name))
+                && shared.contexts().find(name).isEmpty();
+    }
+
     private String freeName() {
         return Stream.iterate(1, number -> number + 1)
                 .map(number -> number == 1 ? "etcd" : "etcd-" + number)
-                .filter(name -> !Files.exists(shared.stateDirectory().cluster(name))
-                        && shared.contexts().find(name).isEmpty())
+                .filter(this::isFree)
                 .findFirst()
                 .orElseThrow();
     }

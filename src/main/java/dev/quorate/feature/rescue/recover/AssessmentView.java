@@ -2,6 +2,7 @@ package dev.quorate.feature.rescue.recover;
 
 import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.records.UnfinishedOperation;
+import dev.quorate.cluster.shared.RecordedChange;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.HostEvidence;
 import dev.quorate.diagnosis.evidence.MemberCondition;
@@ -33,6 +34,8 @@ public record AssessmentView(Assessment assessment) implements TableView {
 
     private static final List<String> EXPENDABLE = List.of("version", "free disk", "log index", "log term", "process");
 
+    private static final int CHANGES_SHOWN = 3;
+
     private Diagnosis diagnosis() {
         return assessment.diagnosis();
     }
@@ -53,6 +56,7 @@ public record AssessmentView(Assessment assessment) implements TableView {
                 .put("members", Tree.array(evidence().members(), this::member))
                 .putIfTrue("empty", assessment.isEmpty())
                 .put("unfinished", Tree.array(evidence().records().unfinished(), UnfinishedOperation::tree))
+                .put("recent_changes", Tree.array(evidence().records().changes(), RecordedChange::tree))
                 .put("settings", evidence().settings().tree())
                 .build();
     }
@@ -178,6 +182,10 @@ public record AssessmentView(Assessment assessment) implements TableView {
         if (evidence().members().stream().anyMatch(AssessmentView::hasRevisionRange)) {
             lines.add("  (a revision is shown as a range if the exact one is known only after etcd has started)");
         }
+        List<RecordedChange> changes = evidence().records().changes();
+        changes.stream()
+                .skip(Math.max(0, changes.size() - CHANGES_SHOWN))
+                .forEach(change -> lines.add("  recent change: " + change.text()));
         Runbook.named(runbook()).ifPresent(book -> lines.add("more: runbook " + book.name()));
         return lines;
     }

@@ -53,7 +53,8 @@ public record RecoverFeature(
         return List.of(
                 new RecoverCommands(clusters, this::assessments, this::repair, archive(), shared.clock()),
                 new RunbookCommands(new ClusterChoice(shared.stateDirectory(), shared.sessions())),
-                new TimelineCommands(shared.stateDirectory(), shared.sessions(), shared.clock()));
+                new TimelineCommands(
+                        shared.stateDirectory(), shared.sessions(), new SharedTimeline(shared), shared.clock()));
     }
 
     @Override

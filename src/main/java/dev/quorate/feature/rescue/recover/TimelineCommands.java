@@ -24,7 +24,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** {@code recover timeline}. */
-public record TimelineCommands(StateDirectory stateDirectory, Sessions sessions, Clock clock) implements CommandGroup {
+public record TimelineCommands(StateDirectory stateDirectory, Sessions sessions, SharedTimeline others, Clock clock)
+        implements CommandGroup {
 
     private static final Argument<Optional<String>> ONE_CLUSTER =
             Argument.optional("name", AuditFlags.CLUSTER, "the cluster (default: the current cluster)");
@@ -39,7 +40,7 @@ public record TimelineCommands(StateDirectory stateDirectory, Sessions sessions,
         return List.of(CommandSpec.named("recover timeline", "Writes the timeline of an incident as Markdown")
                 .group("Recovery")
                 .details("""
-                        Reads the audit log, and lists the findings of recover and each command that changed the cluster, with steps, times and results. No connection to the cluster is required.
+                        Reads the audit log, and lists the findings of recover and each command that changed the cluster, with steps, times and results. It adds the changes from other machines that the hosts have on record. No connection to etcd is required.
                           recover timeline
                           recover timeline prod --since 3h > incident.md""")
                 .arguments(ONE_CLUSTER)
@@ -47,12 +48,12 @@ public record TimelineCommands(StateDirectory stateDirectory, Sessions sessions,
                 .runs(this::timeline));
     }
 
-    private void timeline(Invocation invocation) {
+    private void timeline(Invocation invocation) throws InterruptedException {
         String cluster = invocation.get(ONE_CLUSTER).orElseGet(this::clusterInUse);
         Instant since = clock.instant().minus(invocation.get(PERIOD));
         AuditQuery query =
                 new AuditQuery(Optional.of(cluster), since, invocation.get(AuditFlags.ALL), MAX_TIMELINE_LENGTH);
-        List<AuditEntry> entries = query.on(file(invocation), invocation::note);
+        List<AuditEntry> entries = entries(invocation, query, cluster, since);
         if (entries.isEmpty()) {
             throw OperatorException.of(
                     ExitCode.ERROR,
@@ -61,6 +62,12 @@ public record TimelineCommands(StateDirectory stateDirectory, Sessions sessions,
                     "go further back with --since, or list the entries of all clusters with: audit show");
         }
         invocation.print(new TimelineView(cluster, entries));
+    }
+
+    private List<AuditEntry> entries(Invocation invocation, AuditQuery query, String cluster, Instant since)
+            throws InterruptedException {
+        List<AuditEntry> own = query.on(file(invocation), invocation::note);
+        return invocation.given(AuditFlags.FILE) ? own : others.addTo(own, cluster, since, invocation::note);
     }
 
     private String clusterInUse() {

@@ -97,10 +97,14 @@ record ScheduleCommands(
         KnownCluster cluster = cluster(invocation);
         if (invocation.get(ScheduleArguments.CONTINUOUS)) {
             installAgent(invocation, cluster);
-            return;
+        } else {
+            boolean everyMember = invocation.get(MEMBERS).isEmpty();
+            change(
+                    invocation,
+                    cluster,
+                    Optional.of(ScheduleArguments.schedule(invocation, cluster.name(), everyMember)));
         }
-        boolean everyMember = invocation.get(MEMBERS).isEmpty();
-        change(invocation, cluster, Optional.of(ScheduleArguments.schedule(invocation, cluster.name(), everyMember)));
+        operations.get().shareJournal(invocation, cluster);
     }
 
     private void installAgent(Invocation invocation, KnownCluster cluster) throws Exception {
@@ -120,6 +124,7 @@ record ScheduleCommands(
     private void remove(Invocation invocation) throws Exception {
         KnownCluster cluster = cluster(invocation);
         agents(cluster).around(invocation, () -> change(invocation, cluster, Optional.empty()));
+        operations.get().shareJournal(invocation, cluster);
     }
 
     private InstalledBackupAgents agents(KnownCluster cluster) {

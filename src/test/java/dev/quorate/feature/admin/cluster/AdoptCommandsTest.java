@@ -84,7 +84,10 @@ class AdoptCommandsTest {
                                         new StatefulSetTunnels(Tunnels.NONE),
                                         sessions,
                                         resolver,
-                                        _ -> cluster)),
+                                        _ -> cluster),
+                                _ -> {
+                                    throw new AssertionError("nothing is updated");
+                                }),
                         words),
                 OutputFormat.SIMPLE);
         invocation.command().handler().run(invocation);
@@ -96,7 +99,8 @@ class AdoptCommandsTest {
         return new ClusterHosts.Hosts() {
             @Override
             public Host of(NodeSpec member) {
-                return host(member.name());
+                return host(member.name())
+                        .answeringBeginning("sh -c 'set -eu\naction=$1 file=$2\n", ""); // no shared record
             }
 
             @Override

@@ -42,13 +42,13 @@ class RecoverE2E {
             allowSsh(hosts);
             HostedCluster found = new HostedCluster(stranger, hosts, 3);
             String assess = "recover --hosts " + built.address(2);
-            assertThat(found.run(assess).output()).contains("etcd: healthy", "etcd1", "etcd3");
+            assertThat(found.run(assess).output()).contains("prod: healthy", "etcd1", "etcd3");
             assertLooksCloselyWithoutAFile(found, assess, built.directory().resolve("pki"));
             for (String lost : List.of("etcd2", "etcd3")) {
                 hosts.run(lost, "sh", "-c", "systemctl stop etcd && rm -r /var/lib/etcd/member");
             }
             hosts.run("etcd3", "systemctl", "stop", "ssh");
-            String adopt = "cluster adopt etcd --hosts " + built.address(2);
+            String adopt = "cluster adopt prod --hosts " + built.address(2);
             assertThat(found.console().run(assess.split(" ")).output())
                     .contains(
                             "quorum lost",

@@ -57,8 +57,10 @@ record RecoveryEndCommands(SharedServices shared, ClusterChoice choice) implemen
             shared.operations().run(invocation, cluster, new AbortRecovery(record.get()));
         } else if (Files.exists(cluster.clusterDirectory().recovery()) && !invocation.dryRun()) {
             RecoveryRecord.delete(cluster.clusterDirectory());
+            shared.operations().shareJournal(invocation, cluster);
             invocation.note("the recovery record was damaged and has been deleted; no data was moved");
         } else {
+            shared.operations().requireCurrentCopy(invocation, cluster, true);
             invocation.note("this machine has no record of an unfinished recovery of %s".formatted(cluster.name()));
         }
     }

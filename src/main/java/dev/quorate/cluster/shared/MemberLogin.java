@@ -1,11 +1,13 @@
-package dev.quorate.feature.admin.cluster;
+package dev.quorate.cluster.shared;
 
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.AtomicFile;
+import dev.quorate.cluster.home.ClientSettings;
 import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.hosts.ClusterHosts;
 import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.model.spec.ClusterCertificates;
@@ -13,14 +15,51 @@ import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Copies the certificate and key of a member to this machine, for an operator who has SSH but no client certificate. On a node of kubeadm it takes the client certificate for health checks, with which nobody can pose as a member. */
-record MemberLogin(ClusterSpec spec, Path directory) {
+public record MemberLogin(ClusterSpec spec, Path directory) {
+
+    /** Copies them for a cluster that was joined, unless this machine has a CA of it, or a login that the operator has {@code saved}. An earlier copy is renewed. A failure is a warning. */
+    public static void copyIfNeeded(
+            KnownCluster cluster,
+            ClusterHosts hosts,
+            Optional<EtcdSettings> saved,
+            List<String> members,
+            Consumer<String> notes)
+            throws InterruptedException {
+        ClusterSpec spec = cluster.spec();
+        ClusterDirectory directory = cluster.clusterDirectory();
+        if (ClientSettings.withoutFiles(spec).isPresent()
+                || spec.service().route().isPresent()
+                || cluster.pki(Clock.systemUTC()).hasAuthority()
+                || (saved.flatMap(settings -> settings.tls().caCertificate()).isPresent()
+                        && !Files.exists(directory.memberKey()))) {
+            return;
+        }
+        try {
+            boolean first = !Files.exists(directory.memberKey());
+            new MemberLogin(spec, directory.directory())
+                    .copy(
+                            hosts,
+                            members.stream()
+                                    .flatMap(name -> spec.member(name).stream())
+                                    .map(NodeSpec::sshHost)
+                                    .toList());
+            if (first) {
+                notes.accept("copied the certificate and key of a member to " + directory.directory());
+            }
+        } catch (OperatorException | IOException e) {
+            notes.accept("warning: " + e.getMessage());
+        }
+    }
 
     /**
      * Copies them from the first host that has them, and returns the copies.
@@ -28,7 +67,7 @@ record MemberLogin(ClusterSpec spec, Path directory) {
      * @param preferred SSH hosts to try first
      * @throws OperatorException if no host has them
      */
-    EtcdSettings.Tls copy(ClusterHosts hosts, List<String> preferred) throws IOException, InterruptedException {
+    public EtcdSettings.Tls copy(ClusterHosts hosts, List<String> preferred) throws IOException, InterruptedException {
         List<String> failures = new ArrayList<>();
         try (ClusterHosts.Hosts open = hosts.open(spec)) {
             for (NodeSpec member : spec.members().stream()
@@ -57,7 +96,7 @@ record MemberLogin(ClusterSpec spec, Path directory) {
                 ? ofKubeadm
                 : files.forLogin(member).orElseThrow();
         return new EtcdSettings.Tls(
-                copy(host, files.authority(), directory.resolve("member-ca.crt")),
+                copy(host, files.authority(), new ClusterDirectory(directory).memberAuthority()),
                 copy(host, own.certificate(), new ClusterDirectory(directory).memberCertificate()),
                 copy(host, own.key(), new ClusterDirectory(directory).memberKey()),
                 false);

@@ -1,0 +1,196 @@
+package dev.quorate.cluster.shared;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.kernel.output.Quoting;
+import dev.quorate.kernel.output.Visible;
+import dev.quorate.model.spec.file.FileSettings;
+import dev.quorate.model.spec.file.SettingPath;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Compares the copy on this machine with the records on the hosts.
+ *
+ * @param base see {@link LocalCopy#base}
+ */
+public record CopyComparison(LocalCopy copy, Optional<SharedRecord> base, HostRecords hosts) {
+
+    private static final int CHANGES_SHOWN = 10;
+
+    public enum Standing {
+        /** No host knows more than this machine. */
+        CURRENT,
+        /** The hosts know more, but the cluster file that is in use needs no change. */
+        BEHIND,
+        /** The cluster file lacks a change, or only a minority of the hosts vouches for the newer record. */
+        STALE,
+        /** Changes were made that did not know of each other. */
+        FORKED
+    }
+
+    public static CopyComparison of(KnownCluster cluster, HostRecords hosts) {
+        var copy = new LocalCopy(cluster);
+        return new CopyComparison(copy, cluster.isNew() ? Optional.empty() : copy.base(hosts.records()), hosts);
+    }
+
+    private KnownCluster cluster() {
+        return copy.cluster();
+    }
+
+    /** The latest versions on the hosts that this machine has not seen. */
+    public List<SharedRecord> unseen() {
+        return hosts.latest().stream()
+                .filter(record -> base.filter(own -> own.includes(record)).isEmpty())
+                .filter(record -> !isOfAnotherCluster(record))
+                .toList();
+    }
+
+    /** A file for a new cluster does not join the one that was on its hosts. Other checks protect what is left of that one. */
+    private boolean isOfAnotherCluster(SharedRecord record) {
+        return cluster().isNew()
+                && record.files()
+                        .clusterFile()
+                        .filter(file -> file.document()
+                                .spec()
+                                .token()
+                                .equals(cluster().spec().token()))
+                        .isEmpty();
+    }
+
+    public Standing standing() {
+        List<SharedRecord> unseen = unseen();
+        if (unseen.isEmpty()) {
+            return Standing.CURRENT;
+        }
+        SharedRecord newer = unseen.getFirst();
+        if (unseen.size() > 1 || base.filter(own -> !newer.includes(own)).isPresent()) {
+            return Standing.FORKED;
+        }
+        return missing(newer).isEmpty() && isConfirmed(newer) ? Standing.BEHIND : Standing.STALE;
+    }
+
+    /** One host must not be able to change unnoticed what this machine does on the others. */
+    private boolean isConfirmed(SharedRecord record) {
+        return hosts.holders(record).size() * 2 > hosts.records().size()
+                || !copy.differsFrom(record)
+                || SharedFiles.areOnlyOfRecoveries(cluster().spec());
+    }
+
+    /** Whether a repair may update a stale copy without asking. Only a majority of all members can send it to other hosts, or with other keys. */
+    public boolean isSafeToUpdate(SharedRecord record) {
+        return copy.externalFile().isEmpty()
+                && isConfirmed(record)
+                && (hosts.holders(record).size() * 2
+                                > cluster().spec().members().size()
+                        || missing(record).stream().noneMatch(SettingPath::affectsAccess));
+    }
+
+    /** The settings before the local edits. A copy that has never seen a record has the file that it applied last. */
+    FileSettings unedited() {
+        return base.map(SharedRecord::files)
+                .orElseGet(() -> copy.files()
+                        .forHosts(cluster().spec(), cluster().name())
+                        .asApplied())
+                .settings();
+    }
+
+    private FileSettings inUse() {
+        return copy.externalFile().orElseGet(copy::savedFile).shared();
+    }
+
+    /**
+     * The changes of {@code record} that the file in use lacks. A file from elsewhere may be ahead of the hosts, so it lacks a change only
+     * if it has the value from before it. Without a copy, that is for {@link ReplacedSettings} to say.
+     */
+    List<SettingPath> missing(SharedRecord record) {
+        boolean external = copy.externalFile().isPresent();
+        if (record.files().clusterFile().isEmpty() || (external && cluster().isNew())) {
+            return List.of();
+        }
+        FileSettings before = unedited();
+        FileSettings theirs = record.files().settings();
+        FileSettings own = inUse();
+        return before.differences(theirs).stream()
+                .filter(path -> external
+                        ? own.get(path).equals(before.get(path))
+                        : !own.get(path).equals(theirs.get(path)))
+                .toList();
+    }
+
+    /** What is wrong with a copy that is stale or forked. */
+    public String summary() {
+        return (standing() == Standing.FORKED
+                        ? "the record of %s has forked: changes were made without knowledge of each other"
+                        : "this machine's copy of %s is out of date")
+                .formatted(cluster().name());
+    }
+
+    /** For a copy that is stale or forked: who has changed what, on several lines. */
+    public String statement() {
+        List<String> lines = new ArrayList<>();
+        boolean forked = standing() == Standing.FORKED;
+        lines.add(summary());
+        for (SharedRecord record : forked ? hosts.latest() : unseen()) {
+            lines.add("  Recorded on %s:".formatted(String.join(", ", hosts.holders(record))));
+            lines.addAll(
+                    listed(record.changesSince(unseen().contains(record) ? base : Optional.of(unseen().getFirst()))));
+            lines.addAll(differenceLines(missing(record), record));
+        }
+        if (forked
+                && base.filter(own -> hosts.records().stream().noneMatch(record -> record.includes(own)))
+                        .isPresent()) {
+            lines.add("  Known only to this machine:");
+            lines.addAll(listed(base.orElseThrow().changesSince(Optional.of(unseen().getFirst()))));
+        }
+        return String.join("\n", lines);
+    }
+
+    /** The latest of {@code changes}, as indented lines. */
+    public static List<String> listed(List<RecordedChange> changes) {
+        return changes.stream()
+                .skip(Math.max(0, changes.size() - CHANGES_SHOWN))
+                .map(change -> "    " + change.text())
+                .toList();
+    }
+
+    /** How the file in use must change to have {@code paths} as in {@code record}, as indented lines. */
+    public List<String> differenceLines(List<SettingPath> paths, SharedRecord record) {
+        if (paths.isEmpty()) {
+            return List.of();
+        }
+        return Stream.concat(
+                        Stream.of("  The cluster file lacks these changes:"),
+                        inUse().differenceLines(paths, record.files().settings()).stream()
+                                .map(line -> "    " + Visible.line(line)))
+                .toList();
+    }
+
+    /** The command that updates the copy. */
+    public String updateCommand() {
+        return "cluster adopt %s --update%s"
+                .formatted(
+                        cluster().name(),
+                        copy.externalFile().isEmpty()
+                                ? ""
+                                : " --file "
+                                        + Quoting.of(cluster().document().file().toString()));
+    }
+
+    /** What to do about a copy that is stale or forked, as an imperative. */
+    public String remedy() {
+        return (standing() == Standing.FORKED
+                                ? "choose the member whose record is right, and run '%s --from MEMBER'"
+                                : "run '%s'")
+                        .formatted(updateCommand())
+                + "; your own edits of the cluster file are kept";
+    }
+
+    /** Why nothing may be changed from a copy that is stale or forked. */
+    public OperatorException refusal() {
+        return OperatorException.of(ExitCode.INVALID_INPUT, statement(), remedy());
+    }
+}

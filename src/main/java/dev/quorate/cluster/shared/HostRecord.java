@@ -1,0 +1,136 @@
+package dev.quorate.cluster.shared;
+
+import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.cluster.identity.RecordCopies;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.model.nodeconfig.Setting;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * What one host has of the {@link SharedRecord}. Reading and writing take one command each.
+ *
+ * @param changed the member's files that have changed since the last recorded change, with the times by the host's clock
+ */
+public record HostRecord(Node node, State state, Optional<SharedRecord> record, Map<String, Instant> changed) {
+
+    private static final ShellScript READ = ShellScript.file("shared-record", "read the shared record");
+    private static final ShellScript WRITE = new ShellScript("write the shared record", READ.text());
+    private static final Duration LIMIT = Duration.ofSeconds(15);
+    private static final Pattern CHANGED = Pattern.compile("(?m)^changed (\\d{1,10}) (/\\P{C}*)$");
+
+    public enum State {
+        PRESENT,
+        MISSING,
+        /** Or it contains what a record must not contain. */
+        DAMAGED,
+        /** In a format of a later release. */
+        NEWER,
+        UNREADABLE,
+        /** The host does not answer, or its volume is not to be mounted. */
+        NOT_REACHED
+    }
+
+    /** What a host has done with a new version. */
+    public enum Answer {
+        WRITTEN,
+        SKIPPED,
+        /** It has a version that the new one does not follow. */
+        OTHER
+    }
+
+    public Path file() {
+        return file(node);
+    }
+
+    private static Path file(Node node) {
+        return RecordCopies.directory(node).resolve("shared");
+    }
+
+    /** @param parser returns nothing for a text that cannot be used */
+    static HostRecord read(Node node, Function<String, Optional<SharedRecord>> parser) throws InterruptedException {
+        String output;
+        try {
+            output = node.output(READ.reads("read", file(node), SharedRecordText.MAX_BYTES + 1)
+                    .within(LIMIT));
+        } catch (OperatorException e) {
+            boolean absent = e.failure().exitCode() == ExitCode.BAD_CONNECTION
+                    || e.failure().refusal().sparesVolume();
+            return without(node, absent ? State.NOT_REACHED : State.UNREADABLE);
+        }
+        String[] parts = output.split("(?m)^record\n", 2);
+        if (parts.length < 2) {
+            return without(node, State.MISSING);
+        }
+        Optional<SharedRecord> record = parser.apply(parts[1]);
+        if (record.isEmpty()) {
+            return without(node, SharedRecordText.isNewer(parts[1]) ? State.NEWER : State.DAMAGED);
+        }
+        Map<String, Instant> changed = new TreeMap<>();
+        CHANGED.matcher(parts[0])
+                .results()
+                .forEach(line -> changed.put(line.group(2), Instant.ofEpochSecond(Long.parseLong(line.group(1)))));
+        return new HostRecord(node, State.PRESENT, record, changed);
+    }
+
+    private static HostRecord without(Node node, State state) {
+        return new HostRecord(node, state, Optional.empty(), Map.of());
+    }
+
+    /**
+     * @param create false if only a record that the host still has is to be replaced
+     * @param watch whether the member's files are now as they should stay, so that a later change of them is noticed
+     * @throws OperatorException if the host fails
+     */
+    public Answer write(SharedRecord next, boolean create, boolean watch) throws InterruptedException {
+        String ifPresent = state == State.DAMAGED ? "force" : "create";
+        Stream<Object> watched = watch ? Stream.concat(definition(), certificates()) : Stream.empty();
+        Object[] arguments = Stream.concat(
+                        Stream.of("write", file(), create ? ifPresent : "replace"), watched.distinct())
+                .toArray();
+        byte[] text = SharedRecordText.of(next).getBytes(StandardCharsets.UTF_8);
+        String output = node.output(
+                        WRITE.changes(arguments).withInput(text).renewing().within(LIMIT))
+                .strip();
+        return switch (output.substring(output.lastIndexOf('\n') + 1)) {
+            case "written" -> Answer.WRITTEN;
+            case "other" -> Answer.OTHER;
+            default -> Answer.SKIPPED;
+        };
+    }
+
+    /** The cluster record is among them because every release rewrites it when the members change. */
+    private Stream<Path> definition() {
+        return Stream.of(
+                        node.configuration().file(),
+                        node.definition().file(),
+                        node.program().etcd(),
+                        RecordCopies.file(node))
+                .filter(Path::isAbsolute);
+    }
+
+    private Stream<Path> certificates() {
+        return Stream.of(
+                        Setting.CERT_FILE,
+                        Setting.TRUSTED_CA_FILE,
+                        Setting.PEER_CERT_FILE,
+                        Setting.PEER_TRUSTED_CA_FILE)
+                .flatMap(setting -> node.settings().path(setting).stream())
+                .filter(Path::isAbsolute);
+    }
+
+    /** Whether something that the cluster file describes has changed without a record. */
+    boolean isRedefined() {
+        return !certificates().map(Path::toString).toList().containsAll(changed.keySet());
+    }
+}

@@ -1,0 +1,235 @@
+package dev.quorate.cluster.shared;
+
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.files.AtomicFile;
+import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.records.OperationJournal;
+import dev.quorate.cluster.records.RevisionRecord;
+import dev.quorate.cluster.records.UnfinishedOperations;
+import dev.quorate.model.spec.file.ClusterFile;
+import dev.quorate.model.spec.file.PortableFile;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The directory of a cluster on this machine, as a copy of the record on its hosts. */
+public record LocalCopy(KnownCluster cluster) {
+
+    /** The version of the record that {@code directory} was last equal to; empty if there is none, or if it is damaged. */
+    public static Optional<SharedRecord> baseOf(ClusterDirectory directory) {
+        return read(directory.sharedBase()).flatMap(SharedRecordText::parse);
+    }
+
+    private ClusterDirectory directory() {
+        return cluster.clusterDirectory();
+    }
+
+    /** The base, which is one of {@code onHosts} if this machine was stopped right after it had written that. */
+    public Optional<SharedRecord> base(Collection<SharedRecord> onHosts) {
+        return read(pending())
+                .flatMap(SharedRecordText::parse)
+                .filter(sent -> onHosts.stream().anyMatch(copy -> copy.includes(sent)))
+                .or(() -> baseOf(directory()));
+    }
+
+    private Path pending() {
+        return directory().sharedBase().resolveSibling("shared-pending");
+    }
+
+    /** Notes that {@code record} is about to be sent to the hosts. */
+    public void announce(SharedRecord record) {
+        write(pending(), SharedRecordText.of(record));
+    }
+
+    public void setBase(SharedRecord record) {
+        write(directory().sharedBase(), SharedRecordText.of(record));
+        delete(pending());
+    }
+
+    /** For a cluster that was removed, so that the next one with its name begins a record of its own. */
+    public void forget() {
+        List.of(directory().sharedBase(), pending(), directory().rotation()).forEach(LocalCopy::delete);
+    }
+
+    /** The saved cluster file, or else the one that the command was given. */
+    public PortableFile savedFile() {
+        return validFile(directory().file())
+                .or(this::externalFile)
+                .orElseGet(() -> new PortableFile(cluster.document().text()));
+    }
+
+    /** The file of {@code --file}, without what the command has changed in memory; empty if the saved file is used. */
+    public Optional<PortableFile> externalFile() {
+        Path given = cluster.document().file().toAbsolutePath().normalize();
+        return given.equals(directory().file().toAbsolutePath().normalize()) ? Optional.empty() : validFile(given);
+    }
+
+    private static Optional<PortableFile> validFile(Path file) {
+        return Optional.of(file)
+                .filter(Files::isRegularFile)
+                .map(ClusterFile::read)
+                .filter(document -> document.faults().isEmpty())
+                .map(document -> new PortableFile(document.text()));
+    }
+
+    /** The files as they are here, still with what must stay on this machine. */
+    public SharedFiles files() {
+        Map<String, String> texts = new TreeMap<>();
+        journalFiles().forEach(name -> read(path(name)).ifPresent(text -> texts.put(name, text)));
+        texts.put(ClusterFile.NAME, savedFile().text());
+        texts.put(SharedFiles.OPERATIONS, OperationJournal.text(new OperationJournal(directory()).read()));
+        UnfinishedOperations.rotationStep(directory()).ifPresent(step -> texts.put(SharedFiles.ROTATION, step + "\n"));
+        return new SharedFiles(texts);
+    }
+
+    /** Whether the files differ from the base. False if this machine has never seen a record. */
+    public boolean hasUnsharedChanges() {
+        return !cluster.isNew()
+                && baseOf(directory())
+                        .filter(base -> differsFrom(base)
+                                && (base.files().clusterFile().isPresent()
+                                        || base.files().hasRecovery()))
+                        .isPresent();
+    }
+
+    /** Whether {@code record} has other files than this machine would share. */
+    public boolean differsFrom(SharedRecord record) {
+        return !files().forHosts(cluster.spec(), record.name()).isSameAs(record.files());
+    }
+
+    private Path path(String name) {
+        return directory().joined().resolveSibling(name);
+    }
+
+    private List<String> journalFiles() {
+        return Stream.of("", "moves/")
+                .flatMap(prefix -> Stream.ofNullable(path(prefix).toFile().list())
+                        .flatMap(Stream::of)
+                        .map(prefix::concat))
+                .filter(name -> SharedFiles.isShared(name, cluster.spec()))
+                .toList();
+    }
+
+    /**
+     * Makes the directory a copy of {@code record}, with {@code file} as its cluster file. The base is written last, so that an interrupted
+     * update is repeated.
+     */
+    public void update(SharedRecord record, PortableFile file) {
+        if (!Files.exists(directory().file()) || !savedFile().equals(file)) {
+            ClusterFile.write(directory().file(), file.text(), true);
+        }
+        updateJournal(record, file, _ -> false);
+    }
+
+    /** Like {@link #update}, but the cluster file stays as it is, with what is known about its origin. */
+    public void updateExceptFile(SharedRecord record) {
+        Set<String> kept = cluster.isNew()
+                ? Set.of()
+                : Set.of(SharedFiles.ADOPTED, SharedFiles.VERIFIED, SharedFiles.APPLIED, SharedFiles.JOINED);
+        updateJournal(
+                record,
+                savedFile(),
+                name -> kept.contains(name)
+                        && !(name.equals(SharedFiles.JOINED) && record.files().hasUnfinishedOperation()));
+    }
+
+    private void updateJournal(SharedRecord record, PortableFile file, Predicate<String> kept) {
+        if (SharedFiles.areOnlyOfRecoveries(cluster.spec())
+                && !record.files().hasRecovery()
+                && !Files.exists(directory().recovery())) {
+            setBase(record); // the chart may have been scaled since
+            return;
+        }
+        Map<String, String> texts = journalOf(record, file);
+        if (RevisionRecord.of(directory()).isEmpty()) {
+            RevisionRecord.write(directory(), 0);
+        }
+        journalFiles().stream()
+                .filter(kept.or(texts::containsKey).negate())
+                .map(this::path)
+                .forEach(LocalCopy::delete);
+        texts.keySet().removeIf(kept);
+        texts.forEach((name, text) -> write(path(name), text));
+        delete(directory().unfinished());
+        setBase(record);
+    }
+
+    private Map<String, String> journalOf(SharedRecord record, PortableFile file) {
+        SharedFiles theirs = record.files()
+                .renamed(record.name(), cluster.name())
+                .map((name, text) -> SharedFiles.isClusterFile(name)
+                        ? file.with(new PortableFile(text).shared()).text()
+                        : text);
+        Map<String, String> texts = new TreeMap<>(theirs.texts());
+        texts.remove(ClusterFile.NAME);
+        if (!SharedFiles.areOnlyOfRecoveries(cluster.spec())) {
+            read(directory().backups())
+                    .ifPresent(own -> texts.merge(
+                            SharedFiles.BACKUPS,
+                            localDestinations(own),
+                            (shared, local) ->
+                                    SharedFiles.lines((shared + local).lines().distinct())));
+            read(directory().backupServices())
+                    .ifPresent(own -> texts.put(
+                            SharedFiles.SERVICES,
+                            SharedBackups.withLocalServices(texts.getOrDefault(SharedFiles.SERVICES, ""), own)));
+        }
+        return texts;
+    }
+
+    /** Those that the record has never had. One that it no longer has was removed by a colleague. */
+    private String localDestinations(String own) {
+        List<String> shared = baseOf(directory()).stream()
+                .flatMap(base -> base.files()
+                        .texts()
+                        .getOrDefault(SharedFiles.BACKUPS, "")
+                        .lines())
+                .toList();
+        return SharedFiles.lines(own.lines().filter(line -> !shared.contains(line)));
+    }
+
+    /** Drops what the hosts have said about a CA rotation. */
+    public void forgetRotation() {
+        delete(directory().rotation());
+    }
+
+    private static Optional<String> read(Path file) {
+        try {
+            return Files.isRegularFile(file)
+                    ? Optional.of(new String(Files.readAllBytes(file), StandardCharsets.UTF_8))
+                    : Optional.empty();
+        } catch (NoSuchFileException _) {
+            return Optional.empty(); // a step has just deleted it
+        } catch (IOException e) {
+            throw OperatorException.of(ExitCode.IO, "cannot read " + file, e);
+        }
+    }
+
+    private static void write(Path file, String text) {
+        try {
+            AtomicFile.write(file, text);
+        } catch (IOException e) {
+            throw OperatorException.of(ExitCode.IO, "cannot write " + file, e);
+        }
+    }
+
+    private static void delete(Path file) {
+        try {
+            Files.deleteIfExists(file);
+        } catch (IOException e) {
+            throw OperatorException.of(ExitCode.IO, "cannot delete " + file, e);
+        }
+    }
+}

@@ -1,0 +1,188 @@
+package dev.quorate.cluster.shared;
+
+import dev.quorate.cluster.node.MemberRuntime;
+import dev.quorate.kernel.output.Visible;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.model.spec.file.ClusterFile;
+import dev.quorate.model.spec.file.FileSettings;
+import dev.quorate.model.spec.file.PortableFile;
+import dev.quorate.session.audit.SecretLines;
+import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiPredicate;
+import java.util.function.BinaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The files of a cluster's directory that a colleague needs.
+ *
+ * @param texts by their names in {@code journal}, and the cluster file
+ */
+public record SharedFiles(Map<String, String> texts) {
+
+    static final String APPLIED = "applied.yaml";
+    static final String JOINED = "joined";
+    static final String ADOPTED = "adopted";
+    static final String VERIFIED = "adoption-verified";
+    static final String OPERATIONS = "operations";
+    static final String RECOVERY = "recovery";
+    static final String ROTATION = "rotation";
+    static final String BACKUPS = "backups";
+    static final String SERVICES = "backup-services";
+
+    private static final String MEMBER = "[A-Za-z0-9_][A-Za-z0-9_.-]{0,200}(?<!\\.before)";
+    private static final Pattern CLUSTER_FILES = Pattern.compile("cluster\\.yaml|applied\\.yaml|moves/" + MEMBER);
+    private static final Pattern OF_RECOVERY = Pattern.compile("joined|recovery|rejoining-" + MEMBER);
+    private static final Set<String> OTHERS =
+            Set.of(ADOPTED, VERIFIED, OPERATIONS, ROTATION, BACKUPS, SERVICES, "tls-switch", "added-endpoints");
+    private static final int MAX_FILES = 50;
+    private static final int MAX_FILE_LENGTH = 64 << 10;
+
+    public SharedFiles {
+        texts = Collections.unmodifiableMap(new TreeMap<>(texts));
+    }
+
+    /** Whether the record of {@code cluster} has only its unfinished recoveries, because its chart describes the rest. */
+    public static boolean areOnlyOfRecoveries(ClusterSpec cluster) {
+        return MemberRuntime.of(cluster).site().createsHosts();
+    }
+
+    static boolean isShared(String name, ClusterSpec cluster) {
+        return OF_RECOVERY.matcher(name).matches()
+                || (!areOnlyOfRecoveries(cluster) && (isClusterFile(name) || OTHERS.contains(name)));
+    }
+
+    static boolean isClusterFile(String name) {
+        return CLUSTER_FILES.matcher(name).matches();
+    }
+
+    public Optional<PortableFile> clusterFile() {
+        return Optional.ofNullable(texts.get(ClusterFile.NAME)).map(PortableFile::new);
+    }
+
+    /** The settings of the cluster file; none if the record has no such file. */
+    public FileSettings settings() {
+        return clusterFile().map(PortableFile::shared).orElse(new FileSettings(Map.of()));
+    }
+
+    /** These files, as they were before the edits of the cluster file that have not been applied. */
+    public SharedFiles asApplied() {
+        return map((name, text) -> name.equals(ClusterFile.NAME) ? texts.getOrDefault(APPLIED, text) : text);
+    }
+
+    public boolean hasRecovery() {
+        return texts.containsKey(RECOVERY);
+    }
+
+    public boolean hasUnfinishedOperation() {
+        return Stream.of(RECOVERY, OPERATIONS, ROTATION, "tls-switch").anyMatch(texts::containsKey);
+    }
+
+    boolean isAdopted() {
+        return texts.containsKey(ADOPTED);
+    }
+
+    /** Whether both say the same. The comments and the layout of cluster files differ between machines. */
+    public boolean isSameAs(SharedFiles other) {
+        return texts.keySet().equals(other.texts.keySet())
+                && texts.entrySet().stream()
+                        .allMatch(file ->
+                                isSame(file.getKey(), file.getValue(), other.texts.getOrDefault(file.getKey(), "")));
+    }
+
+    private static boolean isSame(String name, String one, String other) {
+        return one.equals(other)
+                || (isClusterFile(name) && new PortableFile(one).shared().equals(new PortableFile(other).shared()));
+    }
+
+    /** These files of {@code cluster} as they go to the hosts, where the cluster is called {@code sharedName}. */
+    public SharedFiles forHosts(ClusterSpec cluster, String sharedName) {
+        return only((name, text) -> !isClusterFile(name)
+                        || new PortableFile(text).document().faults().isEmpty())
+                .map((name, text) ->
+                        isClusterFile(name) ? withoutSecrets(new PortableFile(text).withoutLocal(sharedName)) : text)
+                .renamed(cluster.name(), sharedName)
+                .filtered(cluster, sharedName);
+    }
+
+    /** A password that was commented out is still a password. */
+    private static String withoutSecrets(PortableFile file) {
+        return Pattern.compile("(?m)^([^\"'#\\n]*(?:(?:\"[^\"\\n]*\"|'[^'\\n]*')[^\"'#\\n]*){0,20})(?<!\\S)(#.*)")
+                .matcher(file.text())
+                .replaceAll(line -> {
+                    byte[] comment = SecretLines.removedFrom(line.group(2).getBytes(StandardCharsets.UTF_8));
+                    return Matcher.quoteReplacement(
+                            line.group(1) + new String(comment, StandardCharsets.UTF_8).stripTrailing());
+                });
+    }
+
+    /** What may be used of these files from a host of {@code cluster}; empty if they must not be used at all. */
+    Optional<SharedFiles> fromHost(ClusterSpec cluster, String sharedName) {
+        if (texts.size() > MAX_FILES || texts.values().stream().anyMatch(text -> text.length() > MAX_FILE_LENGTH)) {
+            return Optional.empty();
+        }
+        SharedFiles files = filtered(cluster, sharedName);
+        boolean safe = files.only((name, _) -> isClusterFile(name)).texts.values().stream()
+                .distinct()
+                .allMatch(text -> new PortableFile(text).isSafeFor(cluster));
+        boolean complete =
+                files.texts.containsKey(JOINED) && (files.clusterFile().isPresent() || areOnlyOfRecoveries(cluster));
+        return safe && complete ? Optional.of(files) : Optional.empty();
+    }
+
+    SharedFiles renamed(String from, String to) {
+        return map((name, text) -> name.equals(OPERATIONS) ? SharedOperations.renamed(text, from, to) : text);
+    }
+
+    private SharedFiles filtered(ClusterSpec cluster, String sharedName) {
+        return only((name, _) -> isShared(name, cluster))
+                .map((_, text) -> lines(text.lines().map(SharedFiles::printable)))
+                .map((name, text) -> switch (name) {
+                    case JOINED -> lines(text.lines().filter(NodeSpec::isValidName));
+                    case ADOPTED -> sharedName + "\n";
+                    case OPERATIONS -> SharedOperations.filtered(text, sharedName);
+                    case BACKUPS -> lines(text.lines().filter(SharedBackups.isShared(members())));
+                    case SERVICES -> SharedBackups.services(text);
+                    default -> text;
+                })
+                .only((name, text) -> !text.isEmpty()
+                        || !Set.of(JOINED, OPERATIONS, BACKUPS, SERVICES).contains(name));
+    }
+
+    /** The names of the members in the cluster file. */
+    List<String> members() {
+        return clusterFile().stream()
+                .flatMap(file -> file.document().faulty().members().stream())
+                .map(NodeSpec::name)
+                .toList();
+    }
+
+    private static String printable(String line) {
+        return Stream.of(line.split("\t", -1)).map(Visible::line).collect(Collectors.joining("\t"));
+    }
+
+    static String lines(Stream<String> lines) {
+        return lines.map(line -> line + "\n").collect(Collectors.joining());
+    }
+
+    SharedFiles map(BinaryOperator<String> change) {
+        Map<String, String> changed = new TreeMap<>(texts);
+        changed.replaceAll(change);
+        return new SharedFiles(changed);
+    }
+
+    private SharedFiles only(BiPredicate<String, String> kept) {
+        Map<String, String> some = new TreeMap<>(texts);
+        some.entrySet().removeIf(file -> !kept.test(file.getKey(), file.getValue()));
+        return new SharedFiles(some);
+    }
+}

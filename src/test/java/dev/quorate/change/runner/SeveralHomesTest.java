@@ -1,0 +1,418 @@
+package dev.quorate.change.runner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.time.Sleeper;
+import dev.quorate.base.time.WorkingClock;
+import dev.quorate.change.operation.ClusterOperation;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.operation.OperationTools;
+import dev.quorate.change.step.host.KeepRecord;
+import dev.quorate.cluster.binary.EtcdBinaries;
+import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.home.JoinedMembers;
+import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.hosts.AbsentHost;
+import dev.quorate.cluster.hosts.ClusterHosts;
+import dev.quorate.cluster.identity.RecordCopies;
+import dev.quorate.cluster.node.MemberRuntime;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.records.UnfinishedOperation;
+import dev.quorate.cluster.records.UnfinishedOperations;
+import dev.quorate.cluster.shared.CopyComparison;
+import dev.quorate.cluster.shared.CopyUpdate;
+import dev.quorate.cluster.shared.HostRecords;
+import dev.quorate.cluster.shared.RecordedChange;
+import dev.quorate.diagnosis.result.SeenDiagnosis;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.model.spec.file.ClusterFile;
+import dev.quorate.testing.Auditors;
+import dev.quorate.testing.FakeHost;
+import dev.quorate.testing.FakeInvocation;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Operators with homes of their own change one cluster. Its hosts are directories with a real shell, and have no etcd. */
+class SeveralHomesTest {
+
+    private static final String FILE = """
+            name: prod
+            token: kX2vTq8LmZ4wRb7NcY1s
+            members:
+              - {name: etcd1, address: 127.0.0.1}
+              - {name: etcd2, address: 127.0.0.2}
+              - {name: etcd3, address: 127.0.0.3}
+            etcd:
+              version: 3.5.16 # pinned
+            service: {manager: process}
+            configuration:
+              tls: {clients: none, peers: none}
+              options:
+                snapshot-count: 50000
+            """;
+    private static final List<String> ALL = List.of("etcd1", "etcd2", "etcd3");
+
+    @TempDir
+    private Path root;
+
+    private Home alice;
+    private Home bob;
+    private List<String> reachable = ALL;
+
+    /** Applies the cluster file, by writing it to each host. */
+    private record Apply(boolean isRepair, Runnable halfway) implements ClusterOperation {
+
+        @Override
+        public String name() {
+            return "cluster up";
+        }
+
+        @Override
+        public List<Stage> plan(OperationContext cluster) {
+            String text = cluster.cluster().document().text() + "# " + UUID.randomUUID();
+            return List.of(Stage.parallel(
+                    cluster.reached(),
+                    member -> new KeepRecord(
+                            member.host(),
+                            "raise flag",
+                            member.node().configuration().file(),
+                            Optional.of(text))));
+        }
+
+        @Override
+        public Risk risk(PlanReport preview) {
+            return new Risk.Disruption("the file will be applied");
+        }
+
+        @Override
+        public boolean needs(NodeSpec member, KnownCluster cluster) {
+            return false;
+        }
+
+        @Override
+        public boolean succeedsWithout(NodeSpec member) {
+            return true;
+        }
+
+        @Override
+        public Optional<UnfinishedOperation> record(KnownCluster cluster) {
+            return Optional.of(UnfinishedOperation.of(UnfinishedOperation.Kind.SETTINGS, name(), cluster.name()));
+        }
+
+        @Override
+        public void begin(KnownCluster cluster) {
+            cluster.keep();
+        }
+
+        @Override
+        public void done(Invocation invocation, KnownCluster cluster, PlanReport report) {
+            halfway.run();
+            cluster.recordApplied();
+        }
+    }
+
+    private final class Home {
+        final ClusterDirectory directory;
+        Path file;
+
+        Home(String person) {
+            directory = new ClusterDirectory(root.resolve(person).resolve("prod"));
+            file = directory.file();
+        }
+
+        Home withCopy() {
+            ClusterFile.write(file, FILE, true);
+            JoinedMembers.keep(directory, cluster().spec());
+            cluster().recordApplied();
+            return this;
+        }
+
+        Home withCheckout(String text) {
+            file = directory.directory().resolveSibling("git.yaml");
+            ClusterFile.write(file, text, true);
+            return this;
+        }
+
+        KnownCluster cluster() {
+            return KnownCluster.of(ClusterFile.read(file), directory);
+        }
+
+        Home edit(String old, String replacement) {
+            assertThat(file).content().contains(old);
+            ClusterFile.write(file, cluster().document().text().replace(old, replacement), true);
+            return this;
+        }
+
+        String apply() throws Exception {
+            return run(FlagCommand.line().assumingYes(), new Apply(false, () -> {}));
+        }
+
+        String repair() throws Exception {
+            return run(FlagCommand.line().assumingYes(), new Apply(true, () -> {}));
+        }
+
+        String run(FakeInvocation invocation, ClusterOperation operation) throws Exception {
+            CommandSpec.named("flag", "Raises flags")
+                    .runs(line -> runner().run(line, cluster(), operation))
+                    .handler()
+                    .run(invocation);
+            return String.join("\n", invocation.notes());
+        }
+
+        CopyComparison compare() {
+            try {
+                return CopyComparison.of(cluster(), HostRecords.read(hosts(), cluster(), _ -> true));
+            } catch (InterruptedException e) {
+                throw new AssertionError(e);
+            }
+        }
+    }
+
+    @BeforeEach
+    void twoCopies() throws Exception {
+        alice = new Home("alice").withCopy();
+        bob = new Home("bob").withCopy();
+        alice.apply();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aStaleCopyIsStoppedInSpiteOfYes(boolean hasSeenRecord) throws Exception {
+        if (hasSeenRecord) {
+            bob.apply();
+        }
+        alice.edit("3.5.16", "3.5.30").apply();
+
+        assertThatThrownBy(bob.edit("50000", "20000")::apply)
+                .hasMessageContainingAll(
+                        "out of date",
+                        " ran cluster up (etcd.version: 3.5.30)",
+                        "- etcd.version: 3.5.16",
+                        "+ etcd.version: 3.5.30");
+
+        assertThat(applied("etcd1")).content().contains("3.5.30", "50000");
+        assertThat(bob.file).content().contains("3.5.16", "20000");
+    }
+
+    @Test
+    void theOfferedUpdateKeepsLocalEditsAndComments() throws Exception {
+        alice.edit("3.5.16", "3.5.30").apply();
+
+        bob.edit("50000", "20000 # mine")
+                .run(FlagCommand.line().atTerminal().typing("yes", "yes"), new Apply(false, () -> {}));
+
+        assertThat(applied("etcd1")).content().contains("version: 3.5.30 # pinned", "snapshot-count: 20000 # mine");
+    }
+
+    @Test
+    void anEditThatConflictsBecomesAComment() throws Exception {
+        alice.edit("50000", "70000").apply();
+
+        CopyUpdate.of(bob.edit("50000", "20000").compare()).apply(_ -> {});
+
+        assertThat(bob.file)
+                .content()
+                .contains("    snapshot-count: 70000\n", "# + configuration.options.snapshot-count: 20000");
+    }
+
+    @Test
+    void aRepairUpdatesAStaleCopyAndGoesOn() throws Exception {
+        alice.edit("3.5.16", "3.5.30").apply();
+
+        assertThat(bob.repair()).contains("out of date");
+
+        assertThat(applied("etcd1")).content().contains("3.5.30");
+    }
+
+    @Test
+    void oneHostCannotChangeTheFileOfARepairUnasked() throws Exception {
+        reachable = List.of("etcd1");
+        alice.edit("127.0.0.3", "127.0.0.9").repair();
+
+        assertThatThrownBy(bob::repair).hasMessageContaining("+ members.etcd3.address: 127.0.0.9");
+        reachable = ALL;
+        assertThatThrownBy(bob::repair).hasMessageContaining("Recorded on etcd1:");
+    }
+
+    @Test
+    void aColleagueSeesAChangeThatHasNotEnded() throws Exception {
+        alice.run(
+                FlagCommand.line().assumingYes(),
+                new Apply(false, () -> CopyUpdate.of(bob.compare()).apply(_ -> {})));
+
+        assertThat(UnfinishedOperations.of(bob.directory))
+                .singleElement()
+                .satisfies(operation ->
+                        assertThat(operation.text()).contains("'cluster up' has not finished", "cluster abort prod"));
+        CopyUpdate.of(bob.compare()).apply(_ -> {});
+        assertThat(UnfinishedOperations.of(bob.directory)).isEmpty();
+    }
+
+    @Test
+    void aFileFromGitIsAppliedAndRevertedFromEmptyHomes() throws Exception {
+        new Home("job1").withCheckout(FILE.replace("50000", "20000")).apply();
+        assertThat(applied("etcd1")).content().contains("20000");
+
+        Home job = new Home("job2").withCheckout(FILE);
+        job.apply();
+
+        assertThat(applied("etcd1")).content().contains("50000");
+        assertThat(job.cluster().isNew()).isFalse();
+    }
+
+    @Test
+    void aFileFromGitDoesNotUndoAChangeUntilThatWasCommitted() throws Exception {
+        alice.edit("127.0.0.3", "127.0.0.9").apply();
+        Home job = new Home("job1").withCheckout(FILE);
+
+        assertThatThrownBy(job::apply)
+                .hasMessageContainingAll(
+                        "would undo", "- members.etcd3.address: 127.0.0.3", "+ members.etcd3.address: 127.0.0.9");
+
+        CopyUpdate.of(job.compare()).applyToExternalFile(_ -> {});
+        assertThat(job.file).hasContent(FILE.replace("127.0.0.3", "127.0.0.9"));
+        job.apply();
+        new Home("job2").withCheckout(FILE).apply();
+        assertThat(applied("etcd1")).content().contains("127.0.0.3");
+    }
+
+    @Test
+    void aForkStopsEverybodyUntilOneRecordIsChosen() throws Exception {
+        reachable = List.of("etcd1");
+        alice.edit("50000", "70000").repair();
+        reachable = List.of("etcd2", "etcd3");
+        bob.edit("3.5.16", "3.5.30").repair();
+        reachable = ALL;
+
+        assertThatThrownBy(alice::apply)
+                .hasMessageContainingAll("forked", "Recorded on etcd1:", "Recorded on etcd2, etcd3:");
+        assertThatThrownBy(bob::apply).hasMessageContaining("forked");
+
+        CopyUpdate.of(alice.compare()).apply(_ -> {});
+        alice.apply();
+        bob.apply();
+        assertThat(bob.compare().hosts().latest()).hasSize(1);
+        assertThat(applied("etcd1")).content().contains("3.5.30", "50000");
+    }
+
+    @Test
+    void aHostThatMissedChangesIsOnlyBehind() throws Exception {
+        reachable = List.of("etcd1", "etcd2");
+        alice.edit("50000", "70000").repair();
+        reachable = ALL;
+
+        assertThat(alice.apply()).doesNotContain("warning");
+
+        assertThat(record("etcd3")).hasSameTextualContentAs(record("etcd1"));
+    }
+
+    @Test
+    void aNewerFormatStopsAChangeButNoRepair() throws Exception {
+        Files.writeString(record("etcd2"), "quorate-shared-record 2\n");
+
+        assertThatThrownBy(alice::apply).hasMessageContaining("etcd2 was written by a newer release");
+        assertThat(alice.repair()).contains("is ignored");
+
+        assertThat(record("etcd2")).hasContent("quorate-shared-record 2");
+    }
+
+    @Test
+    void aRecordThatIsMissingDamagedOrUnwritableStopsNothing() throws Exception {
+        Files.delete(record("etcd1"));
+        Files.writeString(record("etcd2"), "x".repeat(2 << 20));
+        Files.move(record("etcd3").getParent(), root.resolve("moved"));
+        Files.createFile(record("etcd3").getParent());
+
+        assertThat(alice.edit("50000", "70000").repair()).contains("etcd2 is damaged", "not updated on etcd3");
+
+        assertThat(applied("etcd3")).content().contains("70000");
+        assertThat(record("etcd2")).hasSameTextualContentAs(record("etcd1"));
+    }
+
+    @Test
+    void aChangeWithoutARecordIsNoticedOnce() throws Exception {
+        Files.writeString(applied("etcd2"), "by an earlier release");
+
+        assertThat(alice.apply()).contains("changed on etcd2 without a record");
+        assertThat(alice.apply()).doesNotContain("without a record");
+
+        assertThat(alice.compare().hosts().changes())
+                .extracting(RecordedChange::outcome)
+                .containsOnlyOnce(RecordedChange.Outcome.UNRECORDED);
+    }
+
+    @Test
+    void aDryRunWritesNothingOnTheHosts() throws Exception {
+        String before = Files.readString(record("etcd1"));
+
+        bob.edit("50000", "20000").run(FlagCommand.line().asDryRun(), new Apply(false, () -> {}));
+
+        assertThat(record("etcd1")).hasContent(before);
+    }
+
+    private Node node(String member) {
+        try (ClusterHosts.Hosts open = hosts().open(alice.cluster().spec())) {
+            return alice.cluster().layouts(open::of).get(ALL.indexOf(member)).node();
+        }
+    }
+
+    private Path applied(String member) {
+        return node(member).configuration().file();
+    }
+
+    private Path record(String member) {
+        return RecordCopies.directory(node(member)).resolve("shared");
+    }
+
+    private ClusterHosts hosts() {
+        return spec -> new ClusterHosts.Hosts() {
+            @Override
+            public Host of(NodeSpec member) {
+                Supplier<Host> absent = () -> new AbsentHost(
+                        member.name(), root, () -> OperatorException.of(ExitCode.BAD_CONNECTION, "no route"));
+                return reachable.contains(member.name())
+                        ? MemberRuntime.of(spec)
+                                .site()
+                                .host(spec, member, root.resolve("hosts"), Sleeper.real(), absent)
+                        : absent.get();
+            }
+
+            @Override
+            public void close() {}
+        };
+    }
+
+    private OperationRunner runner() {
+        Host here = new FakeHost("this machine").answering("uname -n", "laptop");
+        var tools = new OperationTools(
+                here,
+                new EtcdBinaries(here, Map.of("HOME", root.toString())),
+                _ -> {
+                    throw OperatorException.of(ExitCode.BAD_CONNECTION, "no etcd");
+                },
+                new WorkingClock(Clock.systemUTC()),
+                Sleeper.real());
+        return new OperationRunner(
+                hosts(), tools, Auditors.in(root), _ -> Optional.empty(), SeenDiagnosis::addCorruption);
+    }
+}
