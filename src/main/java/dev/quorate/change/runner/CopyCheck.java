@@ -74,7 +74,13 @@ final class CopyCheck {
         }
         if (found.base().isPresent()) {
             requireNothingUndone(found, found.base().get());
-            records.unrecorded().ifPresent(change -> say(change.details()));
+            records.unrecorded()
+                    .ifPresent(
+                            change -> say(
+                                    repair
+                                            ? change.details()
+                                            : "warning: " + change.details()
+                                                    + ". Unless the cluster file has the same changes, applying it undoes them"));
         }
         records.warnings().forEach(this::say);
         return found;
@@ -136,6 +142,7 @@ final class CopyCheck {
 
     private CommandRestart restartAfter(CopyUpdate update) throws InterruptedException {
         update.apply(this::say);
+        update.comparison().hosts().copyIdentity(cluster);
         MemberLogin.copyIfNeeded(
                 cluster.saved(),
                 access.hosts(),

@@ -27,6 +27,9 @@ public record AdviceTarget(
         this(scope, context, adoption, connected, options, Optional.empty());
     }
 
+    /** The flag of an {@link #adoption} that only brings an existing cluster file up to date. */
+    public static final String UPDATE = " --update";
+
     /** A cluster that commands reach with {@code flags}. */
     public static AdviceTarget of(String flags) {
         return new AdviceTarget(flags, flags, Optional.empty(), true, List.of());
@@ -55,5 +58,10 @@ public record AdviceTarget(
             case CONTEXT -> context;
             case EITHER -> adoption.isPresent() ? context : scope;
         };
+    }
+
+    /** What the {@link #adoption} does to the cluster file, as a verb. */
+    String adoptionVerb() {
+        return adoption.filter(arguments -> arguments.endsWith(UPDATE)).isPresent() ? "updates" : "creates";
     }
 }

@@ -67,8 +67,8 @@ public record AdviceText(Advice advice) {
                         ? ""
                         : "; it will also " + String.join(", then ", advice.sideEffects()));
         return advice.needsAdoption()
-                ? "creates the cluster file that the next step requires; the next step is '%s': %s"
-                        .formatted(ownCommand(), effect)
+                ? "%s the cluster file that the next step requires; the next step is '%s': %s"
+                        .formatted(advice.target().adoptionVerb(), ownCommand(), effect)
                 : withOrigin(effect);
     }
 
@@ -78,7 +78,8 @@ public record AdviceText(Advice advice) {
                 .adoption()
                 .map(words -> effect.replaceFirst(
                         "the cluster file",
-                        Matcher.quoteReplacement("the cluster file that 'cluster adopt" + words + "' creates")))
+                        Matcher.quoteReplacement("the cluster file that 'cluster adopt" + words + "' "
+                                + advice.target().adoptionVerb())))
                 .orElse(effect);
     }
 

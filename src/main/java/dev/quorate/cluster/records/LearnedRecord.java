@@ -38,9 +38,8 @@ public final class LearnedRecord {
     /** Keeps {@code record} if it is newer than this home's. The members that it leaves out are then still to join. */
     public static void keep(KnownCluster cluster, ClusterRecord record) {
         ClusterDirectory clusterDirectory = cluster.clusterDirectory();
-        Optional<ClusterRecord> own = RecordCopies.in(clusterDirectory.identity());
-        if (own.filter(known -> ClusterRecord.BY_AGE.compare(known, record) >= 0)
-                .isPresent()) {
+
+        if (!isNewer(record, clusterDirectory)) {
             return;
         }
         JoinedMembers joined = JoinedMembers.of(clusterDirectory);
@@ -51,7 +50,23 @@ public final class LearnedRecord {
         if (!members.isEmpty()) {
             JoinedMembers.keep(clusterDirectory, cluster.spec().withMembers(members));
         }
-        if (own.filter(known -> known.since().equals(record.since())).isEmpty()) {
+        keepIdentity(clusterDirectory, record);
+    }
+
+    private static boolean isNewer(ClusterRecord record, ClusterDirectory clusterDirectory) {
+        return RecordCopies.in(clusterDirectory.identity())
+                .filter(known -> ClusterRecord.BY_AGE.compare(known, record) >= 0)
+                .isEmpty();
+    }
+
+    /** Like {@link #keep}, for a home that already knows which members have joined. */
+    public static void keepIdentity(ClusterDirectory clusterDirectory, ClusterRecord record) {
+        if (!isNewer(record, clusterDirectory)) {
+            return;
+        }
+        if (RecordCopies.in(clusterDirectory.identity())
+                .filter(known -> known.since().equals(record.since()))
+                .isEmpty()) {
             RevisionRecord.write(clusterDirectory, record.revision(), record.since());
         }
         RecordCopies.write(record, clusterDirectory.identity());

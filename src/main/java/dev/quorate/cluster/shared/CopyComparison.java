@@ -49,16 +49,26 @@ public record CopyComparison(LocalCopy copy, Optional<SharedRecord> base, HostRe
                 .toList();
     }
 
-    /** A file for a new cluster does not join the one that was on its hosts. Other checks protect what is left of that one. */
+    /** The hosts of a new cluster or of a new member may have belonged to another one. Other checks protect what is left of that. */
     private boolean isOfAnotherCluster(SharedRecord record) {
-        return cluster().isNew()
-                && record.files()
-                        .clusterFile()
-                        .filter(file -> file.document()
-                                .spec()
-                                .token()
-                                .equals(cluster().spec().token()))
-                        .isEmpty();
+        if (!cluster().isNew()) {
+            return base.filter(record::includes).isEmpty()
+                    && hosts.holders(record).stream().allMatch(this::isOnNewHost);
+        }
+        return record.files()
+                .clusterFile()
+                .filter(file ->
+                        file.document().spec().token().equals(cluster().spec().token()))
+                .isEmpty();
+    }
+
+    private boolean isOnNewHost(String member) {
+        return uneditedFiles()
+                .clusterFile()
+                .filter(file -> !file.document()
+                        .faulty()
+                        .hasHost(cluster().member(member).address()))
+                .isPresent();
     }
 
     public Standing standing() {
@@ -91,11 +101,14 @@ public record CopyComparison(LocalCopy copy, Optional<SharedRecord> base, HostRe
 
     /** The settings before the local edits. A copy that has never seen a record has the file that it applied last. */
     FileSettings unedited() {
+        return uneditedFiles().settings();
+    }
+
+    private SharedFiles uneditedFiles() {
         return base.map(SharedRecord::files)
                 .orElseGet(() -> copy.files()
                         .forHosts(cluster().spec(), cluster().name())
-                        .asApplied())
-                .settings();
+                        .asApplied());
     }
 
     private FileSettings inUse() {

@@ -5,7 +5,9 @@ import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.hosts.ClusterHosts;
 import dev.quorate.cluster.identity.RecordCopies;
+import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.records.LearnedRecord;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
 import java.time.Duration;
@@ -94,7 +96,7 @@ public record HostRecords(List<HostRecord> hosts) {
                         "",
                         "",
                         RecordedChange.Outcome.UNRECORDED,
-                        "changed on %s without a record (by hand, by another tool or by an earlier release of Quorate): %s"
+                        "files were changed on %s without a record (by hand, by another tool or by an earlier release of Quorate): %s"
                                 .formatted(
                                         String.join(
                                                 ", ",
@@ -129,5 +131,17 @@ public record HostRecords(List<HostRecord> hosts) {
                 .map(reason -> "warning: the shared record on %s %s"
                         .formatted(String.join(", ", in(reason.getKey())), reason.getValue()))
                 .toList();
+    }
+
+    /** Gives a copy that was just updated the cluster's ID too, unless that may be from a change that the shared record lacks. */
+    public void copyIdentity(KnownCluster cluster) throws InterruptedException {
+        if (unrecorded().isEmpty() && !SharedFiles.areOnlyOfRecoveries(cluster.spec())) {
+            List<Node> nodes = hosts.stream()
+                    .filter(host -> host.record().isPresent())
+                    .map(HostRecord::node)
+                    .toList();
+            LearnedRecord.newest(cluster, nodes)
+                    .ifPresent(record -> LearnedRecord.keepIdentity(cluster.clusterDirectory(), record));
+        }
     }
 }

@@ -7,6 +7,7 @@ import dev.quorate.adapter.remote.ReadOnlyHost;
 import dev.quorate.adoption.Adoption;
 import dev.quorate.adoption.HostAdopter;
 import dev.quorate.base.failure.Failure;
+import dev.quorate.cluster.advice.AdviceTarget;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.hosts.ClusterHosts;
@@ -78,7 +79,7 @@ public record UnknownCluster(
 
     /** A cluster whose cluster file must be updated from the record on its hosts before it is changed. */
     public static UnknownCluster outdated(String name) {
-        return new UnknownCluster(name, List.of(), " --update", "");
+        return new UnknownCluster(name, List.of(), AdviceTarget.UPDATE, "");
     }
 
     /** Under the name that the record on its hosts has. */

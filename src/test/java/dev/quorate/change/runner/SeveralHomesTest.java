@@ -40,6 +40,7 @@ import dev.quorate.testing.FakeHost;
 import dev.quorate.testing.FakeInvocation;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -322,6 +323,22 @@ class SeveralHomesTest {
         reachable = ALL;
 
         assertThat(alice.apply()).doesNotContain("warning");
+
+        assertThat(record("etcd3")).hasSameTextualContentAs(record("etcd1"));
+    }
+
+    @Test
+    void theRecordOfAnotherClusterOnANewHostIsNoFork() throws Exception {
+        for (String member : ALL) {
+            Files.move(record(member), root.resolve(member));
+        }
+        bob.edit("kX2v", "other").apply();
+        for (String member : List.of("etcd1", "etcd2")) {
+            Files.move(root.resolve(member), record(member), StandardCopyOption.REPLACE_EXISTING);
+        }
+        assertThatThrownBy(alice::repair).hasMessageContaining("forked");
+
+        alice.edit("127.0.0.3", "127.0.0.9").repair();
 
         assertThat(record("etcd3")).hasSameTextualContentAs(record("etcd1"));
     }

@@ -5,6 +5,7 @@ import dev.quorate.adapter.remote.ssh.SshServerFuzzer;
 import dev.quorate.adapter.x509.foreign.OpenSslFileFuzzer;
 import dev.quorate.adoption.MemberFilesFuzzer;
 import dev.quorate.backup.destination.BackupDestinationFuzzer;
+import dev.quorate.cluster.shared.SharedRecordFuzzer;
 import dev.quorate.console.terminal.LineFuzzer;
 import dev.quorate.feature.admin.pki.GivenCertificateFileFuzzer;
 import dev.quorate.feature.admin.pki.PkiDirectoryFuzzer;
@@ -38,6 +39,7 @@ public final class Fuzzers {
                 new OpenSslFileFuzzer(),
                 new PkiDirectoryFuzzer(),
                 new SalvageFuzzer(),
+                new SharedRecordFuzzer(),
                 new SnapshotFuzzer(),
                 new SshServerFuzzer(),
                 new VisibleTextFuzzer());

@@ -60,13 +60,14 @@ record ClusterJoin(Invocation invocation, StateDirectory stateDirectory, Optiona
     }
 
     /** Fills the directory of the cluster, whose file is the recorded one. */
-    KnownCluster copyRecord(PortableFile file) {
+    KnownCluster copyRecord(PortableFile file) throws InterruptedException {
         SharedRecord record = found.orElseThrow().record();
         KnownCluster cluster = KnownCluster.of(ClusterDocument.parse(directory().file(), file.text()), stateDirectory);
         new LocalCopy(cluster).update(record, file);
+        found.get().hosts().copyIdentity(cluster);
         invocation.note("joined %s with the record on its hosts. The latest changes:".formatted(name));
         CopyComparison.listed(found.get().hosts().changes()).forEach(invocation::note);
-        UnfinishedOperations.of(directory()).forEach(operation -> invocation.note(operation.note()));
+        UnfinishedOperations.of(directory()).forEach(operation -> invocation.note("warning: " + operation.statement()));
         return cluster.reread();
     }
 

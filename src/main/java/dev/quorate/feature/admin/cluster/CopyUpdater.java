@@ -86,6 +86,7 @@ record CopyUpdater(MemberChanges changes, ClusterHosts hosts) {
             update.apply(invocation::note);
         }
         KnownCluster updated = cluster.saved();
+        update.comparison().hosts().copyIdentity(updated);
         MemberLogin.copyIfNeeded(
                 updated,
                 hosts,

@@ -26,6 +26,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -168,6 +169,37 @@ class StatefulSetRepairsIT {
         install(chart, 3, false, fault(Kind.FLIP, Part.DATABASE, 0, 1, 2), fault(Kind.KILLED_CONSOLE, Part.ALL, 5));
 
         assertThat(rescue()).hasSizeGreaterThan(1);
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("charts")
+    void aColleagueContinuesAnInterruptedRestore(Chart chart) throws Exception {
+        install(chart, 1, false);
+        clients.awaitWrites();
+        List<String> kept = writtenKeys();
+        Path snapshot = home.resolve("backup.db");
+        succeeds("snapshot save " + snapshot);
+        List<String> notes = new CopyOnWriteArrayList<>();
+        Program.Running restore =
+                Lab.console(home).noting(notes).start("recover", "restore", snapshot.toString(), "--yes");
+        restore.await("the replacement of the data")
+                .atMost(MAX_REPAIR_TIME)
+                .until(() -> notes.stream().anyMatch(note -> note.contains("] Replace the data")));
+        restore.interrupt();
+        restore.result();
+        Files.move(home.resolve("quorate"), home.resolve("first-operator"));
+
+        succeeds("cluster adopt lab " + site.adoptionFlags());
+
+        assertThat(lab.type("recover").text()).contains("interrupted: recover restore");
+        assertThat(Lab.clusterIn(home).sharedBase())
+                .content()
+                .contains("file recovery")
+                .doesNotContain("cluster.yaml");
+        succeeds("recover restore %s --yes".formatted(snapshot));
+        assertThat(Lab.clusterIn(home).sharedBase()).content().doesNotContain("file recovery");
+        requireKeys(kept);
     }
 
     @Tag("long")

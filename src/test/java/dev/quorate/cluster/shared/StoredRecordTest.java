@@ -1,0 +1,62 @@
+package dev.quorate.cluster.shared;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.home.JoinedMembers;
+import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.records.UnfinishedOperation;
+import dev.quorate.cluster.records.UnfinishedOperations;
+import dev.quorate.model.spec.file.ClusterDocument;
+import dev.quorate.model.spec.file.PortableFile;
+import dev.quorate.model.spec.file.SettingPath;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The record that a host had when a change of settings was killed, in a cluster that the release ccd8eb5b had built and changed. */
+class StoredRecordTest {
+
+    static final Path FORMAT_1 = Path.of("src/test/resources/dev/quorate/releases/shared-record/format-1");
+
+    @TempDir
+    private Path home;
+
+    static ClusterDirectory join(SharedRecord record, Path home) {
+        var directory = new ClusterDirectory(home.resolve("prod"));
+        PortableFile file = record.files().clusterFile().orElseThrow().withoutLocal("prod");
+        new LocalCopy(KnownCluster.of(ClusterDocument.parse(directory.file(), file.text()), directory))
+                .update(record, file);
+        return directory;
+    }
+
+    @Test
+    void theFirstFormatOpensWhole() throws IOException {
+        SharedRecord record = HostRecords.parse(Files.readString(FORMAT_1), SharedFilesTest.CLUSTER)
+                .orElseThrow();
+
+        ClusterDirectory copy = join(record, home);
+
+        assertThat(copy.sharedBase()).hasSameTextualContentAs(FORMAT_1);
+        assertThat(JoinedMembers.of(copy).names()).containsExactly("etcd1", "etcd2", "etcd3");
+        assertThat(UnfinishedOperations.of(copy))
+                .extracting(UnfinishedOperation::title)
+                .containsExactly("cluster up");
+        assertThat(record.changes())
+                .extracting(RecordedChange::outcome)
+                .contains(
+                        RecordedChange.Outcome.DONE, RecordedChange.Outcome.UNRECORDED, RecordedChange.Outcome.STARTED);
+        var original = new PortableFile(Files.readString(copy.file()).replace("70000", "50000"));
+        assertThat(record.replaced().undoneBy(original.shared(), record.files().settings(), ""))
+                .extracting(SettingPath::toString)
+                .containsExactly("configuration.options.snapshot-count");
+    }
+
+    @Test
+    void oneChangedCharacterMakesItDamaged() throws IOException {
+        assertThat(SharedRecordText.parse(Files.readString(FORMAT_1).replaceFirst("etcd3", "etcd4")))
+                .isEmpty();
+    }
+}
