@@ -39,6 +39,38 @@ public record Failure(String what, Hint next, ExitCode exitCode, Refusal refusal
         return next.remedy();
     }
 
+    /** Whether the same command may succeed later, although nobody has fixed anything. */
+    public boolean canPass() {
+        return switch (refusal) {
+            case NONE -> exitCode == ExitCode.BAD_CONNECTION || exitCode == ExitCode.INTERRUPTED;
+            case UNANSWERED,
+                    IN_DOUBT,
+                    NOT_CONFIRMED,
+                    PAUSED,
+                    NO_LEADER,
+                    MEMBERS_NOT_CONNECTED,
+                    NO_MEMBER,
+                    LEARNER_BEHIND,
+                    COMPACTED -> true;
+            case TLS_FAILED,
+                    ONLY_GRPC,
+                    DRY_RUN,
+                    NOT_ASKED,
+                    PROCESS_EXITED,
+                    NOT_ROOT,
+                    KUBERNETES_DENIES,
+                    VOLUME_IN_USE,
+                    NO_VOLUME,
+                    NO_NODE,
+                    NOT_LOGGED_IN,
+                    WRONG_PASSWORD,
+                    NOT_PERMITTED,
+                    UNKNOWN_USER,
+                    MEMBERS_NOT_STARTED,
+                    NO_LEARNER -> false;
+        };
+    }
+
     public Failure withHint(Hint newHint) {
         return new Failure(what, newHint, exitCode, refusal);
     }

@@ -27,9 +27,14 @@ public record Plan(String name, String goOn, List<Stage> stages, String settled)
         return new Plan(name, goOn, stages, statement);
     }
 
-    /** The hint after a failure or an interruption. */
+    /** The hint after an interruption, an error that can pass, or the steps that fix an error. */
     Hint toContinue() {
         return Hint.repeat(goOn + " to continue");
+    }
+
+    /** The hint after an error that would only occur again, and that has no hint of its own. */
+    Hint afterLastingError() {
+        return Hint.repeat("this error is unlikely to go away by itself, so fix its cause before you " + goOn);
     }
 
     /** A plan that continues when {@code command} is run again. */

@@ -58,6 +58,11 @@ final class StageFailure {
     private static Hint hint(Plan plan, List<StepOutcome> failed) {
         Hint own = Hint.join(
                 "; then ", failed.stream().map(outcome -> outcome.described().next()));
+        if (failed.stream()
+                .map(StepOutcome::described)
+                .anyMatch(each -> each.next().isEmpty() && !each.canPass())) {
+            return own.only(step -> step.kind() != Hint.Kind.REPEAT).plus("; ", plan.afterLastingError());
+        }
         return plan.stages().size() > 1 || own.isEmpty()
                 ? Hint.join("; then ", Stream.of(own, plan.toContinue()))
                 : own;

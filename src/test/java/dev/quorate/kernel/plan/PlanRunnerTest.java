@@ -87,6 +87,17 @@ class PlanRunnerTest {
     }
 
     @Test
+    void doesNotSayThatARepetitionIsEnoughAfterAnErrorThatLasts() {
+        Step step = step("a", StepState.needed("is missing"), StepState.needed("is missing"));
+
+        assertThat(catchThrowableOfType(
+                                OperatorException.class, () -> runner.run(plan(Stage.of(step)), PlanListener.NONE))
+                        .failure()
+                        .hint())
+                .isEqualTo("this error is unlikely to go away by itself, so fix its cause before you push again");
+    }
+
+    @Test
     void letsTheOthersOfAParallelStageFinishAndNamesAllThatFailed() {
         Stage stage = new Stage(
                 "set the stones",
