@@ -3,7 +3,9 @@ package dev.quorate.adoption;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.remote.Host;
+import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.node.Firewall;
 import dev.quorate.model.spec.ClusterSpec;
@@ -17,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -46,25 +49,60 @@ public record Adopter(Function<NodeSpec, Host> hosts) {
     public static List<NodeSpec> nodes(List<Member> members, Map<String, String> ways) {
         List<NodeSpec> nodes = new ArrayList<>();
         for (Member member : members) {
-            FoundUrl url = Stream.concat(member.peerUrls().stream(), member.clientUrls().stream())
-                    .map(FoundUrl::parse)
-                    .flatMap(Optional::stream)
-                    .findFirst()
+            String host = hostOf(member)
                     .orElseThrow(() -> OperatorException.of(
                             ExitCode.INVALID_INPUT, "member " + member.hexId() + " has no URL that contains a host"));
             String name = member.started() ? member.name().strip() : member.hexId();
-            nodes.add(NodeSpec.of(name, url.host()).withHost(Optional.ofNullable(ways.get(name))));
+            nodes.add(NodeSpec.of(name, host).withHost(Optional.ofNullable(ways.get(name))));
         }
         return nodes;
     }
 
+    static Optional<String> hostOf(Member member) {
+        return Stream.concat(member.peerUrls().stream(), member.clientUrls().stream())
+                .map(FoundUrl::parse)
+                .flatMap(Optional::stream)
+                .map(FoundUrl::host)
+                .findFirst();
+    }
+
     /** Inspects the hosts of all {@code nodes}, in order. Fails if one of them cannot be read. */
     public Adoption adopt(List<NodeSpec> nodes, Request request) throws InterruptedException {
+        return adopt(nodes, Set.of(), request);
+    }
+
+    /** @param down the names of the members whose hosts need not be readable; not all of {@code nodes} */
+    public Adoption adopt(List<NodeSpec> nodes, Set<String> down, Request request) throws InterruptedException {
         List<FoundMember> found = new ArrayList<>();
+        List<NodeSpec> unread = new ArrayList<>();
+        Map<String, Failure> failures = new TreeMap<>();
         for (NodeSpec node : nodes) {
-            FoundMember member = new MemberInspector(hosts.apply(node), request.version()).at(node, request.unit());
-            found.add(member.placed());
+            try {
+                found.add(new MemberInspector(hosts.apply(node), request.version())
+                        .at(node, request.unit())
+                        .placed());
+            } catch (OperatorException e) {
+                if (!down.contains(node.name())) {
+                    throw e;
+                }
+                unread.add(node);
+                failures.put(node.sshHost(), e.failure());
+            }
         }
+        List<NodeSpec> read =
+                nodes.stream().filter(node -> !unread.contains(node)).toList();
+        return adoption(read, found, request)
+                .withUnread(
+                        ParallelWork.onHosts(
+                                unread,
+                                node -> node.host().isPresent()
+                                        ? node
+                                        : new NameLookup(hosts.apply(read.getFirst())).resolved(node)),
+                        failures);
+    }
+
+    private Adoption adoption(List<NodeSpec> nodes, List<FoundMember> found, Request request)
+            throws InterruptedException {
         Adoption adoption = new RoundTrip(found, nodes.stream().map(hosts).toList())
                 .check(Adoption.of(request.name(), found, request.version(), request.ssh()));
         List<Firewall> firewalls = IntStream.range(0, nodes.size())

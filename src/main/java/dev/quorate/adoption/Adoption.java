@@ -20,6 +20,7 @@ import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.EtcdSpec;
 import dev.quorate.model.spec.FirewallSpec;
 import dev.quorate.model.spec.MemberSettings;
+import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.ServiceSpec;
 import dev.quorate.model.spec.SshSpec;
 import java.nio.file.Path;
@@ -39,7 +40,7 @@ import java.util.stream.Stream;
  *
  * @param remarks what the specification cannot express, and the problems that were found; one sentence each
  * @param complete whether the files of all members were read
- * @param uninspected by address, why the settings of a host are only assumed
+ * @param uninspected by address, why the settings of a host are unknown
  */
 public record Adoption(ClusterSpec spec, List<String> remarks, boolean complete, Map<String, Failure> uninspected) {
 
@@ -56,7 +57,7 @@ public record Adoption(ClusterSpec spec, List<String> remarks, boolean complete,
 
     /** The remark about one of the {@code uninspected} hosts. */
     public static String assumed(String address, Failure why) {
-        return address + " could not be inspected and is assumed to be like the other hosts: " + why.what();
+        return address + " could not be inspected, so its settings are unknown: " + why.what();
     }
 
     /** @param members at least one; where they differ, each gets its own settings */
@@ -118,6 +119,27 @@ public record Adoption(ClusterSpec spec, List<String> remarks, boolean complete,
                         old.peerAuthority()))
                 .map(certificates -> new Adoption(spec.withCertificates(certificates), remarks, complete))
                 .orElse(this);
+    }
+
+    /** With members of which only the names and addresses are known. {@link CheckAdoption} compares their hosts before any change. */
+    Adoption withUnread(List<NodeSpec> members, Map<String, Failure> reasons) {
+        List<String> all = new ArrayList<>(remarks);
+        reasons.forEach((address, why) -> all.add(assumed(address, why)));
+        return new Adoption(
+                spec.withMembers(
+                        Stream.concat(spec.members().stream(), members.stream()).toList()),
+                all,
+                complete && members.isEmpty(),
+                reasons);
+    }
+
+    /** With a remark on each of {@code members} that the specification lacks, or has under another name. */
+    public Adoption comparedWith(ListedMembers members) {
+        return new Adoption(
+                spec,
+                Stream.concat(remarks.stream(), members.remarks(spec).stream()).toList(),
+                complete,
+                uninspected);
     }
 
     Adoption and(String remark) {

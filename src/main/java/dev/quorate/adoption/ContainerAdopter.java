@@ -40,7 +40,8 @@ record ContainerAdopter(Function<NodeSpec, Host> hosts, Optional<String> wanted,
             return Optional.empty();
         }
         FoundContainer first = candidates.getFirst();
-        Map<String, String> peers = peers(first, all);
+        List<Member> listed = listed(first, all);
+        Map<String, String> peers = peers(first, listed);
         requireOneCluster(first, candidates, peers);
         SshSpec login = given.getFirst().ssh();
         Map<String, FoundContainer> members = among(first, all, peers);
@@ -53,7 +54,12 @@ record ContainerAdopter(Function<NodeSpec, Host> hosts, Optional<String> wanted,
                 .map(address -> NodeSpec.of(address, address).withSsh(login))
                 .toList();
         all.addAll(search(further, failures));
-        return Optional.of(adoption(name, first, among(first, all, peers), peers, login));
+        List<Member> omitted = listed.stream()
+                .filter(member ->
+                        member.sharesName(listed) && !peers.containsValue(String.join(",", member.peerUrls())))
+                .toList();
+        return Optional.of(adoption(name, first, among(first, all, peers), peers, login)
+                .comparedWith(new ListedMembers(listed, List.of(), omitted)));
     }
 
     private List<FoundContainer> search(List<NodeSpec> nodes, Map<String, OperatorException> failures)
@@ -91,9 +97,8 @@ record ContainerAdopter(Function<NodeSpec, Host> hosts, Optional<String> wanted,
                 .toList();
     }
 
-    /** The peer URLs by member name: from the most complete data of the cluster, or else from {@code initial-cluster}. */
-    private static Map<String, String> peers(FoundContainer first, List<FoundContainer> all)
-            throws InterruptedException {
+    /** The member list in the most complete data of the cluster. */
+    private static List<Member> listed(FoundContainer first, List<FoundContainer> all) throws InterruptedException {
         Map<String, String> configured = first.configuredPeers();
         List<DataDirectory> data = new ArrayList<>();
         for (FoundContainer member : among(first, all, configured).values()) {
@@ -101,12 +106,13 @@ record ContainerAdopter(Function<NodeSpec, Host> hosts, Optional<String> wanted,
                 member.data().ifPresent(data::add);
             }
         }
-        Map<String, String> peers = new TreeMap<>(configured);
-        data.stream()
-                .sorted(DataDirectory.BEST_FIRST)
-                .flatMap(each -> each.database().stream())
-                .limit(1)
-                .flatMap(database -> database.cluster().members().stream())
+        return FoundMembership.lists(data.stream()).findFirst().orElse(List.of());
+    }
+
+    /** The peer URLs by member name: from the member list, or else from {@code initial-cluster}. */
+    private static Map<String, String> peers(FoundContainer first, List<Member> listed) {
+        Map<String, String> peers = new TreeMap<>(first.configuredPeers());
+        listed.stream()
                 .filter(Member::started)
                 .forEach(member -> peers.put(member.name(), String.join(",", member.peerUrls())));
         return peers;

@@ -12,13 +12,20 @@ import dev.quorate.model.spec.ServiceSpec.Account;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
  * Compares the files of an adopted member with the cluster file by their meaning: they match if adopting them now would give
  * the same result. A unit may contain more than a cluster file can express.
+ *
+ * @param ignored the settings that are not compared
  */
-public record FoundContent(NodeLayout layout) {
+public record FoundContent(NodeLayout layout, Set<Setting> ignored) {
+
+    public FoundContent(NodeLayout layout) {
+        this(layout, Set.of());
+    }
 
     /** The settings that etcd would have if it started now; empty if no unit starts etcd, or it has no options. */
     Optional<NodeSettings> installedSettings() throws InterruptedException {
@@ -110,6 +117,7 @@ public record FoundContent(NodeLayout layout) {
         comparable.putIfAbsent(Setting.INITIAL_CLUSTER_TOKEN, Adoption.DEFAULT_TOKEN);
         comparable.putIfAbsent(Setting.NAME, "default");
         comparable.remove(Setting.INITIAL_CLUSTER_STATE);
+        comparable.keySet().removeAll(ignored);
         if (layout.joined()) {
             comparable.keySet().removeIf(DerivedOptions::isForBootstrap);
         }

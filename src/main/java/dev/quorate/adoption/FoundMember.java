@@ -160,7 +160,12 @@ record FoundMember(
         return unit.resolve(
                 written.get(Setting.DATA_DIR).isPresent()
                         ? written
-                        : written.with(Setting.DATA_DIR, member.name() + ".etcd"));
+                        : written.with(
+                                Setting.DATA_DIR,
+                                written.get(Setting.NAME)
+                                                .filter(name -> !name.matches(".*[%$].*"))
+                                                .orElse(member.name())
+                                        + ".etcd"));
     }
 
     /** Refuses if its name or data directory is written, but ignored. Its data would seem lost, and a restore would go to the wrong place. */

@@ -1,6 +1,5 @@
 package dev.quorate.adoption;
 
-import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.etcd.LoopbackRule;
 import dev.quorate.adapter.etcd.Member;
@@ -42,7 +41,35 @@ import java.util.stream.Stream;
  */
 public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit, SshSpec ssh) {
 
-    record Installed(NodeSpec reached, FoundMember member, EtcdVersion version, Optional<DataDirectory> data) {}
+    record Installed(NodeSpec reached, FoundMember member, EtcdVersion version, Optional<DataDirectory> data) {
+
+        String name() {
+            return member.member().name();
+        }
+
+        Installed named(String name) {
+            return new Installed(reached, member.as(member.member().withName(name)), version, data);
+        }
+
+        /** The member list in its own data. */
+        List<Member> listed() {
+            return FoundMembership.lists(data.stream()).findFirst().orElse(List.of());
+        }
+
+        /** The ID is not enough, because a copy of the member's data has it too. */
+        boolean is(Member entry) {
+            return hasIdOf(entry)
+                    && (entry.peerHosts().stream().anyMatch(member.member()::isAt) || listed().size() == 1);
+        }
+
+        boolean hasIdOf(Member entry) {
+            return data.filter(found -> found.memberId() == entry.id()).isPresent();
+        }
+
+        boolean isAt(Member entry) {
+            return entry.peerHosts().contains(reached.address());
+        }
+    }
 
     /** The hosts at {@code addresses}, named after them because their members are not known yet. */
     public static List<NodeSpec> unnamed(List<String> addresses) {
@@ -95,6 +122,7 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
         } while (!next.isEmpty());
         Map<String, OperatorException> unchecked = new ConcurrentSkipListMap<>();
         found.addAll(unstarted(found, untried, unchecked));
+        found.addAll(confirmed(found, untried));
         List<NodeSpec> moved = new ArrayList<>(missing(found));
         found.addAll(atConfiguredAddresses(found, untried));
         moved.removeAll(missing(found));
@@ -120,43 +148,25 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
                 failures.put(node.address(), new FailedStarts(List.of(hosts.apply(node)), unit).explain(failure));
             }
         }
-        DistinctNames.require(found, hosts);
+        if (!found.isEmpty()) {
+            DistinctNames.require(new FoundMembership(found).members(), hosts);
+        }
         return found;
     }
 
-    /** A member that has lost its settings has another name, and finds no data. It must not be counted twice. */
-    private static void dropMisnamed(List<Installed> found, Map<String, OperatorException> failures) {
-        List<String> known = listed(found.stream().flatMap(each -> each.data().stream()))
-                .flatMap(List::stream)
-                .map(Member::name)
-                .toList();
-        for (NodeSpec member : known.isEmpty() ? List.<NodeSpec>of() : missing(found)) {
-            Optional<String> other = found.stream()
-                    .filter(each ->
-                            each.data().isEmpty() && each.reached().address().equals(member.address()))
-                    .map(each -> each.member().member().name())
-                    .filter(name -> !known.contains(name))
-                    .findFirst();
-            other.ifPresent(name -> {
-                found.removeIf(each ->
-                        each.data().isEmpty() && each.member().member().name().equals(name));
-                failures.put(
-                        member.address(),
-                        OperatorException.of(
-                                ExitCode.ERROR,
-                                "its settings are those of a member \"%s\" without data, but the cluster has %s there"
-                                        .formatted(name, member.name()),
-                                "restore its settings from a backup, or copy those of another member and adapt the name, URLs and certificate paths"));
-            });
-        }
+    private static OperatorException displaced(Member member, Installed by) {
+        return OperatorException.of(
+                ExitCode.ERROR,
+                "its settings are those of a member \"%s\"%s, but the cluster has %s there"
+                        .formatted(by.name(), by.data().isEmpty() ? " without data" : "", member.name()),
+                "restore its settings from a backup, or copy those of another member and adapt the name, URLs and certificate paths");
     }
 
     private static Adoption withUnchecked(Adoption adoption, Map<String, OperatorException> unchecked) {
         Adoption result = adoption;
         for (Map.Entry<String, OperatorException> host : unchecked.entrySet()) {
-            result = result.and(
-                    "the member at %s is listed as never started; that was not checked, so it may be missing from the cluster file: %s"
-                            .formatted(host.getKey(), host.getValue().failure().what()));
+            result = result.and("%s, the host of a member that is listed as never started, could not be inspected: %s"
+                    .formatted(host.getKey(), host.getValue().failure().what()));
         }
         return result;
     }
@@ -167,13 +177,9 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
             Function<Stream<String>, List<NodeSpec>> untried,
             Map<String, OperatorException> failures)
             throws InterruptedException {
-        List<Member> members = memberLists(found.stream().flatMap(each -> each.data().stream()))
-                .findFirst()
-                .orElse(List.of());
-        Stream<String> addresses = members.stream()
-                .filter(member -> !member.started())
-                .flatMap(member -> member.peerUrls().stream())
-                .map(url -> new Endpoint(url).host());
+        List<Member> members = new FoundMembership(found).list().listed();
+        Stream<String> addresses =
+                members.stream().filter(member -> !member.started()).flatMap(member -> member.peerHosts().stream());
         List<String> peers = members.stream()
                 .filter(Member::started)
                 .flatMap(member -> member.peerUrls().stream())
@@ -181,7 +187,18 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
         return inspect(untried.apply(addresses), mainUnit(found), failures).stream()
                 .filter(each -> each.data().isPresent()
                         ? isOfCluster(each, found)
-                        : configured(List.of(each)).stream().anyMatch(peer -> peers.containsAll(peer.peerUrls())))
+                        : new FoundMembership(List.of(each))
+                                .configured().stream().anyMatch(peer -> peers.containsAll(peer.peerUrls())))
+                .toList();
+    }
+
+    /** The members that share a name, and whose data shows that they belong to the cluster. The others are reported as omitted. */
+    private List<Installed> confirmed(List<Installed> found, Function<Stream<String>, List<NodeSpec>> untried)
+            throws InterruptedException {
+        List<Member> entries = new FoundMembership(found).list().unconfirmed();
+        Stream<String> addresses = entries.stream().flatMap(member -> member.peerHosts().stream());
+        return inspect(untried.apply(addresses), mainUnit(found), new ConcurrentSkipListMap<>()).stream()
+                .filter(each -> isOfCluster(each, found) && entries.stream().anyMatch(each::is))
                 .toList();
     }
 
@@ -198,7 +215,7 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
     private List<Installed> atConfiguredAddresses(
             List<Installed> found, Function<Stream<String>, List<NodeSpec>> untried) throws InterruptedException {
         Set<String> missing = missing(found).stream().map(NodeSpec::name).collect(Collectors.toSet());
-        Stream<String> addresses = Adopter.nodes(configured(found), Map.of()).stream()
+        Stream<String> addresses = Adopter.nodes(new FoundMembership(found).configured(), Map.of()).stream()
                 .filter(node -> missing.contains(node.name()))
                 .map(NodeSpec::address);
         // A member that is not found there stays among the missing ones, which are reported.
@@ -263,33 +280,44 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
     private Adoption adoption(
             String name, List<Installed> found, SshSpec login, Map<String, OperatorException> failures)
             throws InterruptedException {
-        dropMisnamed(found, failures);
+        var membership = new FoundMembership(found);
+        found.forEach(each -> membership
+                .displaced(each)
+                .ifPresent(member -> failures.put(each.reached().address(), displaced(member, each))));
         Map<String, Installed> byName = new TreeMap<>();
-        found.forEach(each -> byName.putIfAbsent(each.member().member().name(), each));
+        for (Installed each : membership.members()) {
+            each.member().requireValidName();
+            byName.putIfAbsent(each.name(), each);
+        }
         List<Host> inspected =
                 byName.values().stream().map(Installed::reached).map(hosts).toList();
         List<FoundMember> members = ParallelWork.onHosts(
                 List.copyOf(byName.values()),
                 each -> each.member().as(NameLookup.reachable(each.member().member(), inspected)));
-        EtcdVersion oldest = found.stream()
+        EtcdVersion oldest = byName.values().stream()
                 .map(Installed::version)
                 .min(Comparator.naturalOrder())
                 .orElseThrow();
         Adoption adoption =
                 new RoundTrip(members, inspected).check(Adoption.of(name, members, oldest, ssh.overlaidBy(login)));
-        List<NodeSpec> all = Stream.concat(
-                        adoption.spec().members().stream(),
-                        resolved(missing(found), found).stream().map(member -> offThisMachine(member, found, failures)))
-                .map(member -> member.ssh().equals(login) ? member.withSsh(SshSpec.UNSET) : member)
-                .sorted(Comparator.comparing(NodeSpec::name))
+        List<NodeSpec> unread = resolved(membership.missing(), found).stream()
+                .map(member -> offThisMachine(member, found, failures))
                 .toList();
-        List<String> remarks = new ArrayList<>(adoption.remarks());
         // A name that did not resolve here is no failure if the host was then inspected at its address.
         members.forEach(member -> member.member().names().forEach(failures::remove));
         Map<String, Failure> uninspected = new TreeMap<>();
         failures.forEach((address, failure) -> uninspected.put(address, failure.failure()));
-        uninspected.forEach((address, why) -> remarks.add(Adoption.assumed(address, why)));
-        return new Adoption(adoption.spec().withMembers(all), remarks, all.size() == members.size(), uninspected);
+        return sorted(adoption.withUnread(unread, uninspected), login).comparedWith(membership.list());
+    }
+
+    /** @param login that of the whole cluster, which no member needs to repeat */
+    private static Adoption sorted(Adoption adoption, SshSpec login) {
+        List<NodeSpec> all = adoption.spec().members().stream()
+                .map(member -> member.ssh().equals(login) ? member.withSsh(SshSpec.UNSET) : member)
+                .sorted(Comparator.comparing(NodeSpec::name))
+                .toList();
+        return new Adoption(
+                adoption.spec().withMembers(all), adoption.remarks(), adoption.complete(), adoption.uninspected());
     }
 
     /** A loopback address in the list of a remote cluster would make every later command log in to the operator's machine. */
@@ -331,12 +359,17 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
         FoundMember found = new MemberInspector(host, version).at(node, chosen);
         NodeSpec named = NodeSpec.of(found.setting(Setting.NAME).orElse("default"), node.address())
                 .withSsh(node.ssh());
-        FoundMember member = found.as(named).requireValidName().placed();
-        Optional<DataDirectory> data = data(host, member);
-        if (data.isEmpty()) {
+        FoundMember member = found.as(named).placed();
+        var installed = new Installed(node, member, version, data(host, member));
+        // A member that has really run under an unusable name gets another one from the member list.
+        if (installed.listed().stream()
+                .noneMatch(entry -> installed.is(entry) && entry.name().equals(installed.name()))) {
+            found.as(named).requireValidName();
+        }
+        if (installed.data().isEmpty()) {
             member.requireIdentity(host.name());
         }
-        return new Installed(node, member, version, data);
+        return installed;
     }
 
     private static Optional<DataDirectory> data(Host host, FoundMember member) throws InterruptedException {
@@ -345,53 +378,12 @@ public record HostAdopter(Function<NodeSpec, Host> hosts, Optional<String> unit,
                 .read(directory, member.path(Setting.WAL_DIR).orElse(directory.resolve("member/wal")));
     }
 
-    /** The members of the cluster whose hosts have not been inspected. */
     private static List<NodeSpec> missing(List<Installed> found) {
-        boolean pods = found.getFirst().member().isPod();
-        // A pod that is alone may have begun again without its data.
-        List<Member> listed = listed(found.stream().flatMap(each -> each.data().stream()))
-                .filter(members -> !pods || members.size() > 1 || found.size() == 1)
-                .findFirst()
-                .orElse(List.of());
-        if (listed.size() == 1
-                && found.stream()
-                        .flatMap(each -> each.data().stream())
-                        .anyMatch(data -> data.memberId() == listed.getFirst().id())) {
-            return List.of(); // its database may still have a former name
-        }
-        Set<String> names = found.stream()
-                .map(each -> each.member().member().name())
-                .collect(Collectors.toCollection(HashSet::new));
-        return Adopter.nodes(listed.isEmpty() ? configured(found) : listed, Map.of()).stream()
-                .filter(node -> names.add(node.name()))
-                .toList();
+        return new FoundMembership(found).missing();
     }
 
-    /** The member lists in {@code data}, that of the most complete first. */
-    private static Stream<List<Member>> memberLists(Stream<DataDirectory> data) {
-        return data.sorted(DataDirectory.BEST_FIRST)
-                .flatMap(each -> each.database().stream())
-                .map(database -> database.cluster().members());
-    }
-
-    /** The {@link #memberLists} without the members that have never started. */
+    /** The members that have started, for each of {@code data} that has a member list. */
     private static Stream<List<Member>> listed(Stream<DataDirectory> data) {
-        return memberLists(data)
-                .map(members -> members.stream().filter(Member::started).toList());
-    }
-
-    /** The members in {@code initial-cluster}, which may be out of date. A pod has only those that joined before it. */
-    private static List<Member> configured(List<Installed> found) {
-        return found.stream()
-                .map(Installed::member)
-                .limit(found.getFirst().member().isPod() ? found.size() : 1)
-                .flatMap(member -> member.list(Setting.INITIAL_CLUSTER).stream())
-                .map(entry -> entry.strip().split("=", 2))
-                .filter(parts -> parts.length == 2
-                        && parts[1].matches("[^=]+:[^=]+")
-                        && FoundUrl.parse(parts[1]).isPresent())
-                .filter(parts -> found.stream().noneMatch(each -> each.member().isMisnamedAs(parts[0], parts[1])))
-                .map(parts -> new Member(0, parts[0], List.of(parts[1]), List.of(), false))
-                .toList();
+        return FoundMembership.lists(data).map(members -> new ListedMembers(members, List.of()).usable());
     }
 }

@@ -16,6 +16,7 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -77,7 +78,11 @@ record RoundTrip(List<FoundMember> members, List<Host> hosts) {
         if (found.setting(Setting.FORCE_NEW_CLUSTER).isPresent()) {
             return Optional.empty(); // a difference that must be removed from the host
         }
-        FoundContent content = new FoundContent(layout);
+        // A name that adoption has replaced is a difference to remove from the host. One that is computed must stay.
+        boolean computed = found.setting(Setting.NAME)
+                .filter(name -> name.matches(".*[%$].*"))
+                .isPresent();
+        FoundContent content = new FoundContent(layout, computed ? Set.of() : Set.of(Setting.NAME));
         FoundUnit stopped = unit.withProcess(Optional.empty());
         return content.hasSettings(stopped) && content.isWanted(stopped)
                 ? Optional.empty()

@@ -19,6 +19,39 @@ public record Member(long id, String name, List<String> peerUrls, List<String> c
         return !name.isEmpty();
     }
 
+    /** Whether it has ever joined. etcd accepts an empty name, and such a member has only its client URLs to show for it. */
+    public boolean joined() {
+        return started() || !clientUrls.isEmpty();
+    }
+
+    /** The hosts of its valid peer URLs. etcd also lists URLs at which nothing can listen. */
+    public List<String> peerHosts() {
+        return peerUrls.stream()
+                .map(Endpoint::new)
+                .filter(url -> url.fault().isEmpty())
+                .map(Endpoint::host)
+                .toList();
+    }
+
+    /** Why no peer can connect to it; empty if one of its peer URLs is valid. */
+    public Optional<String> peerUrlFault() {
+        return peerHosts().isEmpty()
+                ? peerUrls.stream().findFirst().flatMap(url -> new Endpoint(url).fault())
+                : Optional.empty();
+    }
+
+    /** Whether another one of {@code members} has its name. etcd tells members apart only by their IDs and peer URLs. */
+    public boolean sharesName(List<Member> members) {
+        return started()
+                && members.stream()
+                        .anyMatch(
+                                other -> other.id != id && other.name.equals(name) && !other.peerUrls.equals(peerUrls));
+    }
+
+    public Member withName(String other) {
+        return new Member(id, other, peerUrls, clientUrls, learner);
+    }
+
     /** Describes its client URL if that is a wildcard address, which is valid only for listening. */
     public Optional<String> wildcardClientUrl() {
         return clientUrls.stream()

@@ -64,6 +64,10 @@ public record NodeSpec(
         return Stream.of(List.of(address, dnsName()), names, publicNames).anyMatch(each -> each.contains(urlHost));
     }
 
+    public NodeSpec withName(String newName) {
+        return new NodeSpec(newName, address, host, names, publicNames, zone, ssh, overrides);
+    }
+
     public NodeSpec withAddress(String newAddress) {
         return new NodeSpec(name, newAddress, host, names, publicNames, zone, ssh, overrides);
     }

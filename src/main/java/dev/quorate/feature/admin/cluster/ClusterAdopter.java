@@ -2,10 +2,12 @@ package dev.quorate.feature.admin.cluster;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.etcd.LoopbackRule;
+import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.x509.PemFiles;
 import dev.quorate.adoption.Adopter;
 import dev.quorate.adoption.Adoption;
 import dev.quorate.adoption.HostAdopter;
+import dev.quorate.adoption.ListedMembers;
 import dev.quorate.adoption.NameLookup;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
@@ -23,6 +25,8 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Adopts the cluster the session is connected to, or the one on the hosts that the line names. */
 record ClusterAdopter(Connections connections, ClusterHosts hosts) {
@@ -43,10 +47,15 @@ record ClusterAdopter(Connections connections, ClusterHosts hosts) {
         }
         ClusterState state = state();
 
-        List<NodeSpec> nodes = nodes(state, values);
+        var listed = listed(state);
+        List<NodeSpec> nodes = nodes(state, listed.usable(), values);
         try (ClusterHosts.Hosts open = hosts.open(ClusterSpec.of(name, nodes).withSsh(once))) {
             Adoption adoption = new Adopter(open::of)
-                    .adopt(nodes, new Adopter.Request(name, version(state), values.get(AdoptCommands.UNIT), ssh));
+                    .adopt(
+                            nodes,
+                            down(state, listed.usable()),
+                            new Adopter.Request(name, version(state), values.get(AdoptCommands.UNIT), ssh))
+                    .comparedWith(listed);
             return connections
                     .settings()
                     .tls()
@@ -56,9 +65,42 @@ record ClusterAdopter(Connections connections, ClusterHosts hosts) {
         }
     }
 
-    private List<NodeSpec> nodes(ClusterState state, Values values) {
+    /** A member that answers has joined, even if an outdated list has no name for it. */
+    private static ListedMembers listed(ClusterState state) {
+        return new ListedMembers(
+                state.members().stream()
+                        .map(each -> each.status().isPresent() && !each.member().joined()
+                                ? each.member().withName(each.name())
+                                : each.member())
+                        .toList(),
+                List.of());
+    }
+
+    /** None if no member answers, because at least one host must be read. */
+    private static Set<String> down(ClusterState state, List<Member> members) {
+        Set<String> names = members.stream()
+                .filter(member -> stateOf(member, state).status().isEmpty())
+                .map(Member::name)
+                .collect(Collectors.toSet());
+        return names.size() < members.size() ? names : Set.of();
+    }
+
+    private static MemberState stateOf(Member member, ClusterState state) {
+        return state.members().stream()
+                .filter(each -> each.member().id() == member.id())
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private List<NodeSpec> nodes(ClusterState state, List<Member> members, Values values) {
+        if (members.isEmpty()) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "no member has a URL that contains a host",
+                    "specify the hosts with --hosts");
+        }
         LoopbackRule rule = LoopbackRule.of(connections.settings().endpoints());
-        List<NodeSpec> nodes = Adopter.nodes(state.listed(), ways(reached(state, rule), values));
+        List<NodeSpec> nodes = Adopter.nodes(members, ways(reached(state, members, rule), values));
         for (NodeSpec node : nodes) {
             if (node.host().isEmpty() && !rule.allows(node.address())) {
                 throw OperatorException.of(
@@ -100,13 +142,16 @@ record ClusterAdopter(Connections connections, ClusterHosts hosts) {
     }
 
     /** The hosts of members whose listed addresses cannot be used on this machine, by the endpoints at which they answered. */
-    private static Map<String, String> reached(ClusterState state, LoopbackRule rule) {
+    private static Map<String, String> reached(ClusterState state, List<Member> members, LoopbackRule rule) {
         Map<String, String> ways = new LinkedHashMap<>();
-        for (MemberState member : state.members()) {
-            boolean known = Adopter.nodes(List.of(member.member()), Map.of()).stream()
+        for (Member member : members) {
+            boolean known = Adopter.nodes(List.of(member), Map.of()).stream()
                     .allMatch(node -> rule.allows(node.address()) && NameLookup.resolvesHere(node.address()));
             if (!known) {
-                member.endpoint().filter(rule::allows).ifPresent(endpoint -> ways.put(member.name(), endpoint.host()));
+                stateOf(member, state)
+                        .endpoint()
+                        .filter(rule::allows)
+                        .ifPresent(endpoint -> ways.put(member.name(), endpoint.host()));
             }
         }
         return ways;

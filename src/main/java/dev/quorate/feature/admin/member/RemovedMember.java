@@ -1,6 +1,5 @@
 package dev.quorate.feature.admin.member;
 
-import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.node.MemberOwner;
@@ -36,7 +35,7 @@ record RemovedMember(SharedServices shared) {
 
     private static boolean is(NodeSpec listed, Member member) {
         return member.name().equals(listed.name())
-                || member.peerUrls().stream().anyMatch(url -> listed.isAt(new Endpoint(url).host()));
+                || member.peerHosts().stream().anyMatch(listed::isAt);
     }
 
     private static String advice(ClusterSpec cluster, String member) {
