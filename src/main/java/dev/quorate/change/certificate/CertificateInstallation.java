@@ -1,5 +1,6 @@
 package dev.quorate.change.certificate;
 
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.stages.ReplaceCertificates;
 import dev.quorate.change.stages.RollingMember;
@@ -27,6 +28,7 @@ import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.spec.ClusterAuthority;
+import dev.quorate.model.spec.ClusterCertificates;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -55,8 +57,25 @@ public final class CertificateInstallation {
         this.store = cluster.pki();
         this.files = files;
         for (NodeLayout layout : cluster.current()) {
+            if (wasReset(layout)) {
+                continue;
+            }
             Step distribution = new DistributeCertificates(files.apply(layout), awaited);
             distributions.put(layout, new RememberingStep(distribution));
+        }
+    }
+
+    /** Such a host has no place for certificates. It gets them when its member is replaced, which may need a new CA first. */
+    private static boolean wasReset(NodeLayout layout) {
+        Path directory = new ClusterCertificates(layout.spec()).authority().resolveSibling("");
+        try {
+            return layout.adopted()
+                    && layout.host()
+                            .files()
+                            .stats(List.of(directory, layout.node().data()))
+                            .isEmpty();
+        } catch (InterruptedException e) {
+            throw new Interruption(e);
         }
     }
 

@@ -2,6 +2,7 @@ package dev.quorate.cluster.node;
 
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.model.spec.NodeSpec;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -39,7 +40,11 @@ public interface MemberIdentity {
     default String initialCluster(List<Member> members) {
         List<String> entries = new ArrayList<>();
         for (Member member : members) {
-            String known = member.started() ? member.name() : member.hexId();
+            // etcd compares only the URLs, but takes entries of one name for one member.
+            boolean usable = NodeSpec.isValidName(member.name())
+                    && !member.sharesName(members)
+                    && !member.name().equals(name());
+            String known = usable ? member.name() : member.hexId();
             String name = is(member) ? name() : known;
             member.peerUrls().forEach(url -> entries.add(name + "=" + url));
         }

@@ -137,7 +137,7 @@ public record CheckHost(Node node, HostNeeds needs, Optional<MemberMove> move) i
         if (other.isPresent()) {
             verdict.fault(
                     "the host already belongs to " + other.get(),
-                    "correct the address of %s in the cluster file; if %s has left that host, stop its service there"
+                    "correct the address of %s in the cluster file; if %s has left that host, stop its service there; if only the name in its settings is wrong, change that to %1$s"
                             .formatted(node.name(), other.get()));
         } else if (owner.token().filter(this::isForeign).isPresent()) {
             verdict.fault(

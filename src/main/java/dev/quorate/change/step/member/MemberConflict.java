@@ -7,6 +7,7 @@ import dev.quorate.adapter.etcd.Member;
 import dev.quorate.cluster.node.JoiningMember;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.Setting;
+import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberState;
 import java.util.ArrayList;
@@ -40,7 +41,10 @@ record MemberConflict(String what, String remedy) {
         List<MemberConflict> conflicts = new ArrayList<>();
         for (JoiningMember member : expected) {
             Optional<Member> known = member.among(members);
-            if (known.isEmpty()) {
+            Optional<MemberConflict> unclear = unclearName(member, members);
+            if (unclear.isPresent()) {
+                conflicts.add(unclear.get());
+            } else if (known.isEmpty()) {
                 renamed(member, members).or(() -> removed(member)).ifPresent(conflicts::add);
             } else if (!moving.contains(member.name())) {
                 moved(member, known.get(), placed).ifPresent(conflicts::add);
@@ -51,6 +55,28 @@ record MemberConflict(String what, String remedy) {
             oldest.flatMap(version -> stride(version, member)).ifPresent(conflicts::add);
         }
         return conflicts;
+    }
+
+    /** Steps find a member by its name, so they could remove another one, or count another one's vote. */
+    static Optional<MemberConflict> unclearName(JoiningMember member, List<Member> members) {
+        return members.stream()
+                .filter(entry -> entry.joined() && (entry.sharesName(members) || !NodeSpec.isValidName(entry.name())))
+                .filter(entry -> member.is(entry) || member.isWhere(entry))
+                .findFirst()
+                .map(
+                        entry -> new MemberConflict(
+                                "the member list has the name \"%s\" for %s, so Quorate cannot find the member by its name"
+                                        .formatted(
+                                                entry.name(),
+                                                members.stream()
+                                                        .filter(other -> other.joined()
+                                                                && other.name().equals(entry.name()))
+                                                        .map(other -> "%s (%s)"
+                                                                .formatted(
+                                                                        other.hexId(),
+                                                                        String.join(",", other.peerUrls())))
+                                                        .collect(Collectors.joining(" and "))),
+                                "give each member its own name, as in the cluster file, and restart it while all other members serve; if such a member cannot start, remove it with 'member remove ID'"));
     }
 
     /** A member that has the address of one with another name. It would be added although the other one still runs there. */
@@ -73,8 +99,8 @@ record MemberConflict(String what, String remedy) {
                         "make it join the cluster without the old data: member replace " + member.name()));
     }
 
-    StepState blocked() {
-        return StepState.blocked(what, remedy);
+    StepState.Blocked blocked() {
+        return new StepState.Blocked(what, remedy);
     }
 
     /**
@@ -110,7 +136,11 @@ record MemberConflict(String what, String remedy) {
     }
 
     private static Set<String> hosts(List<String> urls) {
-        return urls.stream().map(url -> new Endpoint(url).host()).collect(Collectors.toCollection(TreeSet::new));
+        return urls.stream()
+                .map(Endpoint::new)
+                .filter(url -> url.fault().isEmpty())
+                .map(Endpoint::host)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /**
@@ -144,7 +174,9 @@ record MemberConflict(String what, String remedy) {
     private static Set<Integer> ports(List<String> urls) {
         return urls.stream()
                 .filter(url -> url.matches("https?://.*:\\d{1,5}"))
-                .map(url -> new Endpoint(url).port())
+                .map(Endpoint::new)
+                .filter(url -> url.fault().isEmpty())
+                .map(Endpoint::port)
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 

@@ -17,6 +17,7 @@ import dev.quorate.model.nodeconfig.ConfigurationReader;
 import dev.quorate.model.nodeconfig.MemberTexts;
 import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.nodeconfig.Setting;
+import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.file.ClusterText;
 import java.nio.file.Path;
 import java.util.List;
@@ -138,8 +139,9 @@ public record MemberOnHost(NodeLayout layout) {
     /** A name or a URL in its settings is in effect only if its own member list agrees. Otherwise it is a mistake that may be corrected. */
     private Optional<Difference> otherIdentity() throws InterruptedException {
         NodeSettings settings = configured().orElse(NodeSettings.NONE);
-        Optional<String> name =
-                settings.get(Setting.NAME).filter(found -> known().noneMatch(each -> each.isCalled(found)));
+        Optional<String> name = settings.get(Setting.NAME)
+                .filter(NodeSpec::isValidName)
+                .filter(found -> known().noneMatch(each -> each.isCalled(found)));
         Set<String> peers = places(settings.list(Setting.INITIAL_ADVERTISE_PEER_URLS));
         boolean moved = !peers.isEmpty()
                 && known().noneMatch(each -> places(each.settings().list(Setting.INITIAL_ADVERTISE_PEER_URLS))

@@ -31,11 +31,16 @@ public record RemoveMember(MemberIdentity leaving, RunningCluster cluster) imple
     public StepState inspect() throws InterruptedException {
         try (EtcdClient client = cluster.connect()) {
             List<Member> members = RunningCluster.members(client);
+            Optional<MemberConflict> unclear =
+                    leaving.managed().flatMap(node -> MemberConflict.unclearName(new JoiningMember(node), members));
+            if (unclear.isPresent()) {
+                return unclear.get().blocked();
+            }
             Optional<Member> found = leaving.among(members);
             if (found.isEmpty()) {
                 return leaving.managed()
                         .flatMap(node -> MemberConflict.renamed(new JoiningMember(node), members))
-                        .map(MemberConflict::blocked)
+                        .<StepState>map(MemberConflict::blocked)
                         .orElse(StepState.done("not a member"));
             }
             ClusterState state = cluster.afterElection(client);

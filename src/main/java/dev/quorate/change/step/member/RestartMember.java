@@ -148,6 +148,10 @@ public final class RestartMember extends InformedStep<StepState> implements Retu
 
     private StepState judge(ClusterState listed, String why) throws InterruptedException {
         ClusterState state = cluster.withVotes(listed);
+        Optional<MemberConflict> unclear = MemberConflict.unclearName(new JoiningMember(node), state.listed());
+        if (unclear.isPresent()) {
+            return unclear.get().blocked();
+        }
         Optional<MemberState> self = self(state);
         if (self.isEmpty()) {
             return StepState.blocked(

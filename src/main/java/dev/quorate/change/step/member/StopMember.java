@@ -148,6 +148,10 @@ public final class StopMember implements Step {
                 return Optional.empty();
             }
             ClusterState state = cluster.get().afterElection(client);
+            Optional<MemberConflict> unclear = MemberConflict.unclearName(new JoiningMember(node), state.listed());
+            if (unclear.isPresent()) {
+                return unclear.map(MemberConflict::blocked);
+            }
             QuorumPolicy.Decision stop = QuorumPolicy.mayStop(state, node.nameIn(state));
             return stop.allowed() ? Optional.empty() : Optional.of(stop.refusal());
         }

@@ -271,7 +271,7 @@ class CheckHostTest {
                 .isEqualTo(StepState.blocked(
                         "the host already belongs to etcd2",
                         "correct the address of etcd1 in the cluster file; if etcd2 has left that host, stop its"
-                                + " service there"));
+                                + " service there; if only the name in its settings is wrong, change that to etcd1"));
     }
 
     @Test

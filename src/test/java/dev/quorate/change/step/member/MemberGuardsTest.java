@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.ServiceStatus.State;
 import dev.quorate.base.failure.Hint;
@@ -11,6 +12,7 @@ import dev.quorate.cluster.node.JoiningMember;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.RestartCause;
 import dev.quorate.cluster.node.RunningCluster;
+import dev.quorate.cluster.node.UnmanagedMember;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.session.health.MemberState;
@@ -21,6 +23,7 @@ import dev.quorate.testing.TestNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** The steps that stop, remove and start a member refuse by themselves, whatever plan they are in. */
@@ -173,5 +176,36 @@ class MemberGuardsTest {
                 .asString()
                 .contains("set etcd.version")
                 .doesNotContain("at that path");
+    }
+
+    @Test
+    void doesNotTakeAMemberForAnotherOfTheSameName() throws Exception {
+        cluster.answering("http://e3", 3, 2, 100)
+                .member(4, "etcd1", "http://e4")
+                .answering("http://e4", 4, 2, 100);
+        RestartCause always = () -> StepState.needed("asked for");
+
+        for (Step step : List.of(
+                new RemoveMember(new JoiningMember(node), running),
+                StopMember.keepingQuorum(node, running),
+                new RestartMember(node, List.of(always), running, ExpectedVotes.NONE, RestartRules.DEFAULT),
+                new CheckMembers(List.of(new JoiningMember(node)), List.of(), running, Set.of()))) {
+            assertThat(step.inspect())
+                    .as(step.title())
+                    .isInstanceOfSatisfying(
+                            StepState.Blocked.class,
+                            blocked -> assertThat(blocked.reason()).contains("cannot find the member by its name"));
+        }
+    }
+
+    @Test
+    void aJoiningMemberCountsTwoOthersOfOneNameAsTwo() {
+        List<Member> listed = List.of(
+                new Member(1, "a", List.of("http://h1:2380"), List.of(), false),
+                new Member(2, "a", List.of("http://h2:2380"), List.of(), false),
+                new Member(3, "", List.of("http://h3:2380"), List.of(), true));
+
+        assertThat(UnmanagedMember.of("c", listed.getLast()).initialCluster(listed))
+                .isEqualTo("1=http://h1:2380,2=http://h2:2380,c=http://h3:2380");
     }
 }
