@@ -83,6 +83,8 @@ public record HostFact(Kind kind, String id, List<String> details) {
         OTHER_DATA,
         /** Its process uses another data directory than the cluster file has. */
         OTHER_DIRECTORY,
+        /** Its host has lost its data, and also files that Quorate cannot write again. */
+        RESET,
         /** Why a member that was added has not joined. */
         JOINER,
         /** Its volume is younger than its cluster. */

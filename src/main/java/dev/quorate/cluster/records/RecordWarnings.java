@@ -1,6 +1,7 @@
 package dev.quorate.cluster.records;
 
 import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.cluster.home.ClusterDirectory;
@@ -50,6 +51,14 @@ public record RecordWarnings(StateDirectory stateDirectory, Sessions sessions, S
             cluster().ifPresent(known -> new SeenRevision(known).raiseTo(header));
         }
         return warning;
+    }
+
+    /** See {@link LastWrite#update}. */
+    public void noteLastWrite(EtcdClient client, ClusterState state) throws InterruptedException {
+        Optional<ClusterDirectory> known = cluster();
+        if (known.isPresent()) {
+            new LastWrite(known.get()).update(client, state);
+        }
     }
 
     /** Says so if members of {@code state} were left behind by a recovery. */

@@ -5,9 +5,11 @@ import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.base.concurrent.Pending;
 import dev.quorate.base.failure.Failure;
+import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.records.LastWrite;
 import dev.quorate.diagnosis.evidence.ClientEvidence;
 import dev.quorate.diagnosis.evidence.Depth;
 import dev.quorate.diagnosis.evidence.EndpointEvidence;
@@ -85,7 +87,8 @@ record EndpointAnswers(
         EtcdClient client = assessed.client().get();
         EtcdSettings.Timeouts timeouts = assessed.settings().timeouts();
         try (var each = Pending.of(true, () -> each(client, timeouts, clock))) {
-            ProbeResult together = ClusterProbe.forDiagnosis(client, timeouts);
+            ProbeResult together = new MemberAliases(assessed.known().map(KnownCluster::spec))
+                    .addTo(ClusterProbe.forDiagnosis(client, timeouts));
             if (!(together instanceof ClusterState state) || state.refusal().isPresent()) {
                 return new EndpointAnswers(
                         Optional.of(together),
@@ -97,6 +100,9 @@ record EndpointAnswers(
                         Optional.empty());
             }
             answered.accept(state);
+            if (depth.hosts() && assessed.revisionDirectory().isPresent()) {
+                new LastWrite(assessed.revisionDirectory().get()).update(client, state);
+            }
             try (var paths = Pending.of(
                     true,
                     () -> state.quorum()
@@ -163,7 +169,7 @@ record EndpointAnswers(
     Optional<MemberState> member(String name) {
         return state().stream()
                 .flatMap(state -> state.members().stream())
-                .filter(member -> member.member().name().equals(name))
+                .filter(member -> member.member().joined() && member.name().equals(name))
                 .findFirst();
     }
 

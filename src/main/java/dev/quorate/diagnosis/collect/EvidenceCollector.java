@@ -95,10 +95,7 @@ public record EvidenceCollector(
                     ? ofEndpoints(assessed, depth, readings)
                     : ofHosts(assessed, depth, readings);
             ClusterEvidence evidence = found.evidence().with(depth, readings.finish(found.endpoints()));
-            Optional<ClusterSpec> cluster = assessed.known().map(KnownCluster::spec);
-            return cluster.isEmpty()
-                    ? evidence
-                    : evidence.with(evidence.site().with(joiners.of(evidence, cluster.get(), working)));
+            return evidence.with(evidence.site().with(joiners.of(evidence, assessed, working)));
         }
     }
 

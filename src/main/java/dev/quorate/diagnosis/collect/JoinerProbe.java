@@ -1,6 +1,6 @@
 package dev.quorate.diagnosis.collect;
 
-import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.LoopbackRule;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ReadOnlyHost;
@@ -48,14 +48,43 @@ public record JoinerProbe(ClusterHosts hosts, TrustedHosts trusted) {
         boolean knows(SshSettings host) throws InterruptedException;
     }
 
-    /** By the ID of the member. Only on SSH hosts does the peer URL of a member lead to its files. */
-    Map<String, List<HostFact>> of(ClusterEvidence evidence, ClusterSpec cluster, Clock working)
+    /** By the ID of the member. If its host cannot be inspected, its peer port may still show what runs there. */
+    Map<String, List<HostFact>> of(ClusterEvidence evidence, AssessedCluster assessed, Clock working)
+            throws InterruptedException {
+        Map<String, List<HostFact>> facts = new HashMap<>();
+        if (assessed.known().isPresent()) {
+            facts.putAll(onHosts(evidence, assessed.known().get().spec(), working));
+        }
+        var added = new AddedMembers(evidence);
+        List<Member> unseen = added.all().stream()
+                .filter(member -> !facts.containsKey(member.hexId())
+                        && added.inFile(member).isEmpty())
+                .toList();
+        if (!unseen.isEmpty()
+                && evidence.state().isPresent()
+                && assessed.client().isPresent()
+                && assessed.settings().route().isEmpty()) {
+            facts.putAll(new JoinerPort(
+                            assessed.client().get(),
+                            assessed.settings().timeouts().command())
+                    .of(evidence.state().get(), unseen));
+        }
+        return facts;
+    }
+
+    /** Only on SSH hosts does the peer URL of a member lead to its files. */
+    Map<String, List<HostFact>> onHosts(ClusterEvidence evidence, ClusterSpec cluster, Clock working)
             throws InterruptedException {
         if (!MemberRuntime.of(cluster).site().hasSshHosts()) {
             return Map.of();
         }
         List<Member> inspected = new ArrayList<>();
+        var rule = new LoopbackRule(
+                cluster.members().stream().map(NodeSpec::sshHost).toList());
         for (Member member : new AddedMembers(evidence).all()) {
+            if (member.peerHosts().isEmpty() || !rule.allows(member.peerHosts().getFirst())) {
+                continue;
+            }
             NodeSpec node = node(member);
             if (cluster.members().stream().noneMatch(known -> known.isAt(node.address()))
                     && trusted.knows(HostSettings.of(cluster, node))) {
@@ -75,7 +104,7 @@ public record JoinerProbe(ClusterHosts hosts, TrustedHosts trusted) {
     }
 
     private static NodeSpec node(Member added) {
-        String address = new Endpoint(added.peerUrls().getFirst()).host();
+        String address = added.peerHosts().getFirst();
         return NodeSpec.of(address, address);
     }
 

@@ -7,12 +7,18 @@ import dev.quorate.change.step.member.MemberOnHost;
 import dev.quorate.cluster.hosts.HostReply;
 import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.node.OwnerTask;
+import dev.quorate.cluster.node.UnitCredentials;
+import dev.quorate.diagnosis.evidence.ExternalManagement;
 import dev.quorate.diagnosis.evidence.HostEvidence;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.evidence.MemberFindings;
 import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.model.spec.ClusterAuthority;
 import dev.quorate.session.health.MemberState;
+import java.nio.file.Path;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,10 +46,40 @@ record MemberFilesProbe(AssessedCluster assessed, EndpointAnswers endpoints, Lis
                         answering,
                         clock)
                 .with(moved);
+        if (found.data().isEmpty() && found.management().equals(ExternalManagement.OWN)) {
+            found = found.with(lostFile(layout).map(file -> HostFact.of("host-reset", file)));
+        }
         return assessed.unknown()
                 .flatMap(cluster -> cluster.whyAssumed(layout.member()))
                 .map(found::assumed)
                 .orElse(found);
+    }
+
+    /** A missing file that no repair can write: settings that were never read, or a certificate that nothing here can sign. */
+    private Optional<Path> lostFile(NodeLayout layout) throws InterruptedException {
+        if (!(layout.adopted() || assessed.unknown().isPresent())
+                || !layout.runtime().owner().allows(OwnerTask.CREATE)) {
+            return Optional.empty();
+        }
+        List<Path> needed = new ArrayList<>();
+        if (layout.unverified().isPresent()
+                || assessed.unknown()
+                        .flatMap(cluster -> cluster.whyAssumed(layout.member()))
+                        .isPresent()) {
+            needed.add(layout.node().configuration().file());
+        }
+        for (ClusterAuthority authority : ClusterAuthority.of(layout.spec())) {
+            if (!authority.signsHere(assessed.known().orElseThrow().pki(clock))) {
+                authority.served(layout.member()).forEach(pair -> needed.add(pair.certificate()));
+            }
+        }
+        needed.removeIf(UnitCredentials::include);
+        for (Path file : needed) {
+            if (!layout.host().files().exists(file)) {
+                return Optional.of(file);
+            }
+        }
+        return Optional.empty();
     }
 
     /** Each of {@code members} with the database on which its log keeps most. */

@@ -45,7 +45,7 @@ final class StatusOverSsh {
     private static final Pattern FIELD = Pattern.compile("(?m)^\"(\\w+)\" : \"?(.*?)\"?$");
 
     private static final Pattern MEMBER =
-            Pattern.compile("(?m)^(\\p{XDigit}{1,16}), (?:un)?started, (.*), (\\S+), \\S*, (true|false)$");
+            Pattern.compile("(?m)^(\\p{XDigit}{1,16}), (?:un)?started, (.*), (\\S+), (\\S*), (true|false)$");
 
     /** @param members its member list; empty if that could not be read. Those that have never joined have no name */
     record Answer(EndpointStatus status, List<Member> members) {}
@@ -125,8 +125,10 @@ final class StatusOverSsh {
                         Long.parseUnsignedLong(line.group(1), 16),
                         line.group(2),
                         List.of(line.group(3).split(",")),
-                        List.of(),
-                        Boolean.parseBoolean(line.group(4))))
+                        line.group(4).isEmpty()
+                                ? List.of()
+                                : List.of(line.group(4).split(",")),
+                        Boolean.parseBoolean(line.group(5))))
                 .toList();
     }
 
@@ -217,8 +219,10 @@ final class StatusOverSsh {
                 || listed.stream()
                         .anyMatch(member -> own.is(member)
                                 || (own.isWhere(member)
-                                        && all.stream()
-                                                .noneMatch(other -> other.name().equals(member.name()))));
+                                        && (MemberAliases.isNeeded(member, listed)
+                                                || all.stream()
+                                                        .noneMatch(other ->
+                                                                other.name().equals(member.name())))));
     }
 
     private static Stream<Member> listed(long clusterId, Map<String, Answer> answers) {
@@ -228,14 +232,18 @@ final class StatusOverSsh {
     }
 
     private static Stream<MemberState> others(List<NodeLayout> members, long clusterId, Map<String, Answer> answers) {
+        List<Member> listed = listed(clusterId, answers).toList();
         List<String> known = members.stream()
                 .flatMap(layout -> new JoiningMember(layout.node()).peerUrls().stream())
                 .toList();
         return listed(clusterId, answers)
-                .filter(member -> !member.started())
+                .filter(member -> !member.started()
+                        || (MemberAliases.isNeeded(member, listed)
+                                && members.stream()
+                                        .noneMatch(layout -> new JoiningMember(layout.node()).isWhere(member))))
                 .filter(member -> Collections.disjoint(known, member.peerUrls()))
                 .distinct()
-                .map(StatusOverSsh::unstarted);
+                .map(member -> unstarted(member).withAlias(member.started() ? member.hexId() : ""));
     }
 
     /** What each member that has answered says by itself. Its member list may be missing, so only the leader counts as a member. */
@@ -272,6 +280,15 @@ final class StatusOverSsh {
                 .findFirst();
         if (status.isEmpty() && added.isPresent()) {
             return unstarted(added.get());
+        }
+        List<Member> listed = listed(clusterId, answers).toList();
+        Optional<Member> odd = listed.stream()
+                .filter(entry ->
+                        MemberAliases.isNeeded(entry, listed) && new JoiningMember(layout.node()).isWhere(entry))
+                .findFirst();
+        if (odd.isPresent()) {
+            return new MemberState(odd.get(), Optional.of(endpoint(layout)), status, Optional.empty(), Duration.ZERO)
+                    .withAlias(layout.name());
         }
         long id = status.map(found -> found.header().memberId()).orElse(-1L);
         var member = new Member(

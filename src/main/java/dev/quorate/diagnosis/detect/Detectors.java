@@ -96,6 +96,7 @@ public final class Detectors {
             withoutQuorum(LostDataDetectors::quorumLost),
             withoutQuorum(LostDataDetectors::rolledBack),
             withoutQuorum(LostDataDetectors::unreadable),
+            always(NameDetector::unusable),
             always(PeerDetectors::blockedPorts),
             always(PeerDetectors::closedClientPorts),
             always(PeerDetectors::misdirectedNames),

@@ -23,6 +23,7 @@ final class JoinDetector {
     static Optional<Problem> added(ClusterEvidence evidence) {
         var members = new AddedMembers(evidence);
         List<Member> added = members.all().stream()
+                .filter(member -> member.peerUrlFault().isEmpty())
                 .filter(member -> evidence.quorum() ? remedy(members, member).isPresent() : !member.learner())
                 .toList();
         if (added.isEmpty()

@@ -35,8 +35,12 @@ final class MemberCauses {
         evidence.unlistedVoters()
                 .forEach(voter -> causes.add(Cause.fact(
                         Kind.UNSTARTED,
-                        "a member was added with the peer URL %s and never started, but counts towards the quorum"
-                                .formatted(String.join(",", voter.peerUrls())))));
+                        "a member was added with the peer URL %s and never started, but counts towards the quorum%s"
+                                .formatted(
+                                        String.join(",", voter.peerUrls()),
+                                        voter.peerUrlFault()
+                                                .map("; that URL is invalid: "::concat)
+                                                .orElse("")))));
         for (MemberEvidence member : evidence.members()) {
             causes.addAll(LogCauses.of(evidence, member));
             otherVersion(evidence, member).ifPresent(causes::add);
@@ -97,7 +101,7 @@ final class MemberCauses {
         member.failedHandshake().ifPresent(failure -> causes.add(Cause.fact(Kind.NO_ANSWER, name, failure.what())));
         member.state()
                 .map(MemberState::member)
-                .filter(listed -> !listed.started())
+                .filter(listed -> !listed.joined())
                 .ifPresent(listed -> causes.add(neverJoined(evidence, name, listed)));
         member.findings().ifPresent(found -> causes.addAll(of(name, found)));
         return causes;
@@ -159,6 +163,15 @@ final class MemberCauses {
     }
 
     private static Cause neverJoined(ClusterEvidence evidence, String name, Member listed) {
+        if (listed.peerUrlFault().isPresent()) {
+            return Cause.fact(
+                    Kind.UNSTARTED,
+                    name,
+                    "it can never join, because it was added with the invalid peer URL %s: %s"
+                            .formatted(
+                                    String.join(",", listed.peerUrls()),
+                                    listed.peerUrlFault().get()));
+        }
         boolean searched = (evidence.hosts() && evidence.subject().unknown().isPresent())
                 || new AddedMembers(evidence).factOf(listed).isPresent();
         String inspect = searched
@@ -170,8 +183,11 @@ final class MemberCauses {
         return Cause.fact(
                 Kind.UNSTARTED,
                 name,
-                "it is listed as never started, with the peer URL %s; to join, etcd must advertise that URL (or change it with 'member update'), and have initial-cluster-state=existing%s"
-                        .formatted(String.join(",", listed.peerUrls()), inspect));
+                "it is listed as never started, with the peer URL %s; to join, etcd must advertise that URL%s, and have initial-cluster-state=existing%s"
+                        .formatted(
+                                String.join(",", listed.peerUrls()),
+                                evidence.quorum() ? " (or change it with 'member update')" : "",
+                                inspect));
     }
 
     private static List<Cause> of(String name, MemberFindings found) {

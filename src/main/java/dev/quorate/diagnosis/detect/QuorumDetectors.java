@@ -58,7 +58,10 @@ final class QuorumDetectors {
         if (evidence.state().get().electing() || silent.isEmpty()) {
             return checkHostsOr(ClusterCondition.LEADERLESS, readLogs("shows etcd's log on the hosts"));
         }
-        return checkHostsOr(ClusterCondition.NO_QUORUM, Repair.of(Action.START_ETCD, silent));
+        List<String> startable = evidence.names(member -> silent.contains(member.name()) && !member.canNeverJoin());
+        return checkHostsOr(
+                ClusterCondition.NO_QUORUM,
+                startable.isEmpty() ? Repair.NONE : Repair.of(Action.START_ETCD, startable));
     }
 
     private static Optional<Problem> checkHostsOr(ClusterCondition condition, Repair other) {

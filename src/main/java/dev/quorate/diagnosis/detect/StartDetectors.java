@@ -207,7 +207,7 @@ final class StartDetectors {
                 .filter(obstacle -> switch (obstacle.kind()) {
                     case MISSING_DISK, STORAGE -> !member.diskFull();
                     case CERTIFICATE -> !renewed;
-                    case OWN_CERTIFICATE, COPIED_DATA -> false;
+                    case OWN_CERTIFICATE, COPIED_DATA, RESET -> false;
                     case SERVER_CERTIFICATE ->
                         !renewed
                                 && new MemberAddresses(evidence)

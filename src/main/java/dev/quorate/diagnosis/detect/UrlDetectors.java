@@ -63,7 +63,7 @@ final class UrlDetectors {
             }
         }
         for (MemberEvidence member : evidence.members(MemberCondition.SERVES::equals)) {
-            misplaced(evidence.settings(), member.state().orElseThrow().member())
+            misplaced(evidence.settings(), member.state().orElseThrow().member().withName(member.name()))
                     .ifPresent(text -> {
                         causes.add(Cause.fact(Cause.Kind.PEER_UNREACHABLE, member.name(), text));
                         remedies.put(member.name(), peerUrlRemedy(evidence, member.name()));

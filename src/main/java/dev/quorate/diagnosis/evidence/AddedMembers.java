@@ -1,6 +1,5 @@
 package dev.quorate.diagnosis.evidence;
 
-import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.cluster.node.HostFact;
 import dev.quorate.kernel.output.Quoting;
@@ -55,7 +54,7 @@ public record AddedMembers(ClusterEvidence evidence) {
                         cluster.stream()
                                 .flatMap(spec -> spec.members().stream())
                                 .map(NodeSpec::sshHost),
-                        listed.flatMap(member -> member.peerUrls().stream()).map(url -> new Endpoint(url).host()))
+                        listed.flatMap(member -> member.peerHosts().stream()))
                 .distinct()
                 .collect(Collectors.joining(","));
         return " --hosts " + Quoting.of(hosts)

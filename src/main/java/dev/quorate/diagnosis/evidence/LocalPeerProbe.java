@@ -85,7 +85,7 @@ public record LocalPeerProbe(EtcdClient client, Duration timeout) {
     }
 
     /** The name of each member by its peer URLs. */
-    static Map<Endpoint, String> parse(String page) {
+    public static Map<Endpoint, String> parse(String page) {
         Map<Endpoint, String> members = new LinkedHashMap<>();
         List<PlainValue> lists = JsonReader.values(
                 page,

@@ -3,6 +3,7 @@ package dev.quorate.diagnosis.evidence;
 import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.etcd.KnownLogLine;
+import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.remote.ProcessExit;
 import dev.quorate.adapter.remote.ServiceStatus.State;
 import dev.quorate.base.failure.Failure;
@@ -195,6 +196,14 @@ public record MemberEvidence(
                 .filter(exit -> exit.retrying() && exit.kind() == ProcessExit.Kind.STATUS && !exit.isBeforeProgram())
                 .map(ProcessExit::restarts)
                 .orElse(0);
+    }
+
+    /** Whether it was added with a peer URL at which no etcd can be started. */
+    public boolean canNeverJoin() {
+        return state.map(MemberState::member)
+                .filter(entry -> !entry.joined())
+                .flatMap(Member::peerUrlFault)
+                .isPresent();
     }
 
     public boolean hasCopiedData() {

@@ -86,7 +86,9 @@ public record MemberInstallation(
     MemberInstallation assumed(Failure why) {
         List<HostFact> certain = new ArrayList<>(obstacles);
         boolean guessed = certain.removeIf(each -> each.kind() == HostFact.Kind.CERTIFICATE);
-        if (!has(HostFact.Kind.UNIT) && (guessed || why.exitCode() == ExitCode.INVALID_INPUT)) {
+        if (!has(HostFact.Kind.UNIT)
+                && !has(HostFact.Kind.RESET)
+                && (guessed || why.exitCode() == ExitCode.INVALID_INPUT)) {
             certain.addFirst(why.remedy()
                     .map(hint -> HostFact.relayed(HostFact.Kind.UNIT, why.what(), hint))
                     .orElse(HostFact.of("unread-settings", why.what())));

@@ -1,6 +1,5 @@
 package dev.quorate.diagnosis.evidence;
 
-import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.backup.snapshot.OpenedSnapshot;
 import dev.quorate.backup.snapshot.VerifiedSnapshot;
@@ -52,7 +51,7 @@ public record RestorableSnapshot(
         listed.stream()
                 .filter(member -> !member.started()
                         && !member.learner()
-                        && !member.peerUrls().isEmpty())
+                        && !member.peerHosts().isEmpty())
                 .filter(member -> voters.values().stream()
                         .noneMatch(named -> named.peerUrls().equals(member.peerUrls())))
                 .toList()
@@ -65,7 +64,7 @@ public record RestorableSnapshot(
 
     /** The database of etcd 3.5 can lack the name of a member. Any name serves a restore: the member announces its own when it starts. */
     private static Member namedByUrl(Member member, Set<String> taken) {
-        String host = new Endpoint(member.peerUrls().getFirst()).host();
+        String host = member.peerHosts().getFirst();
         return new Member(
                 member.id(),
                 taken.contains(host) ? host + "-" + member.hexId() : host,

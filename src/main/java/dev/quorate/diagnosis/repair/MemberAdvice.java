@@ -126,17 +126,23 @@ public record MemberAdvice(Repairs repairs, ClusterEvidence evidence) {
             return checkHosts();
         }
         List<String> name = List.of(member.name());
-        // If its host was inspected, another step says how to let it join, and a plain start would not do.
-        boolean inspected = member.state()
-                .flatMap(state -> new AddedMembers(evidence).factOf(state.member()))
-                .isPresent();
+
         return repairs.step(
                         Action.REMOVE_MEMBER,
                         name,
                         unstarted
                                 ? "removes the member, which was added but never joined"
                                 : "removes the member from the cluster")
-                .onlyIf(inspected ? Precondition.Kind.MEMBER_UNWANTED : Precondition.Kind.MEMBER_GONE, name);
+                .onlyIf(forRemoval(member), name);
+    }
+
+    /** If it is known why the member has not joined, a plain start would not do. */
+    private Precondition.Kind forRemoval(MemberEvidence member) {
+        boolean explained = member.canNeverJoin()
+                || member.state()
+                        .flatMap(state -> new AddedMembers(evidence).factOf(state.member()))
+                        .isPresent();
+        return explained ? Precondition.Kind.MEMBER_UNWANTED : Precondition.Kind.MEMBER_GONE;
     }
 
     /** For a cluster whose hosts were not checked. */
@@ -186,7 +192,7 @@ public record MemberAdvice(Repairs repairs, ClusterEvidence evidence) {
                         Action.REMOVE_MEMBER,
                         List.of(member.name()),
                         "removes the member that was added but never joined, because etcd adds no other member meanwhile")
-                .onlyIf(Precondition.Kind.MEMBER_GONE, List.of(member.name()));
+                .onlyIf(forRemoval(member), List.of(member.name()));
     }
 
     private boolean joinsAgain(MemberEvidence member) {

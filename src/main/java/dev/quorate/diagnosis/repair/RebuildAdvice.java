@@ -6,6 +6,7 @@ import dev.quorate.cluster.advice.Advice;
 import dev.quorate.cluster.advice.AdviceText;
 import dev.quorate.cluster.advice.Loss;
 import dev.quorate.cluster.advice.RepairOptions;
+import dev.quorate.cluster.node.HostFact;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.KubeadmNodes;
 import dev.quorate.diagnosis.evidence.MemberCondition;
@@ -198,10 +199,12 @@ public record RebuildAdvice(Repairs repairs, ClusterEvidence evidence) {
         return evidence.names(MemberCondition.HOST_SILENT);
     }
 
-    /** The flags that exclude the {@link #silent} members, nodes that have no definition of etcd, and pods that cannot get a volume. */
+    /** The flags that exclude the {@link #silent} members, hosts that were reset, and pods that cannot get a volume. */
     public String without() {
         Stream<String> blank = evidence.members().stream()
                 .filter(member -> new KubeadmNodes(evidence).joinsLater(member)
+                        || (member.has(HostFact.Kind.RESET)
+                                && evidence.survivor().isPresent())
                         || evidence.site().runs().waitsForVolume(member))
                 .map(MemberEvidence::name);
         return without(Stream.concat(silent().stream(), blank).toList());

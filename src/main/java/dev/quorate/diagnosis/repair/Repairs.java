@@ -9,6 +9,7 @@ import dev.quorate.cluster.advice.RepairOptions;
 import dev.quorate.cluster.node.MachineAdvice;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.EvidenceObservations;
+import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.load.PathTrial;
 import dev.quorate.diagnosis.result.Observation;
 import dev.quorate.session.health.UncomparedMember;
@@ -120,6 +121,7 @@ public record Repairs(ClusterEvidence evidence, Repair ofQuorum) {
     private List<Advice> otherwise(Precondition.Kind kind, Option option) {
         List<String> members = option.steps().stream()
                 .flatMap(step -> step.assumes(kind).stream())
+                .filter(name -> !evidence.names(MemberEvidence::canNeverJoin).contains(name))
                 .distinct()
                 .sorted()
                 .toList();

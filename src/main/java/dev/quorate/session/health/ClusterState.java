@@ -69,7 +69,7 @@ public record ClusterState(
         return new ClusterState(clusterId, checked, Optional.of(true), foreign, heard, writesHang);
     }
 
-    ClusterState withMembers(UnaryOperator<MemberState> change) {
+    public ClusterState withMembers(UnaryOperator<MemberState> change) {
         return new ClusterState(clusterId, members.stream().map(change).toList(), decides, foreign, heard, writesHang);
     }
 

@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param failure why it did not answer
  * @param latency of its answer
  * @param raft known only after {@link RaftMembership} was asked
+ * @param alias what a diagnosis calls it if its name does not identify it; otherwise empty
  */
 public record MemberState(
         Member member,
@@ -24,7 +25,8 @@ public record MemberState(
         Optional<EndpointStatus> status,
         Optional<Failure> failure,
         Duration latency,
-        RaftRole raft) {
+        RaftRole raft,
+        String alias) {
 
     public MemberState(
             Member member,
@@ -32,11 +34,15 @@ public record MemberState(
             Optional<EndpointStatus> status,
             Optional<Failure> failure,
             Duration latency) {
-        this(member, endpoint, status, failure, latency, RaftRole.AS_LISTED);
+        this(member, endpoint, status, failure, latency, RaftRole.AS_LISTED, "");
     }
 
     MemberState with(RaftRole role) {
-        return new MemberState(member, endpoint, status, failure, latency, role);
+        return new MemberState(member, endpoint, status, failure, latency, role, alias);
+    }
+
+    public MemberState withAlias(String name) {
+        return new MemberState(member, endpoint, status, failure, latency, raft, name);
     }
 
     /** Whether it answers and knows a leader. */
@@ -55,7 +61,7 @@ public record MemberState(
 
     /** Whether it answers, although the member list says that it has never started. */
     boolean isMislisted() {
-        return !member.started() && status.isPresent();
+        return !member.joined() && status.isPresent();
     }
 
     public Role role() {
@@ -78,8 +84,11 @@ public record MemberState(
         return answer.leader() == member.id() ? Role.LEADER : Role.FOLLOWER;
     }
 
-    /** The name, or the id of a member that has never started. */
+    /** Its alias or its name, or the ID of a member that has never started. */
     public String name() {
+        if (!alias.isEmpty()) {
+            return alias;
+        }
         return member.started() ? member.name() : member.hexId();
     }
 

@@ -38,7 +38,7 @@ class JoinerProbeTest {
                 },
                 _ -> true);
 
-        assertThat(probe.of(
+        assertThat(probe.onHosts(
                         evidence, ClusterSpec.of("prod", List.of(NodeSpec.of("etcd1", "10.0.0.1"))), Clock.systemUTC()))
                 .isEqualTo(Map.of(added.hexId(), List.of(HostFact.of(HostFact.Kind.UNKNOWN, "connection refused"))));
     }

@@ -93,6 +93,7 @@ public record ClusterStatus(SharedServices shared, BiFunction<String, Long, Know
                 Duration deadline = timeForDetails(timeouts, taken).plus(client.distanceAllowance());
                 List<MemberReadings> members =
                         new MemberProbe(client, timeouts, state, Depth.ENDPOINTS).readOnce(deadline);
+                shared.diagnosis().records().noteLastWrite(client, state);
                 KnownBackups known = backups(cluster, state);
                 Readings readings = Readings.of(members, new Readings.Backups(known.saved(), known.continuous()));
                 yield new MembersReport(

@@ -70,20 +70,34 @@ class OlderRevisionIT {
     }
 
     @Test
-    void aSavedContextIsEnoughToNoticeIt() throws Exception {
+    void aSavedContextIsEnoughToNoticeItAndTheReturnOfTheData() throws Exception {
         try (EtcdCluster etcd = EtcdCluster.of(EtcdBinaries.V3_5).start()) {
             program()
                     .scriptSucceeds("connect %s --save shop;"
-                                    .formatted(etcd.endpoints().getFirst()) + "put key 1;".repeat(5) + "recover");
-            etcd.server(0).loseData();
-            etcd.server(0).start();
-            etcd.server(0).awaitHealthy();
+                                    .formatted(etcd.endpoints().getFirst()) + "put key 1;".repeat(5) + "status");
 
+            restartAfter(etcd, "mv member original");
             assertThat(program().runScript("recover --context shop").output()).contains("shop: data lost");
+            assertThat(program()
+                            .runScript("use shop;" + "put key 2;".repeat(5) + "recover")
+                            .output())
+                    .contains("its data was reset or replaced");
+
+            restartAfter(etcd, "rm -r member && mv original member");
+            assertThat(program().runScript("use shop; put key 3; recover").output())
+                    .doesNotContain("reset or replaced", "data lost")
+                    .contains("shop: ");
         }
     }
 
     private Program program() {
         return new Program(home).findingEtcd();
+    }
+
+    private static void restartAfter(EtcdCluster etcd, String script) throws Exception {
+        etcd.server(0).kill();
+        Shell.run(etcd.server(0).dataDirectory(), List.of("sh", "-c", script));
+        etcd.server(0).start();
+        etcd.server(0).awaitHealthy();
     }
 }

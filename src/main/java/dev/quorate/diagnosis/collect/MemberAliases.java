@@ -1,0 +1,60 @@
+package dev.quorate.diagnosis.collect;
+
+import dev.quorate.adapter.etcd.Member;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.MemberUrls;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.ProbeResult;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Gives an alias to each member whose name does not identify it, because the evidence is matched by names. The alias is the name that
+ * the cluster file has for its peer URL. Without that, a member that shares its name is called by its ID.
+ */
+record MemberAliases(Optional<ClusterSpec> cluster) {
+
+    ProbeResult addTo(ProbeResult result) {
+        return result instanceof ClusterState state && !state.behindProxy()
+                ? state.withMembers(each -> each.withAlias(of(each.member(), state.listed())))
+                : result;
+    }
+
+    /** Whether {@code entry} has a name that is shared, empty, or impossible in a cluster file. */
+    static boolean isNeeded(Member entry, List<Member> listed) {
+        return entry.joined()
+                && (entry.sharesName(listed) || !NodeSpec.isValidName(entry.name()))
+                && !isOverwritten(entry, listed);
+    }
+
+    /** A member that starts with a copy of another's data announces its own name and client URLs under that member's ID. */
+    private static boolean isOverwritten(Member entry, List<Member> listed) {
+        return listed.stream()
+                .anyMatch(other -> other.id() != entry.id()
+                        && other.name().equals(entry.name())
+                        && other.clientUrls().equals(entry.clientUrls()));
+    }
+
+    private String of(Member entry, List<Member> listed) {
+        if (!isNeeded(entry, listed)) {
+            return "";
+        }
+        return cluster.stream()
+                .flatMap(spec -> spec.members().stream()
+                        .filter(member -> entry.peerUrls().contains(new MemberUrls(spec).advertisePeers(member))))
+                .map(NodeSpec::name)
+                .findFirst()
+                .or(() -> onItsHost(entry))
+                .orElse(entry.sharesName(listed) ? entry.hexId() : "");
+    }
+
+    /** The member list can have an address where the settings have a DNS name. */
+    private Optional<String> onItsHost(Member entry) {
+        List<NodeSpec> there = cluster.stream()
+                .flatMap(spec -> spec.members().stream())
+                .filter(member -> entry.peerHosts().stream().anyMatch(member::isAt))
+                .toList();
+        return there.size() == 1 ? Optional.of(there.getFirst().name()) : Optional.empty();
+    }
+}
