@@ -2,6 +2,7 @@ package dev.quorate.feature.rescue.recover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorate.Program;
 import dev.quorate.testing.SeedList;
 import dev.quorate.testing.hosts.HostedCluster;
@@ -10,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -20,7 +22,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * A member with a generated unit is adopted and restored. Either it then serves exactly the snapshot, also after its owner has restarted it,
- * or Quorate has refused while the same process still serves. {@code -Dseed} chooses other units.
+ * or Quorate has refused while the same process still serves. A seed also adds an {@link OddMember}, which the diagnosis and the adoption must
+ * report. {@code -Dseed} chooses other units.
  */
 @Tag("hosts")
 class GeneratedUnitsIT {
@@ -48,7 +51,28 @@ class GeneratedUnitsIT {
     @ParameterizedTest
     @MethodSource("seeds")
     void isRestoredExactlyOrRefusedWhileItServes(long seed) throws Exception {
-        check(UnitVariant.of(seed));
+        if (hosts.hosts().names().size() == 1) {
+            hosts = UnitHosts.fresh(2);
+        }
+        HostedCluster cluster = start(UnitVariant.of(seed));
+        OddMember odd = OddMember.of(seed);
+        String url = odd.addTo(hosts);
+
+        Program.Result diagnosis = cluster.console().run("recover", "--hosts", cluster.address(1), "-w", "json");
+        Program.Result adoption = cluster.console().run("cluster", "adopt", "prod", "--hosts", cluster.address(1));
+
+        assertThat(new ObjectMapper().readTree(diagnosis.output()).path("members"))
+                .as(diagnosis.text())
+                .hasSize(2);
+        assertThat(diagnosis.status()).as(diagnosis.text()).isEqualTo(1);
+        assertThat(adoption.status()).as(adoption.text()).isZero();
+        assertThat(cluster.known().spec().members()).as(adoption.text()).hasSize(odd.joins() ? 2 : 1);
+        if (!odd.joins()) {
+            assertThat(adoption.errorText()).contains("(" + url + ") is not in the cluster file");
+        }
+        Optional<String> refusal =
+                odd == OddMember.RESET_HOST ? restore(cluster, "--without", "etcd2") : restore(cluster);
+        System.out.println("%d, %s, %s: %s".formatted(seed, odd, UnitVariant.of(seed), refusal.orElse("restored")));
     }
 
     @Test
@@ -96,16 +120,19 @@ class GeneratedUnitsIT {
     }
 
     private HostedCluster start(UnitVariant variant) throws IOException {
-        return hosts.start(variant, home);
+        return hosts.start(variant, home, List.of("etcd1"));
     }
 
-    private Optional<String> restore(HostedCluster cluster) {
+    private Optional<String> restore(HostedCluster cluster, String... flags) {
         Path snapshot = home.resolve("backup.db");
         cluster.run("snapshot save " + snapshot + " --cluster prod");
         etcdctl("put later 1");
         String process = shell("pidof etcd");
 
-        Program.Result restore = cluster.console().run("recover", "restore", snapshot.toString(), "prod", "--yes");
+        Program.Result restore = cluster.console()
+                .run(Stream.concat(
+                                Stream.of("recover", "restore", snapshot.toString(), "prod", "--yes"), Stream.of(flags))
+                        .toArray(String[]::new));
 
         if (restore.status() != 0) {
             assertThat(shell("pidof etcd || true")).as(restore.text()).isEqualTo(process);

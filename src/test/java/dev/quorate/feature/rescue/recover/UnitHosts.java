@@ -40,26 +40,41 @@ record UnitHosts(TestHosts hosts) {
 
     /** Replaces the former cluster by one that has the key {@code kept}. */
     HostedCluster start(UnitVariant variant, Path home) throws IOException {
+        return start(variant, home, hosts.names());
+    }
+
+    /** The same on the hosts of {@code members}. The other hosts are only reset. */
+    HostedCluster start(UnitVariant variant, Path home, List<String> members) throws IOException {
         HostedCluster cluster = new HostedCluster(home, hosts, hosts.names().size());
         cluster.allowSsh();
-        String peers = hosts.names().stream()
+        String peers = members.stream()
                 .map(host -> host + "=http://" + hosts.address(host) + ":2380")
                 .collect(Collectors.joining(","));
-        hosts.names().forEach(host -> shell(host, RESET));
-        for (String host : hosts.names()) {
-            variant.files(new UnitVariant.Member(host, hosts.address(host), peers))
-                    .forEach((path, text) -> hosts.run(
-                            host,
-                            "sh",
-                            "-c",
-                            "mkdir -p \"${1%/*}\" && printf %s \"$2\" >\"$1\" && chmod 755 \"$1\"",
-                            "sh",
-                            path,
-                            text));
-            shell(host, "systemctl daemon-reload && systemctl enable --now etcd");
+        hosts.names().forEach(this::reset);
+        for (String host : members) {
+            write(host, variant, peers);
+            shell(host, "systemctl enable --now etcd");
         }
-        hosts.names().forEach(host -> etcdctl(host, "put kept 1"));
+        members.forEach(host -> etcdctl(host, "put kept 1"));
         return cluster;
+    }
+
+    void reset(String host) {
+        shell(host, RESET + "systemctl daemon-reload");
+    }
+
+    /** @param peers the value of {@code initial-cluster} */
+    void write(String host, UnitVariant variant, String peers) {
+        variant.files(new UnitVariant.Member(host, hosts.address(host), peers))
+                .forEach((path, text) -> hosts.run(
+                        host,
+                        "sh",
+                        "-c",
+                        "mkdir -p \"${1%/*}\" && printf %s \"$2\" >\"$1\" && chmod 755 \"$1\"",
+                        "sh",
+                        path,
+                        text));
+        shell(host, "systemctl daemon-reload");
     }
 
     /** Waits until the member on {@code host} answers. */
