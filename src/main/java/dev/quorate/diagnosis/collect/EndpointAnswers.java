@@ -81,8 +81,7 @@ record EndpointAnswers(
             throws InterruptedException {
         Instant start = clock.instant();
         if (assessed.client().isEmpty()) {
-            return new EndpointAnswers(
-                    Optional.empty(), List.of(), ServingEvidence.NONE, List.of(), List.of(), start, Optional.empty());
+            return withoutReadings(Optional.empty(), List.of(), start);
         }
         EtcdClient client = assessed.client().get();
         EtcdSettings.Timeouts timeouts = assessed.settings().timeouts();
@@ -90,14 +89,7 @@ record EndpointAnswers(
             ProbeResult together = new MemberAliases(assessed.known().map(KnownCluster::spec))
                     .addTo(ClusterProbe.forDiagnosis(client, timeouts));
             if (!(together instanceof ClusterState state) || state.refusal().isPresent()) {
-                return new EndpointAnswers(
-                        Optional.of(together),
-                        each.get(),
-                        ServingEvidence.NONE,
-                        List.of(),
-                        List.of(),
-                        start,
-                        Optional.empty());
+                return withoutReadings(Optional.of(together), each.get(), start);
             }
             answered.accept(state);
             if (depth.hosts() && assessed.revisionDirectory().isPresent()) {
@@ -121,6 +113,11 @@ record EndpointAnswers(
                         Optional.empty());
             }
         }
+    }
+
+    private static EndpointAnswers withoutReadings(
+            Optional<ProbeResult> together, List<EndpointEvidence> each, Instant asked) {
+        return new EndpointAnswers(together, each, ServingEvidence.NONE, List.of(), List.of(), asked, Optional.empty());
     }
 
     /** Endpoints that are slow but accept connections are asked again, because one of them may be another cluster's. */
