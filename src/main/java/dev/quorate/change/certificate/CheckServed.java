@@ -16,7 +16,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Checks by TLS handshakes that a member serves the certificates it was given, on its client port and its peer port. A port
@@ -37,7 +36,7 @@ record CheckServed(HostCertificates files, Polling polling) implements Step {
     @Override
     public StepState inspect() throws InterruptedException {
         Map<Pair, Certificate> kept = files.kept();
-        Map<Pair, Certificate> staying = new HashMap<>(files.renewedElsewhere(Set.of()));
+        Map<Pair, Certificate> staying = new HashMap<>(files.renewedElsewhere());
         staying.putAll(kept);
         List<String> silent = new ArrayList<>();
         for (TlsPort port : TlsPort.of(files.layout())) {

@@ -1,5 +1,6 @@
 package dev.quorate.change.runner;
 
+import dev.quorate.cluster.records.ExistingMembers;
 import dev.quorate.adapter.etcd.CachedClients;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ReadOnlyHost;
@@ -63,12 +64,17 @@ record OperationPreview(
             Function<NodeSpec, Host> readOnly = member -> view.apply(open.of(member));
 
             MemberAccess.require(operation, cluster);
-            List<NodeLayout> members = cluster.layouts(readOnly);
+
             PlanRunner runner = new PlanRunner(tools.clock(), ParallelWork.HOSTS);
-            List<NodeLayout> wanted = HostSurvey.except(HostSurvey.spared(open, cluster, operation), members);
+            List<NodeLayout> wanted =
+                    HostSurvey.except(HostSurvey.spared(open, cluster, operation), cluster.layouts(readOnly));
             HostSurvey reached = HostSurvey.reach(runner, cluster, operation, wanted, PlanListener.NONE);
             lock.ifPresent(request -> request.requireFree(readOnly, reached::isFit));
-            copy.ifPresent(check -> check.require(reached.fit()));
+            copy.ifPresent(check -> {
+                check.require(reached.fit());
+                ExistingMembers.learn(cluster, reached.fit());
+            });
+            List<NodeLayout> members = cluster.layouts(readOnly);
             HostSurvey survey = reached.check(runner, operation, members, PlanListener.NONE);
             if (survey.allOut()) {
                 return survey.before(PlanReport.NOTHING);

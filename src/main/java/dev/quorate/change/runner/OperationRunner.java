@@ -1,5 +1,6 @@
 package dev.quorate.change.runner;
 
+import dev.quorate.cluster.records.ExistingMembers;
 import dev.quorate.adapter.etcd.CachedClients;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.remote.Host;
@@ -379,6 +380,7 @@ public final class OperationRunner {
                     HostSurvey.except(spared, cluster.layouts(audited)),
                     operator.listener());
             control.take(operation, member -> !spared.contains(member) && locks(member, reached, operation));
+            ExistingMembers.learn(cluster, reached.fit());
             new UnfinishedCheck(operation, cluster).require(reached.fit(), tools, true);
             OperationPreview.requirePrerequisites(
                     operation,

@@ -68,7 +68,10 @@ record CertificateSteps(OperationContext cluster, PassphraseSource passphrases, 
         }
         return cluster.keepsCertificates()
                 ? new CompareCertificates(layout, cluster.tools().clock(), cluster.currentBut(layout.name()))
-                : new DistributeCertificates(files(layout), this::awaited, cluster.reached());
+                : new DistributeCertificates(
+                        files(layout),
+                        this::awaited,
+                        options.park() && !layout.joined() ? List.of() : cluster.reached());
     }
 
     /** For a repair of a member whose host keeps its certificates. */

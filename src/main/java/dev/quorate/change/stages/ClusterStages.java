@@ -105,6 +105,9 @@ public final class ClusterStages {
                 .map(CheckDataDirectory::new)
                 .forEach(steps::add);
         steps.add(new CheckRecord(cluster, options));
+        if (!onRecord.isEmpty() && source.areOurs() && !options.comparing() && !options.recovering()) {
+            steps.add(new CheckDowngrade(cluster, current()));
+        }
         steps.addAll(source.checks(hosts()));
         steps.addAll(source.packageChecks(reached));
         return new Stage("check hosts", Stage.Order.PARALLEL, steps);

@@ -13,7 +13,6 @@ import dev.quorate.cluster.home.AppliedFile;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.HostNeeds;
 import dev.quorate.cluster.node.MemberOwner;
-import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.cluster.records.RevisionRecord;
@@ -86,17 +85,16 @@ public record ClusterUp(Optional<NodeSpec> added, PlanOptions options, Ending en
         }
         HostPreparation preparation = new HostPreparation(cluster, stages);
         return Stage.sequence(
-                cluster.inspectedTogether(List.of(
-                        stages.checkHosts(),
-                        CheckPreconditions.of(
-                                cluster.name(),
-                                Stage.sequence(List.of(preparation.prepareLogs()), JoinStages.edits(cluster))),
-                        FenceMember.reached(cluster),
-                        stages.parkLeftovers(),
-                        stages.parkFormerData(),
-                        stages.importAuthority(),
-                        cluster.checkAuthority()
-                                .onlyIf(!MemberRuntime.of(cluster.spec()).site().isLocal() || !options.outage()))),
+                cluster.inspectedTogether(Stage.sequence(
+                        List.of(
+                                stages.checkHosts(),
+                                CheckPreconditions.of(
+                                        cluster.name(),
+                                        Stage.sequence(List.of(preparation.prepareLogs()), JoinStages.edits(cluster))),
+                                FenceMember.reached(cluster),
+                                stages.parkLeftovers(),
+                                stages.parkFormerData()),
+                        preparation.importAuthority(options))),
                 preparation.here(),
                 List.of(preparation.trialStart()),
                 preparation.onHosts(),

@@ -1,12 +1,14 @@
 package dev.quorate.change.stages;
 
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.step.host.PrepareLogDirectory;
 import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.kernel.plan.CheckPreconditions;
 import dev.quorate.kernel.plan.Stage;
+import dev.quorate.model.spec.ClusterAuthority;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -18,7 +20,21 @@ public record HostPreparation(OperationContext cluster, ClusterStages stages) {
         return CheckPreconditions.of(
                         cluster.name(), cluster.inspectedTogether(List.of(stages.distributeCertificates())))
                 .onlyIf(!cluster.keepsCertificates()
-                        && MemberRuntime.of(cluster.spec()).site().hasSshHosts());
+                        && (mayCreateAuthority()
+                                || MemberRuntime.of(cluster.spec()).site().hasSshHosts()));
+    }
+
+    /** The stages that import the CA of the cluster file, and refuse hosts that do not work with the CA of this machine. */
+    List<Stage> importAuthority(PlanOptions options) {
+        return List.of(
+                stages.importAuthority(),
+                checkAuthority().onlyIf(cluster.cluster().isNew() || mayCreateAuthority()),
+                cluster.checkAuthority()
+                        .onlyIf(!MemberRuntime.of(cluster.spec()).site().isLocal() || !options.outage()));
+    }
+
+    private boolean mayCreateAuthority() {
+        return ClusterAuthority.of(cluster.spec()).stream().anyMatch(authority -> !authority.isKnown(cluster.pki()));
     }
 
     /** What is made on this machine for the hosts. */

@@ -67,7 +67,10 @@ public record SwitchMember(
                     open = true;
                     changes.addAll(more);
                 }
-                case StepState.UnknownUntil later -> unknown = unknown.or(() -> Optional.of(later));
+                case StepState.UnknownUntil later -> {
+                    unknown = unknown.or(() -> Optional.of(later));
+                    changes.addAll(later.changes());
+                }
                 case StepState.Blocked blocked -> {
                     return blocked;
                 }

@@ -81,6 +81,19 @@ public final class AuthorityRotation {
         return !former().validity().holdsAt(clock.instant());
     }
 
+    /** Whether {@code authority} is one that the last step of this rotation removes. */
+    public boolean retires(Certificate authority) {
+        return isAdopted()
+                && PemFiles.certificates(trusted()).stream()
+                        .skip(1)
+                        .anyMatch(old -> old.isOf(authority.x509().getPublicKey()));
+    }
+
+    /** Whether a host that trusts {@code authorities} has had the last step from a copy of this store. */
+    public boolean hasEndedElsewhere(List<Certificate> authorities) {
+        return trustsFormer() && !hasExpired() && authorities.equals(List.of(next.authorityCertificate()));
+    }
+
     private Certificate former() {
         if (!isAdopted()) {
             return store.authorityCertificate();

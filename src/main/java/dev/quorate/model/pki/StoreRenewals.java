@@ -25,6 +25,9 @@ import java.util.Optional;
 /** Renews certificates, keeping their names and usages. Replaced files are kept under a new name. */
 public record StoreRenewals(PkiStore store) {
 
+    /** The field of an index entry that marks a renewal with a new key. */
+    static final String NEW_KEY = "new-key";
+
     /** @param key the new key; empty if the old one is kept */
     private record Renewed(
             IssuedCertificate old, CertificateRequest request, Certificate certificate, Optional<Pem> key) {
@@ -71,7 +74,8 @@ public record StoreRenewals(PkiStore store) {
 
     private IndexEntry entry(Renewed renewed) {
         return store.entry(IndexEntry.Event.RENEWED, renewed.request(), renewed.certificate())
-                .with("replaces", renewed.old().certificate().serialText());
+                .with("replaces", renewed.old().certificate().serialText())
+                .withUnlessEmpty(NEW_KEY, renewed.key().map(_ -> "true"));
     }
 
     /** Renews the authority with the same key and subject, so that all certificates it signed stay valid. */

@@ -39,14 +39,14 @@ record AuthorityChange(HostCertificates member) {
     }
 
     /**
-     * Refuses to replace the CA of a member of an existing cluster, unless another member shows that the cluster uses the CA of this
+     * Refuses to replace the CA on a host that is not joining a running cluster, unless another member shows that the cluster uses the CA of this
      * machine. A CA that the cluster file imports can only be compared after the import.
      */
     Optional<StepState.Blocked> refusal(List<NodeFile> replaced, List<NodeLayout> members) throws InterruptedException {
         NodeLayout layout = member.layout();
         boolean imports = ClusterAuthority.of(layout.spec()).stream()
                 .anyMatch(authority -> authority.settings().source().isPresent());
-        for (NodeFile file : layout.joined() && !members.isEmpty() ? replaced : List.<NodeFile>of()) {
+        for (NodeFile file : !layout.joins() && !members.isEmpty() ? replaced : List.<NodeFile>of()) {
             if (!(imports && stored(file).isEmpty()) && !isInUse(file, members)) {
                 return Optional.of(new StepState.Blocked(
                         "%s on %s contains a CA that this machine does not have, and replacing it would lock out all clients"
@@ -70,7 +70,7 @@ record AuthorityChange(HostCertificates member) {
         return false;
     }
 
-    private static List<Certificate> validAt(Host host, Path file) throws InterruptedException {
+    static List<Certificate> validAt(Host host, Path file) throws InterruptedException {
         Instant now = Clock.systemUTC().instant();
         return host.files().present(file).flatMap(found -> PemFiles.chain(found.content())).stream()
                 .flatMap(chain -> chain.certificates().stream())
@@ -79,7 +79,7 @@ record AuthorityChange(HostCertificates member) {
     }
 
     /** None if the CA is still to be created. */
-    private static List<Certificate> stored(NodeFile file) {
+    static List<Certificate> stored(NodeFile file) {
         return Files.exists(file.source())
                 ? PemFiles.chain(OperatorFiles.read(file.source()))
                         .map(CertificateChain::certificates)
@@ -87,7 +87,7 @@ record AuthorityChange(HostCertificates member) {
                 : List.of();
     }
 
-    private static boolean areRelated(List<Certificate> present, List<Certificate> wanted) {
+    static boolean areRelated(List<Certificate> present, List<Certificate> wanted) {
         return present.stream()
                 .anyMatch(one -> wanted.stream()
                         .anyMatch(other -> one.equals(other) || one.isSignedBy(other) || other.isSignedBy(one)));

@@ -27,9 +27,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +50,7 @@ public final class DistributeCertificates extends InformedStep<PresentFiles> {
 
     private final List<NodeLayout> members;
     private volatile boolean exposed;
+    private volatile Optional<NewerFiles> newer = Optional.empty();
 
     public DistributeCertificates(Host host, List<NodeFile> files) {
         this(host, files, Set::of);
@@ -88,13 +91,14 @@ public final class DistributeCertificates extends InformedStep<PresentFiles> {
 
     @Override
     protected PresentFiles find() throws InterruptedException {
-        if (member.isPresent()) {
-            files = member.get().wanted(awaited.get());
+        if (member.isEmpty()) {
+            return PresentFiles.of(host, files.stream().map(NodeFile::target).toList());
         }
-        List<Path> targets = files.stream().map(NodeFile::target).toList();
-        return member.isPresent()
-                ? PresentFiles.of(member.get().layout().node(), targets)
-                : PresentFiles.of(host, targets);
+        PresentFiles present = member.get().present();
+        NewerFiles found = NewerFiles.of(member.get(), present, awaited.get());
+        newer = Optional.of(found);
+        files = member.get().wanted(found);
+        return present;
     }
 
     @Override
@@ -103,13 +107,9 @@ public final class DistributeCertificates extends InformedStep<PresentFiles> {
                 && new CheckAdoption(member.get().layout()).inspect() instanceof StepState.Blocked blocked) {
             return blocked;
         }
-        List<NodeFile> otherAuthorities = otherAuthorities(present);
-        if (!otherAuthorities.isEmpty()) {
-            Optional<StepState.Blocked> refusal =
-                    new AuthorityChange(member.orElseThrow()).refusal(otherAuthorities, members);
-            if (refusal.isPresent()) {
-                return refusal.get();
-            }
+        Optional<StepState.Blocked> harm = harm(present);
+        if (harm.isPresent()) {
+            return harm.get();
         }
         if (!files.stream().allMatch(file -> Files.exists(file.source()))) {
             return unwritable(files).orElse(StepState.unknownUntil(IssueCertificates.TITLE, texts(files)));
@@ -119,12 +119,30 @@ public final class DistributeCertificates extends InformedStep<PresentFiles> {
         List<NodeFile> different = files.stream()
                 .filter(file -> issued.contains(file.source()) || missing.contains(file))
                 .toList();
-        exposed = different.stream().anyMatch(file -> isExposed(file, present));
-        if (different.isEmpty()) {
-            return StepState.done();
+        List<NodeFile> kept = keptWithWrongAccess(present);
+        exposed = Stream.concat(different.stream(), kept.stream()).anyMatch(file -> isExposed(file, present));
+        if (different.isEmpty() && kept.isEmpty()) {
+            return StepState.done("", newer.map(NewerFiles::warnings).orElse(List.of()));
         }
         Optional<StepState> refusal = unwritable(different);
         return refusal.isPresent() ? refusal.get() : replacing(different, present, issued);
+    }
+
+    /** Why the files of this machine would lock out clients, or bring back what was retired. */
+    private Optional<StepState.Blocked> harm(PresentFiles present) throws InterruptedException {
+        Optional<StepState.Blocked> outdated = newer.flatMap(NewerFiles::refusal);
+        return outdated.isPresent() || member.isEmpty()
+                ? outdated
+                : new AuthorityChange(member.get()).refusal(otherAuthorities(present), members);
+    }
+
+    private List<NodeFile> keptWithWrongAccess(PresentFiles present) {
+        return member.stream()
+                .flatMap(own -> own.files().stream())
+                .filter(file -> !files.contains(file) && present.exists(file.target()) && !isForeign(file, present))
+                .filter(file -> !file.access()
+                        .heldBy(Objects.requireNonNull(present.facts().get(file.target()))))
+                .toList();
     }
 
     /** The files of an adopted member can be anywhere. A certificate must not be replaced without its key. */
@@ -161,6 +179,9 @@ public final class DistributeCertificates extends InformedStep<PresentFiles> {
     private StepState replacing(List<NodeFile> different, PresentFiles present, Set<Path> issued)
             throws InterruptedException {
         List<Change> changes = new ArrayList<>(differences(different, present));
+        keptWithWrongAccess(present)
+                .forEach(file -> changes.add(Change.file(
+                        file.target(), AccessDifference.of(present.facts().get(file.target()), file.access()))));
         if (member.isPresent()) {
             NodeLayout layout = member.get().layout();
             List<Path> replaced = different.stream()
@@ -273,6 +294,9 @@ public final class DistributeCertificates extends InformedStep<PresentFiles> {
             written.add(file.target());
         }
         host.files().writeAll(own);
+        for (NodeFile file : keptWithWrongAccess(present)) {
+            host.files().setAccess(file.target(), file.access());
+        }
         member.ifPresent(certificates -> said.addAll(certificates.adviceAfter(written)));
         notes = List.copyOf(said);
     }

@@ -3,12 +3,12 @@ package dev.quorate.change.step.certificate;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.x509.Certificate;
 import dev.quorate.adapter.x509.CertificateChain;
+import dev.quorate.adapter.x509.CertificateProfile;
 import dev.quorate.adapter.x509.PemFiles;
-import dev.quorate.change.step.host.OperatorFiles;
+import dev.quorate.change.step.host.PresentFiles;
 import dev.quorate.cluster.node.NodeFile;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.model.pki.AuthorityRotation;
-import dev.quorate.model.pki.ExternalRenewal;
 import dev.quorate.model.pki.FormerAuthorities;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.spec.CertificatesSpec;
@@ -16,8 +16,9 @@ import dev.quorate.model.spec.ClusterAuthority;
 import dev.quorate.model.spec.ClusterCertificates;
 import dev.quorate.model.spec.ClusterCertificates.Pair;
 import dev.quorate.model.spec.MemberUrls;
-import java.nio.file.Files;
+import dev.quorate.model.spec.ProfileSpec;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,8 +29,7 @@ import java.util.stream.Stream;
 
 /**
  * The certificate files that belong on the host of a member. A working certificate of a {@link FormerAuthorities former CA} is
- * left there: clients that trust only that CA would refuse any other. So is a working certificate that another tool gave an
- * adopted member after the store issued its own.
+ * left there: clients that trust only that CA would refuse any other. So are {@link NewerFiles}.
  *
  * @param store the cluster's store
  * @param files what a host without certificates gets
@@ -66,47 +66,49 @@ public record HostCertificates(NodeLayout layout, PkiStore store, List<NodeFile>
 
     /** The files to install: all but those that the host keeps. */
     public List<NodeFile> wanted() throws InterruptedException {
-        return wanted(Set.of());
+        return wanted(NewerFiles.of(this, present(), Set.of()));
     }
 
-    /** @param awaited the files of the store that will be issued again, and will then be newer than those on the host */
-    List<NodeFile> wanted(Set<Path> awaited) throws InterruptedException {
-        Set<Path> kept = new HashSet<>();
-        Stream.concat(kept().keySet().stream(), renewedElsewhere(awaited).keySet().stream())
-                .forEach(pair -> kept.addAll(List.of(pair.certificate(), pair.key())));
+    List<NodeFile> wanted(NewerFiles newer) throws InterruptedException {
+        Set<Path> kept = new HashSet<>(newer.kept());
+        kept().keySet().forEach(pair -> kept.addAll(List.of(pair.certificate(), pair.key())));
         return files.stream().filter(file -> !kept.contains(file.target())).toList();
     }
 
-    /** The working certificates on an adopted member's host that are newer than those of the store. */
-    public Map<Pair, Certificate> renewedElsewhere(Set<Path> awaited) throws InterruptedException {
-        Map<Pair, Certificate> renewed = new LinkedHashMap<>();
-        if (!layout.adopted()) {
-            return renewed;
-        }
-        for (ClusterAuthority authority : ClusterAuthority.of(layout.spec())) {
-            ExternalRenewal renewal = new ExternalRenewal(authority.store(store));
-            for (Pair pair : authority.served(layout.member())) {
-                Optional<Certificate> stored = stored(pair, awaited);
-                Optional<CertificateChain> chain = stored.isPresent() ? read(pair) : Optional.empty();
-                if (chain.isPresent()
-                        && renewal.supersedes(chain.get(), stored.get())
-                        && hasRequiredNames(chain.get(), stored.get())
-                        && isUsable(pair, chain.get())) {
-                    renewed.put(pair, chain.get().leaf());
-                }
-            }
-        }
-        return renewed;
+    PresentFiles present() throws InterruptedException {
+        return PresentFiles.of(
+                layout.node(), files.stream().map(NodeFile::target).toList());
     }
 
-    private Optional<Certificate> stored(Pair pair, Set<Path> awaited) {
-        return files.stream()
-                .filter(file -> file.target().equals(pair.certificate()))
-                .map(NodeFile::source)
-                .filter(source -> !awaited.contains(source) && Files.exists(source))
-                .findFirst()
-                .flatMap(source -> PemFiles.chain(OperatorFiles.read(source)))
-                .map(CertificateChain::leaf);
+    /** The working certificates on the host that are newer than those of the store. */
+    public Map<Pair, Certificate> renewedElsewhere() throws InterruptedException {
+        return NewerFiles.of(this, present(), Set.of()).renewed();
+    }
+
+    /** The certificates of {@code authority} on the host: those of the member, and that of the shell profile. */
+    List<Pair> pairs(ClusterAuthority authority) {
+        List<Pair> pairs = new ArrayList<>(authority.served(layout.member()));
+        Optional<String> client = layout.spec().profile().map(ProfileSpec::client);
+        authority.requests().stream()
+                .filter(request ->
+                        request.profile() == CertificateProfile.CLIENT && client.equals(Optional.of(request.name())))
+                .forEach(request -> pairs.add(places().client(layout.member(), request.name())));
+        return pairs;
+    }
+
+    /** Whether {@code found} does the job of {@code stored}. Other tools choose their own names and usages. */
+    boolean canStandFor(Pair pair, CertificateChain found, Certificate stored) throws InterruptedException {
+        if (!places().served(layout.member()).contains(pair)) {
+            return layout.host().files().exists(pair.key());
+        }
+        boolean alike = found.leaf().usages().equals(stored.usages())
+                && Stream.of(
+                                List.of(layout.member().address()),
+                                layout.member().names(),
+                                layout.member().publicNames())
+                        .flatMap(List::stream)
+                        .allMatch(name -> found.leaf().covers(name) || !stored.covers(name));
+        return (layout.adopted() || alike) && hasRequiredNames(found, stored) && isUsable(pair, found);
     }
 
     /** Whether {@code found} has the extra and loopback names of the cluster file, as far as {@code stored} has them. */
@@ -167,7 +169,7 @@ public record HostCertificates(NodeLayout layout, PkiStore store, List<NodeFile>
         return chain.leaf().covers(new Endpoint(url).host());
     }
 
-    private Optional<CertificateChain> read(Pair pair) throws InterruptedException {
+    Optional<CertificateChain> read(Pair pair) throws InterruptedException {
         return layout.host().files().present(pair.certificate()).flatMap(file -> PemFiles.chain(file.content()));
     }
 

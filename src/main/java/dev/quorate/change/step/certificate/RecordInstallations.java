@@ -1,6 +1,7 @@
 package dev.quorate.change.step.certificate;
 
 import dev.quorate.adapter.x509.IssuedCertificate;
+import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.cluster.node.NodeFile;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
@@ -55,20 +56,30 @@ public record RecordInstallations(String cluster, PkiStore store, List<HostCerti
                 .toList();
     }
 
+    /** A host is asked which files it keeps only if one of them is not on record. */
     private List<Installation> unrecorded(PkiStore signer) throws InterruptedException {
-        List<IssuedCertificate> issued = signer.certificates();
-        List<Installation> all = new ArrayList<>();
-        for (HostCertificates host : hosts) {
-            for (NodeFile file : host.wanted()) {
-                String where = host.layout().host().name() + ":" + file.target();
-                issued.stream()
-                        .filter(each -> each.certificateFile().equals(file.source()))
-                        .forEach(each -> all.add(new Installation(each, where)));
-            }
-        }
-        return all.stream()
-                .filter(installation -> !signer.knows(installation))
+        List<HostCertificates> open = hosts.stream()
+                .filter(host -> !unrecorded(signer, host, host.files()).isEmpty())
+                .toList();
+        return ParallelWork.onHosts(
+                        open,
+                        host -> unrecorded(
+                                signer,
+                                host,
+                                host.layout().joined() || host.layout().joins() ? host.wanted() : host.files()))
+                .stream()
+                .flatMap(List::stream)
                 .sorted(Comparator.comparing(Installation::where))
+                .toList();
+    }
+
+    private static List<Installation> unrecorded(PkiStore signer, HostCertificates host, List<NodeFile> files) {
+        List<IssuedCertificate> issued = signer.certificates();
+        return files.stream()
+                .flatMap(file -> issued.stream()
+                        .filter(each -> each.certificateFile().equals(file.source()))
+                        .map(each -> new Installation(each, host.layout().host().name() + ":" + file.target())))
+                .filter(installation -> !signer.knows(installation))
                 .toList();
     }
 }

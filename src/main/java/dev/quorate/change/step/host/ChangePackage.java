@@ -1,5 +1,6 @@
 package dev.quorate.change.step.host;
 
+import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.base.failure.Hint;
 import dev.quorate.cluster.binary.EtcdProgram;
 import dev.quorate.cluster.binary.InstalledEtcd;
@@ -8,6 +9,7 @@ import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,7 +23,8 @@ public record ChangePackage(DownloadPackage download) implements Step {
     @Override
     public StepState inspect() throws InterruptedException {
         InstalledEtcd wanted = download.node().program();
-        if (EtcdProgram.versionAt(download.node().host(), wanted.etcd()).equals(Optional.of(wanted.version()))) {
+        Optional<EtcdVersion> present = EtcdProgram.versionAt(download.node().host(), wanted.etcd());
+        if (present.equals(Optional.of(wanted.version()))) {
             return StepState.done();
         }
         Optional<StepState.Blocked> shared = OtherUsers.of(download.node(), List.of(wanted.etcd()))
@@ -33,7 +36,9 @@ public record ChangePackage(DownloadPackage download) implements Step {
         }
         String change = "will be replaced by installing %s %s"
                 .formatted(String.join(" ", download.packages()), wanted.version());
-        return StepState.needed("a different version is installed", List.of(Change.file(wanted.etcd(), change)));
+        List<Change> changes = new ArrayList<>(VersionChange.between(present, wanted.version()));
+        changes.add(Change.file(wanted.etcd(), change));
+        return StepState.needed("a different version is installed", changes);
     }
 
     @Override

@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Copies etcd, or tools for it, from the operator's machine to the host of a member. Files it has copied itself are
@@ -44,6 +45,7 @@ public final class InstallBinaries extends InformedStep<List<NodeProgram>> {
 
     private final String title;
     private final Node node;
+    private final VersionChange version;
     private final List<NodeProgram> programs;
     private final Map<NodeProgram, String> arrived = new ConcurrentHashMap<>();
 
@@ -53,6 +55,7 @@ public final class InstallBinaries extends InformedStep<List<NodeProgram>> {
     private InstallBinaries(String title, Node node, List<NodeProgram> programs) {
         this.title = title;
         this.node = node;
+        this.version = new VersionChange(node, programs);
         this.programs = List.copyOf(programs);
     }
 
@@ -69,7 +72,7 @@ public final class InstallBinaries extends InformedStep<List<NodeProgram>> {
     private static Step of(String title, Node node, List<NodeProgram> programs) {
         return node.host().root().getParent() == null
                 ? new InstallBinaries(title, node, programs)
-                : new LinkBinaries(title, node, programs);
+                : new LinkBinaries(title, node, programs, new VersionChange(node, programs));
     }
 
     public boolean includesEtcd() {
@@ -104,7 +107,13 @@ public final class InstallBinaries extends InformedStep<List<NodeProgram>> {
                 .toList();
         Optional<StepState.Blocked> shared =
                 replaced.contains(node.program().etcd()) ? OtherUsers.ofProgram(node) : Optional.empty();
-        return shared.isPresent() ? shared.get() : StepState.needed("binaries are missing or different", changes);
+        if (shared.isPresent()) {
+            return shared.get();
+        }
+        List<Change> versions = replaced.contains(node.program().etcd()) ? version.changes() : List.of();
+        return StepState.needed(
+                "binaries are missing or different",
+                Stream.concat(versions.stream(), changes.stream()).toList());
     }
 
     private boolean isForeign(NodeProgram program) {
@@ -117,7 +126,7 @@ public final class InstallBinaries extends InformedStep<List<NodeProgram>> {
         for (NodeProgram program : programs) {
             PackedProgram source = program.source().of(architecture);
             if (!Files.exists(source.file())) {
-                return Optional.of(StepState.unknownUntil(FetchBinaries.TITLE));
+                return Optional.of(version.untilFetched());
             }
             if (!source.architecture().equals(Optional.of(architecture))) {
                 return Optional.of(StepState.blocked(

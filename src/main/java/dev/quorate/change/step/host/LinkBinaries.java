@@ -18,7 +18,7 @@ import java.util.List;
  * Gives a member that is a process of this machine its own etcd program, as a hard link if the file system allows it, else as
  * a copy. So each member can be upgraded on its own, as on real hosts.
  */
-record LinkBinaries(String title, Node node, List<NodeProgram> programs) implements Step {
+record LinkBinaries(String title, Node node, List<NodeProgram> programs, VersionChange version) implements Step {
 
     LinkBinaries {
         programs = List.copyOf(programs);
@@ -35,9 +35,12 @@ record LinkBinaries(String title, Node node, List<NodeProgram> programs) impleme
         for (NodeProgram program : programs) {
             Path source = source(program);
             if (!Files.exists(source)) {
-                return StepState.unknownUntil(FetchBinaries.TITLE);
+                return version.untilFetched();
             }
             if (!isSame(source, program.target())) {
+                if (program.target().equals(node.program().etcd())) {
+                    changes.addAll(version.changes());
+                }
                 changes.add(Change.file(program.target(), "(" + program.access() + ")"));
             }
         }

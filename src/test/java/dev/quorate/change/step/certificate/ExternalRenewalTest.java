@@ -3,13 +3,17 @@ package dev.quorate.change.step.certificate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.remote.FileAccess;
+import dev.quorate.adapter.x509.PemFiles;
 import dev.quorate.adoption.CheckCertificates;
 import dev.quorate.cluster.home.ClientSettings;
 import dev.quorate.cluster.node.NodeFile;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.pki.AuthorityRotation;
 import dev.quorate.model.pki.PkiStore;
+import dev.quorate.model.pki.StoreImports;
+import dev.quorate.model.pki.StoreRenewals;
 import dev.quorate.model.spec.ClusterAuthority;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.MemberSettings.State;
@@ -25,12 +29,13 @@ import java.nio.file.StandardCopyOption;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The tool that built an adopted cluster renews its certificates after Quorate has issued some. */
+/** A colleague, or the tool that built an adopted cluster, changes its certificates after this machine has issued some. */
 class ExternalRenewalTest {
     @TempDir
     private Path root;
@@ -93,13 +98,93 @@ class ExternalRenewalTest {
     }
 
     @Test
-    void aMemberThatQuorateBuiltGetsTheStoredCertificate() throws Exception {
+    void aMemberThatQuorateBuiltKeepsANewerCertificateToo() throws Exception {
         install(store, 1, spec);
 
         assertThat(HostCertificates.of(layout.withAdopted(false), store, store.authorityFile())
                         .wanted())
                 .map(NodeFile::target)
-                .contains(certificate().target());
+                .containsExactly(root.resolve("host/ca.crt"));
+    }
+
+    @Test
+    void aRenewalHereDoesNotBringBackAKeyThatAColleagueHasReplaced() throws Exception {
+        install(store, 1, spec);
+        layout = layout.withAdopted(false);
+
+        new StoreRenewals(store).renew(store.authority(PkiStore.NO_PASSPHRASE), store.certificates(), false);
+        assertThat(inspect(Set.of()))
+                .isInstanceOf(StepState.Blocked.class)
+                .asString()
+                .contains("etcd.key was replaced", "--new-key");
+
+        new StoreRenewals(store).renew(store.authority(PkiStore.NO_PASSPHRASE), store.certificates(), true);
+        assertThat(inspect(Set.of())).isInstanceOf(StepState.Needed.class);
+    }
+
+    @Test
+    void anAuthorityThatAColleagueHasAddedStaysUntilARotationThatKnowsIt() throws Exception {
+        install(store, 1, spec);
+        Path both = Files.writeString(
+                root.resolve("host/ca.crt"),
+                Files.readString(otherStore().authorityFile()) + Files.readString(store.authorityFile()));
+        assertThat(inspect(Set.of()))
+                .isInstanceOf(StepState.Done.class)
+                .asString()
+                .contains("ca.crt is kept", "pki import");
+
+        new StoreImports(store).authority(both, Optional.of(store.authorityKeyFile()), PkiStore.NO_PASSPHRASE);
+        assertThat(inspect(Set.of())).isEqualTo(StepState.done());
+
+        AuthorityRotation rotation = beginRotation();
+        Files.write(both, Files.readAllBytes(rotation.trusted()));
+        rotation.adopt(PkiStore.NO_PASSPHRASE);
+        rotation.dropFormer();
+        Step step = distribution(store, List.of());
+        assertThat(step.inspect()).isInstanceOf(StepState.Needed.class);
+        step.apply();
+        assertThat(PemFiles.certificates(both)).containsExactly(store.authorityCertificate());
+    }
+
+    @Test
+    void aRotationDoesNotRemoveAnAuthorityThatItDoesNotKnow() throws Exception {
+        Files.writeString(
+                root.resolve("host/ca.crt"),
+                Files.readString(otherStore().authorityFile()) + Files.readString(store.authorityFile()));
+        beginRotation();
+
+        assertThat(inspect(Set.of()))
+                .isInstanceOf(StepState.Blocked.class)
+                .asString()
+                .contains("would lock out its clients");
+    }
+
+    @Test
+    void aCopyFromTheMiddleOfARotationDoesNotBringBackTheOldAuthority() throws Exception {
+        Files.writeString(
+                root.resolve("host/ca.crt"),
+                PemFiles.certificates(beginRotation().trusted()).getFirst().pem());
+
+        assertThat(inspect(Set.of()))
+                .isInstanceOf(StepState.Blocked.class)
+                .asString()
+                .contains("continued on another machine");
+    }
+
+    @Test
+    void anAuthorityThatAColleagueHasRenewedStays() throws Exception {
+        install(store, 1, spec);
+        Files.writeString(
+                root.resolve("host/ca.crt"),
+                store.authority(PkiStore.NO_PASSPHRASE).renewed().certificate().pem());
+
+        assertThat(inspect(Set.of())).isEqualTo(StepState.done());
+    }
+
+    private AuthorityRotation beginRotation() {
+        var rotation = new AuthorityRotation(store, Clock.systemUTC());
+        rotation.prepare(spec.certificates().authority().request());
+        return rotation;
     }
 
     @Test

@@ -239,6 +239,7 @@ class HostStepsTest {
         Step step = InstallBinaries.of(layout.node(), List.of(program));
         host.withFile(program.target(), "old", FileAccess.PROGRAM)
                 .answeringBeginning("sh -c 'export LC_ALL=C\nown=", "")
+                .answering("/usr/local/bin/etcd --version", "etcd Version: 3.4.23\n")
                 .answering(
                         InstallBinaries.receive(program, program.source().of("amd64"))
                                 .line(),
@@ -247,7 +248,10 @@ class HostStepsTest {
         assertThat(step.inspect())
                 .isEqualTo(StepState.needed(
                         "binaries are missing or different",
-                        List.of(Change.file(Path.of("/usr/local/bin/etcd"), "(0755)"))));
+                        List.of(
+                                Change.of("upgrade etcd from 3.4.23 to "
+                                        + layout.node().version()),
+                                Change.file(Path.of("/usr/local/bin/etcd"), "(0755)"))));
         step.apply();
         assertThat(host.changes()).hasSize(1);
         try (Stream<Path> cached = Files.list(here.resolve("cache"))) {
