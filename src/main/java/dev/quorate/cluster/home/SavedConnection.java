@@ -26,7 +26,8 @@ public interface SavedConnection {
                         ExitCode.INVALID_INPUT,
                         "there is no saved connection to " + cluster
                                 + ", and its certificates were not issued on this machine",
-                        "save a connection: connect ENDPOINTS --cacert ... --cert ... --key ..., then context save "
-                                + cluster));
+                        ("to log in with a member's certificate, run 'cluster adopt %1$s --hosts HOST --force --copy-certificate'; or"
+                                        + " save a connection: connect ENDPOINTS --cacert ... --cert ... --key ..., then context save %1$s")
+                                .formatted(cluster)));
     }
 }

@@ -9,6 +9,8 @@ import dev.quorate.adapter.x509.PassphraseSource;
 import dev.quorate.adapter.x509.PemFiles;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.files.AtomicFile;
+import dev.quorate.base.files.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +29,8 @@ public final class AuthorityRotation {
 
     private static final String NEXT = "next";
     private static final String TRUSTED = "trusted.crt";
+
+    private static final String NEW_KEYS = "new-keys";
 
     private final PkiStore store;
     private final PkiStore next;
@@ -111,6 +115,33 @@ public final class AuthorityRotation {
         }
     }
 
+    /** Whether the certificates get new keys. */
+    public boolean replacesKeys() {
+        return Files.exists(next.directory().resolve(NEW_KEYS));
+    }
+
+    /** @throws OperatorException if the new authority may have signed the old keys: those certificates are public, and stay valid */
+    public void requireKeysReplaceable() {
+        if (isAdopted() && !replacesKeys()) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "this rotation cannot replace the keys, because the new CA has already signed them",
+                    "finish it with 'pki rotate-ca', then start another with 'pki rotate-ca --new-keys'");
+        }
+    }
+
+    /** Makes the rotation replace the keys, whichever command continues it. */
+    public void replaceKeys() {
+        requireKeysReplaceable();
+        Path mark = next.directory().resolve(NEW_KEYS);
+        try {
+            PrivateFiles.createDirectory(next.directory());
+            AtomicFile.write(mark, "");
+        } catch (IOException e) {
+            throw unwritable(mark, e);
+        }
+    }
+
     /** The file with the certificates of both authorities, the new one first. */
     public Path trusted() {
         return next.directory().resolve(TRUSTED);
@@ -159,7 +190,7 @@ public final class AuthorityRotation {
     }
 
     /**
-     * Makes the new authority sign all certificates again, with their existing keys. From then on, the store trusts both
+     * Makes the new authority sign all certificates again. From then on, the store trusts both
      * authorities.
      */
     public void adopt(PassphraseSource passphrases) {
@@ -167,7 +198,22 @@ public final class AuthorityRotation {
         if (!isAdopted()) {
             put(new CertificateChain(PemFiles.certificates(trusted())));
         }
-        new StoreRenewals(store).renew(authority, unsigned(), false);
+        if (replacesKeys()) {
+            parkWithoutKeys();
+        }
+        new StoreRenewals(store).renew(authority, unsigned(), replacesKeys());
+    }
+
+    /** Only their owners can replace those keys. If the certificates stayed in the store, the next renewal would sign the old keys. */
+    private void parkWithoutKeys() {
+        List<IssuedCertificate> foreign = unsigned().stream()
+                .filter(each -> !Files.exists(each.keyFile()))
+                .toList();
+        store.directoryPath().write(List.of(), transaction -> {
+            for (IssuedCertificate each : foreign) {
+                transaction.park(each.files().certificate());
+            }
+        });
     }
 
     /** Makes the store trust only the new authority. */

@@ -2,6 +2,7 @@ package dev.quorate.model.pki;
 
 import dev.quorate.adapter.x509.Certificate;
 import dev.quorate.adapter.x509.DirectoryFailures;
+import dev.quorate.adapter.x509.EncryptedKeys;
 import dev.quorate.adapter.x509.IssuedCertificate;
 import dev.quorate.adapter.x509.Passphrase;
 import dev.quorate.adapter.x509.PassphraseSource;
@@ -58,6 +59,17 @@ public record Exports(PkiStore store) {
     /** Writes the CA, the certificate and its key to three files in {@code directory}. */
     public void files(IssuedCertificate certificate, Path directory) {
         write(separateFiles(certificate, ClientFiles.in(directory, certificate.name())));
+    }
+
+    /** Writes the CA's file and {@code key}, encrypted, to {@code directory}. {@link AuthorityFiles} finds them there. */
+    public void authority(PrivateKey key, Passphrase passphrase, Path directory) {
+        write(List.of(
+                new ExportedFile(
+                        directory.resolve("ca.key"),
+                        EncryptedKeys.encrypt(key, passphrase).bytes(),
+                        DirectoryOperations.PRIVATE),
+                new ExportedFile(
+                        directory.resolve("ca.crt"), store.authorityChain().pemBytes(), DirectoryOperations.PUBLIC)));
     }
 
     /** Writes key, certificate and authority to one PKCS#12 file with mode 0600. */

@@ -47,8 +47,13 @@ public record StoreRenewals(PkiStore store) {
      */
     public List<IssuedCertificate> renew(
             CertificateAuthority authority, List<IssuedCertificate> certificates, boolean newKeys) {
+        // A rotation that replaces the keys may have been interrupted before it has done so.
+        boolean rotating = new AuthorityRotation(store, store.directoryPath().clock()).replacesKeys();
         List<Renewed> all = KeyPairs.onAllCpus(
-                certificates, old -> newKeys ? withNewKey(authority, old) : withItsKey(authority, old));
+                certificates,
+                old -> newKeys || (rotating && !old.certificate().isSignedBy(authority.certificate()))
+                        ? withNewKey(authority, old)
+                        : withItsKey(authority, old));
         List<byte[]> contents =
                 all.stream().map(each -> store.withChain(each.certificate())).toList();
         store.directoryPath().write(all.stream().map(this::entry).toList(), transaction -> {

@@ -1,14 +1,17 @@
 package dev.quorate.model.pki;
 
 import dev.quorate.adapter.x509.CertificateAuthority;
+import dev.quorate.adapter.x509.DirectoryFailures;
 import dev.quorate.adapter.x509.IssuedCertificate;
-import dev.quorate.adapter.x509.Pem;
 import dev.quorate.adapter.x509.RevocationList;
 import dev.quorate.adapter.x509.RevocationReason;
 import dev.quorate.adapter.x509.Validity;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import java.io.IOException;
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,7 +25,7 @@ import java.util.stream.Stream;
 /** The revoked certificates of a store, and the revocation list that etcd reads as {@code client-crl-file}. */
 public record StoreRevocations(PkiStore store) {
 
-    /** The revocation list in PEM. etcd's {@code client-crl-file} accepts PEM and DER (Go's {@code x509.ParseCRL}). */
+    /** The revocation list. It is in DER, because etcd 3.6 and later cannot read PEM, and then refuse every client. */
     public static final String LIST = "ca.crl";
 
     /** Serials in lower-case hexadecimal. */
@@ -90,6 +93,17 @@ public record StoreRevocations(PkiStore store) {
                 .toList();
     }
 
+    /** Whether the list is in PEM, as earlier releases wrote it. */
+    public boolean isPem() {
+        Path list = store.directoryPath().file(LIST);
+        try {
+            return Files.isRegularFile(list)
+                    && Files.readString(list, StandardCharsets.ISO_8859_1).startsWith("-----BEGIN");
+        } catch (IOException e) {
+            throw DirectoryFailures.of("read", list, e);
+        }
+    }
+
     /** Writes the revocation list again, with a later expiry. */
     public Path refresh(CertificateAuthority authority, Duration listValidity) {
         return write(authority, List.of(), listValidity);
@@ -101,8 +115,8 @@ public record StoreRevocations(PkiStore store) {
                 .toList();
         Instant now = store.directoryPath().clock().instant();
         Validity validity = Validity.from(now, listValidity.plus(Validity.BACKDATE));
-        Pem pem = new Pem("X509 CRL", new RevocationList(revoked, now, validity).signed(authority));
-        store.directoryPath().write(added, transaction -> transaction.putPublic(LIST, pem.bytes()));
+        byte[] list = new RevocationList(revoked, now, validity).signed(authority);
+        store.directoryPath().write(added, transaction -> transaction.putPublic(LIST, list));
         return store.directoryPath().file(LIST);
     }
 

@@ -145,7 +145,7 @@ record AuthorityCommands(Stores stores, Passphrases passphrases) implements Comm
                 .group(CertificateCommands.GROUP)
                 .details("""
                     etcd reads the revocation list (client-crl-file) for every new connection, so copy the new list to each
-                    member. Clients that are already connected stay connected.
+                    member. Clients that are already connected stay connected. A YAML configuration file cannot set that option.
                     Earlier certificates with the same name are also revoked if they have not expired.
                     """)
                 .effect(Effect.DISRUPTS)
@@ -165,7 +165,7 @@ record AuthorityCommands(Stores stores, Passphrases passphrases) implements Comm
         CertificateAuthority authority = passphrases.authority(invocation, store);
         StoreRevocations.Revoked revoked = new StoreRevocations(store)
                 .revoke(authority, certificate, invocation.get(REASON), invocation.get(LIST_DAYS));
-        invocation.note("copy " + revoked.list() + " to each member's client-crl-file");
+        RevocationAdvice.of(revoked.list(), stores.validSpec(invocation)).forEach(invocation::note);
         invocation.print(AuthorityViews.revoked(certificate, revoked));
     }
 
@@ -183,7 +183,8 @@ record AuthorityCommands(Stores stores, Passphrases passphrases) implements Comm
         PkiStore store = stores.withAuthority(invocation);
         StoreRevocations revocations = new StoreRevocations(store);
         if (!invocation.dryRun()) {
-            revocations.refresh(passphrases.authority(invocation, store), invocation.get(LIST_DAYS));
+            Path list = revocations.refresh(passphrases.authority(invocation, store), invocation.get(LIST_DAYS));
+            RevocationAdvice.of(list, stores.validSpec(invocation)).forEach(invocation::note);
         }
         invocation.print(AuthorityViews.list(store, revocations.serials()));
     }

@@ -71,6 +71,9 @@ record PkiExchangeCommands(Stores stores, Passphrases passphrases) implements Co
         'pki renew' and 'pki rotate-ca' update the exported files, except PKCS#12 files. You can change the owner and the
         mode of the files; an update keeps both. A file whose content you have changed is not updated.
 
+        The name ca exports the CA itself to a directory (default: ca-copy), with its key encrypted by a passphrase.
+        'pki import' reads that directory. The copy is not updated.
+
           pki export root --format pkcs12 --to root.p12
           pki export apiserver-etcd-client --format kubeadm --to kubernetes-pki
           pki export root --format files --to root-tls
@@ -114,6 +117,24 @@ record PkiExchangeCommands(Stores stores, Passphrases passphrases) implements Co
     }
 
     private void exporting(Invocation invocation) {
+        if (invocation.get(EXPORTED).equals(PkiStore.AUTHORITY)) {
+            exportAuthority(invocation);
+        } else {
+            exportCertificate(invocation);
+        }
+    }
+
+    private void exportAuthority(Invocation invocation) {
+        if (invocation.given(FORMAT) && invocation.get(FORMAT) != Format.FILES) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS, "the CA can be exported only as separate files", "omit --format");
+        }
+        Path target = invocation.get(TO).orElse(Path.of("ca-copy"));
+        requireOutside(target, Format.FILES);
+        new AuthorityExport(stores.withAuthority(invocation), passphrases, stores.clock()).run(invocation, target);
+    }
+
+    private void exportCertificate(Invocation invocation) {
         PkiStore store = stores.withAuthority(invocation);
         String name = exported(invocation, store);
         Format format = invocation.get(FORMAT);

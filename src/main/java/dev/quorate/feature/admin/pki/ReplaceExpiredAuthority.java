@@ -24,7 +24,7 @@ import java.util.Set;
  *
  * @param clock decides whether it has expired
  */
-record ReplaceExpiredAuthority(Clock clock, PassphraseSource passphrases) implements ClusterOperation {
+record ReplaceExpiredAuthority(Clock clock, PassphraseSource passphrases, boolean newKeys) implements ClusterOperation {
 
     @Override
     public String name() {
@@ -41,6 +41,9 @@ record ReplaceExpiredAuthority(Clock clock, PassphraseSource passphrases) implem
         if (rotation.isFinished()) {
             return;
         }
+        if (newKeys) {
+            rotation.replaceKeys();
+        }
         rotation.prepare(spec.certificates().authority().request());
         rotation.adopt(passphrases);
         rotation.dropFormer();
@@ -56,7 +59,7 @@ record ReplaceExpiredAuthority(Clock clock, PassphraseSource passphrases) implem
         StoreStep issue = new StoreStep(
                 "issue certificates",
                 name,
-                "create a new CA and reissue all certificates",
+                "create a new CA and reissue all certificates with %s keys".formatted(newKeys ? "new" : "the same"),
                 rotation::isFinished,
                 () -> renew(rotation, cluster.spec()));
         return List.of(

@@ -29,7 +29,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /** One phase of replacing a cluster's certificate authority. Clients must be updated before the next phase. */
-record RotateAuthority(Phase phase, RestartRules rules, PassphraseSource passphrases) implements ClusterOperation {
+record RotateAuthority(Phase phase, RestartRules rules, PassphraseSource passphrases, boolean newKeys)
+        implements ClusterOperation {
 
     /** The phases in order, each with its consequence for members and clients. */
     enum Phase {
@@ -79,6 +80,18 @@ record RotateAuthority(Phase phase, RestartRules rules, PassphraseSource passphr
     }
 
     @Override
+    public String inputs() {
+        return newKeys ? "new keys" : "";
+    }
+
+    @Override
+    public void begin(KnownCluster cluster) {
+        if (newKeys) {
+            new AuthorityRotation(cluster.pki(Clock.systemUTC()), Clock.systemUTC()).replaceKeys();
+        }
+    }
+
+    @Override
     public List<Stage> plan(OperationContext cluster) {
         AuthorityRotation rotation =
                 new AuthorityRotation(cluster.pki(), cluster.tools().clock());
@@ -113,7 +126,7 @@ record RotateAuthority(Phase phase, RestartRules rules, PassphraseSource passphr
         Step issue = new StoreStep(
                 "issue certificates",
                 cluster.spec().name(),
-                "reissue all certificates, signed by the new CA",
+                "reissue all certificates with %s keys, signed by the new CA".formatted(newKeys ? "new" : "the same"),
                 () -> rotation.isAdopted() && rotation.unsigned().isEmpty(),
                 () -> rotation.adopt(passphrases));
         return Stage.sequence(
@@ -125,9 +138,12 @@ record RotateAuthority(Phase phase, RestartRules rules, PassphraseSource passphr
                 List.of(installation.record(), installation.check(), Stage.of(cluster.awaitHealthy())));
     }
 
-    private static Set<Path> unsigned(AuthorityRotation rotation) {
+    private Set<Path> unsigned(AuthorityRotation rotation) {
         Set<Path> files = new LinkedHashSet<>();
         rotation.unsigned().stream().map(IssuedCertificate::certificateFile).forEach(files::add);
+        if (newKeys) {
+            rotation.unsigned().stream().map(IssuedCertificate::keyFile).forEach(files::add);
+        }
         return files;
     }
 

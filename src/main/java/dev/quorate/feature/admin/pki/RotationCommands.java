@@ -30,8 +30,10 @@ record RotationCommands(SharedServices shared) implements CommandGroup {
     private static final String DETAILS = """
         The rotation has three steps. Each step is a separate plan that you confirm. Updated clients keep working throughout.
           1. Members trust the new CA in addition to the old CA. They are restarted one at a time.
-          2. All certificates are signed again by the new CA, with the same keys, and installed on the hosts.
+          2. All certificates are signed again by the new CA and installed on the hosts. Revoked certificates are not.
           3. Members stop trusting the old CA. They are restarted one at a time.
+        Members and clients keep their keys, so a key that has leaked still works afterwards. Use --new-keys to replace them. You need that flag only in the first run.
+
         Before step 2, clients on other machines must trust both CAs. Before step 3, they need certificates from the new CA. Each step updates the bundles that 'pki export' wrote on this machine. Use --until-step to stop after a step, copy the bundles to the clients, and then run the command again.
         If the cluster contains Kubernetes keys, or if you exported files for kubeadm, the rotation stops after step 1. If API servers are running, it also stops after step 2. Copy the new files to the API servers, restart them, and run the command again.
 
@@ -46,6 +48,9 @@ record RotationCommands(SharedServices shared) implements CommandGroup {
             Phase.DROP_OLD.number(),
             "stops after step 1, 2 or 3");
 
+    private static final Flag<Boolean> NEW_KEYS =
+            Flag.bool("new-keys", "also replaces the keys of members and clients, so that no old key works afterwards");
+
     @Override
     public List<CommandSpec> commands() {
         return List.of(
@@ -56,7 +61,7 @@ record RotationCommands(SharedServices shared) implements CommandGroup {
                         .effect(Effect.DISRUPTS)
                         .changes(shared.clusterChoice()::target)
                         .arguments(ClusterChoice.NAME)
-                        .flags(ClusterChoice.FILE, UNTIL, RollingFlags.OUTAGE, RollingFlags.SOAK)
+                        .flags(ClusterChoice.FILE, UNTIL, NEW_KEYS, RollingFlags.OUTAGE, RollingFlags.SOAK)
                         .flags(PassphraseFlags.FILE, PassphraseFlags.ENVIRONMENT, SudoFlags.FILE, SudoFlags.ENVIRONMENT)
                         .flags(PlanHash.APPROVE)
                         .runs(this::rotate));
@@ -67,17 +72,22 @@ record RotationCommands(SharedServices shared) implements CommandGroup {
         run(
                 invocation,
                 shared.clusterChoice().cluster(invocation),
-                new ChangeOrder(ChangeOrder.Kind.ROTATE_CA, last, invocation.get(RollingFlags.SOAK)));
+                new ChangeOrder(ChangeOrder.Kind.ROTATE_CA, last, invocation.get(RollingFlags.SOAK)),
+                invocation.get(NEW_KEYS));
     }
 
     void run(Invocation invocation, KnownCluster cluster, ChangeOrder order) throws Exception {
+        run(invocation, cluster, order, false);
+    }
+
+    private void run(Invocation invocation, KnownCluster cluster, ChangeOrder order, boolean newKeys) throws Exception {
         MemberOwner.require(OwnerTask.REPLACE_CA, cluster.spec());
         new ClusterCertificates(cluster.spec()).requireUsed();
         AuthorityRotation rotation = new AuthorityRotation(cluster.pki(shared.clock()), shared.clock());
         requirePossible(rotation, order);
         new IssueForAdopted(order.title(), shared, shared.passphrases().once(invocation))
                 .runIfNeeded(invocation, cluster);
-        new RotationRun(shared, invocation, cluster, order).run(rotation);
+        new RotationRun(shared, invocation, cluster, order).run(rotation, newKeys || rotation.replacesKeys());
     }
 
     private static int step(String word) throws BadValueException {

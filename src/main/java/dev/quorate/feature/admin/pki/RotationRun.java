@@ -18,11 +18,14 @@ record RotationRun(SharedServices shared, Invocation invocation, KnownCluster cl
     private static final String STOPS =
             "if Kubernetes uses the cluster, the rotation stops here until the API servers are restarted";
 
-    void run(AuthorityRotation rotation) throws Exception {
+    void run(AuthorityRotation rotation, boolean newKeys) throws Exception {
+        var keys = new RotationKeys(cluster.spec(), cluster.pki(shared.clock()), rotation, newKeys);
+        keys.require();
+        keys.notes().forEach(invocation::note);
         RollingChange change = new RollingChange(shared.operations(), order);
         PassphraseSource passphrases = shared.passphrases().once(invocation);
         if (rotation.hasExpired()) {
-            change.run(invocation, cluster, new ReplaceExpiredAuthority(shared.clock(), passphrases), true);
+            change.run(invocation, cluster, new ReplaceExpiredAuthority(shared.clock(), passphrases, newKeys), true);
             return;
         }
         int last = Character.digit(order.arguments().getFirst().charAt(0), 10);
@@ -34,7 +37,7 @@ record RotationRun(SharedServices shared, Invocation invocation, KnownCluster cl
                 change,
                 Phase.left(rotation).stream()
                         .filter(phase -> phase.number() <= last)
-                        .map(phase -> new RotateAuthority(phase, order.rules(invocation), passphrases))
+                        .map(phase -> new RotateAuthority(phase, order.rules(invocation), passphrases, newKeys))
                         .toList());
     }
 

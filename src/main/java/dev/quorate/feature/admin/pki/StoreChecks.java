@@ -77,6 +77,11 @@ final class StoreChecks {
                     "the CA certificate is self-signed, but its signature is invalid",
                     "the file is damaged or was changed; restore " + store.authorityFile() + " from a backup");
         }
+        if (new StoreRevocations(store).isPem()) {
+            findings.warning(
+                    StoreRevocations.LIST + " is in PEM format, so etcd 3.6 and later would refuse every client",
+                    "write the list again with 'pki crl', and copy it to the members that use it");
+        }
         permissions(store.directory(), "rwx------", "chmod 0700 ", findings);
         if (Files.exists(store.authorityKeyFile())) {
             permissions(store.authorityKeyFile(), "rw-------", "chmod 0600 ", findings);

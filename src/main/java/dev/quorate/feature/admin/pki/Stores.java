@@ -10,6 +10,7 @@ import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.spec.ClusterAuthority;
 import dev.quorate.model.spec.ClusterCertificates;
 import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.file.ClusterDocument;
 import dev.quorate.model.spec.file.ClusterFile;
 import dev.quorate.session.Sessions;
 import dev.quorate.session.StateDirectory;
@@ -146,6 +147,14 @@ record Stores(Sessions sessions, StateDirectory stateDirectory, Clock clock) {
     /** The cluster file in {@code --file}, else that of the current cluster, if there is one. */
     Optional<ClusterSpec> clusterSpec(Values values) {
         return values.get(PkiFlags.CLUSTER_FILE).or(() -> keptFile(values)).map(ClusterFile::load);
+    }
+
+    /** The file of the current cluster, if it has one without errors. */
+    Optional<ClusterSpec> validSpec(Values values) {
+        return keptFile(values)
+                .map(ClusterFile::read)
+                .filter(file -> file.faults().isEmpty())
+                .map(ClusterDocument::spec);
     }
 
     private Optional<Path> keptFile(Values values) {

@@ -161,7 +161,7 @@ class CertificateInstallationIT {
     void anExpiredAuthorityIsReplacedThoughNoMemberAnswers() throws Exception {
         expire();
 
-        run(new ReplaceExpiredAuthority(CLOCK, PkiStore.NO_PASSPHRASE));
+        run(new ReplaceExpiredAuthority(CLOCK, PkiStore.NO_PASSPHRASE, false));
 
         assertThat(cluster.state().votes().healthy()).isEqualTo(3);
         assertThat(cluster.up().changes()).isZero();
@@ -206,7 +206,7 @@ class CertificateInstallationIT {
     }
 
     private static ClusterOperation rotate(Phase phase) {
-        return new RotateAuthority(phase, RestartRules.DEFAULT, PkiStore.NO_PASSPHRASE);
+        return new RotateAuthority(phase, RestartRules.DEFAULT, PkiStore.NO_PASSPHRASE, false);
     }
 
     private static void run(ClusterOperation operation) {

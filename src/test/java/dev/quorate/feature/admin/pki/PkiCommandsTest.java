@@ -329,6 +329,36 @@ class PkiCommandsTest {
     }
 
     @Test
+    void aListOfAnEarlierReleaseIsReportedAndWrittenAgain() throws IOException {
+        console.run("pki", "init");
+        console.run("pki", "issue", "--client", "guest");
+        console.run("pki", "revoke", "guest");
+        Path list = console.file("ca.crl");
+        Files.writeString(list, OpenSsl.output("crl", "-inform", "DER", "-in", list));
+        assertThat(console.run("pki", "lint").written()).contains("ca.crl is in PEM format");
+
+        console.run("pki", "crl");
+
+        assertThat(OpenSsl.output("crl", "-inform", "DER", "-in", list, "-noout", "-text"))
+                .contains("Serial Number");
+        assertThat(console.run("pki", "lint").written()).doesNotContain("PEM format");
+    }
+
+    @Test
+    void exportsTheCaWithAKeyThatOpensslOpensOnlyWithItsPassphrase(@TempDir Path copy) {
+        console.run("pki", "init");
+
+        console.run("pki", "export", "ca", "--to", copy.toString(), "--passphrase-env", "CA_PASSPHRASE");
+
+        assertThat(copy.resolve("ca.key")).content().startsWith("-----BEGIN ENCRYPTED PRIVATE KEY");
+        assertThat(OpenSsl.output("pkey", "-pubout", "-passin", "pass:correct horse", "-in", copy.resolve("ca.key")))
+                .isEqualTo(OpenSsl.output("x509", "-pubkey", "-noout", "-in", copy.resolve("ca.crt")));
+        assertThatThrownBy(() ->
+                        console.run("pki", "export", "ca", "--to", console.pki().toString()))
+                .hasMessageContaining("contains a PKI");
+    }
+
+    @Test
     void lintShowsTheMatrixAndEveryFindingWithItsRemedy() throws IOException {
         console.run("pki", "init");
         console.run("pki", "issue", "--mode", "per-member", "--member", "etcd1=10.0.0.1");

@@ -28,7 +28,7 @@ class ReplaceExpiredAuthorityTest {
     @Test
     void isContinuedUntilHostsHaveTheNewCertificates() {
         KnownCluster cluster = expired();
-        ReplaceExpiredAuthority replacement = new ReplaceExpiredAuthority(CLOCK, PkiStore.NO_PASSPHRASE);
+        ReplaceExpiredAuthority replacement = new ReplaceExpiredAuthority(CLOCK, PkiStore.NO_PASSPHRASE, false);
 
         replacement.begin(cluster);
 
