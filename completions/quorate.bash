@@ -620,7 +620,7 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--directory=directory' '--file=file' '--member=' '--config=file' '--etcd-version=')
         ;;
     'pki rotate-ca')
-        flags=(--file --until-step --allow-outage --soak --passphrase-file --passphrase-env --sudo-password-file --sudo-password-env --approve)
+        flags=(--file --until-step --new-keys --allow-outage --soak --passphrase-file --passphrase-env --sudo-password-file --sudo-password-env --approve)
         kinds=('--file=file' '--until-step=' '--soak=' '--passphrase-file=file' '--passphrase-env=' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '1=live')
         ;;
     host)

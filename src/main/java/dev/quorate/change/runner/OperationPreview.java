@@ -1,6 +1,5 @@
 package dev.quorate.change.runner;
 
-import dev.quorate.cluster.records.ExistingMembers;
 import dev.quorate.adapter.etcd.CachedClients;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ReadOnlyHost;
@@ -16,6 +15,7 @@ import dev.quorate.cluster.home.SavedConnection;
 import dev.quorate.cluster.hosts.ClusterHosts;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.UsableHints;
+import dev.quorate.cluster.records.ExistingMembers;
 import dev.quorate.kernel.plan.CheckPreconditions;
 import dev.quorate.kernel.plan.Plan;
 import dev.quorate.kernel.plan.PlanListener;

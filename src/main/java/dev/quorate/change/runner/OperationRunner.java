@@ -1,6 +1,5 @@
 package dev.quorate.change.runner;
 
-import dev.quorate.cluster.records.ExistingMembers;
 import dev.quorate.adapter.etcd.CachedClients;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.remote.Host;
@@ -31,6 +30,7 @@ import dev.quorate.cluster.hosts.ClusterHosts.Hosts;
 import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.UsableHints;
+import dev.quorate.cluster.records.ExistingMembers;
 import dev.quorate.cluster.records.SeenRevision;
 import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.cluster.records.UnfinishedOperations;

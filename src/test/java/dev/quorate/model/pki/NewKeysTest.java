@@ -40,6 +40,17 @@ class NewKeysTest {
     }
 
     @Test
+    void aLaterRunReplacesTheKeysWithoutBeingAskedAgain() {
+        rotation.replaceKeys();
+
+        new AuthorityRotation(store, Clock.systemUTC()).adopt(PkiStore.NO_PASSPHRASE);
+
+        assertThat(rotation.unsigned()).isEmpty();
+        assertThat(store.require("app").certificate().isOf(old.x509().getPublicKey()))
+                .isFalse();
+    }
+
+    @Test
     void aCertificateWhoseKeyIsElsewhereLeavesTheStore() throws IOException {
         Files.delete(store.require("app").keyFile());
         rotation.replaceKeys();

@@ -40,6 +40,7 @@ class RevocationListIT {
             assertThat(Logins.works(cluster, pki.resolve("leaver.crt"), pki.resolve("leaver.key")))
                     .isTrue();
 
+            Files.copy(pki.resolve("ca.crl"), cluster.host("etcd1").root().resolve("etc/etcd/ca.crl"));
             Path file = cluster.known().clusterDirectory().file();
             Files.writeString(
                     file,
@@ -47,7 +48,7 @@ class RevocationListIT {
                             .replaceFirst("(?m)^  form: .*\\n", "")
                             .replaceFirst(
                                     "(?m)^  options:",
-                                    "  form: flags\n  options:\n    client-crl-file: " + pki.resolve("ca.crl")));
+                                    "  form: flags\n  options:\n    client-crl-file: /etc/etcd/ca.crl"));
             assertThat(quorate.scriptSucceeds("cluster up --yes --allow-outage; pki crl")
                             .errorText())
                     .doesNotContain("still accept");
