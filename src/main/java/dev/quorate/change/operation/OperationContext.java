@@ -278,6 +278,16 @@ public record OperationContext(
         if (AppliedFile.isCurrent(cluster)) {
             files.add(clusterDirectory().applied()); // first: it is compared with the others
         }
+        return write(text, files);
+    }
+
+    /** Like {@link #updateFile()}, for a change that the hosts have yet to get, so the record of what they have stays. */
+    public Stage updateFileToApply() {
+        return write(cluster.document().text(), Set.of());
+    }
+
+    private Stage write(String text, Set<Path> records) {
+        Set<Path> files = new LinkedHashSet<>(records);
         files.addAll(List.of(cluster.document().file(), clusterDirectory().file()));
         return Stage.oneByOne(files, file -> new UpdateClusterFile(tools.here(), file, text));
     }

@@ -36,8 +36,10 @@ import java.util.stream.Stream;
  *
  * @param added the member that {@code cluster grow} has added to the file
  * @param ending runs when the cluster is up
+ * @param editsFile whether the file was changed in memory, and is to be written only when the checks have passed
  */
-public record ClusterUp(Optional<NodeSpec> added, PlanOptions options, Ending ending) implements ClusterOperation {
+public record ClusterUp(Optional<NodeSpec> added, PlanOptions options, Ending ending, boolean editsFile)
+        implements ClusterOperation {
 
     /** An action that follows an operation. */
     @FunctionalInterface
@@ -52,6 +54,14 @@ public record ClusterUp(Optional<NodeSpec> added, PlanOptions options, Ending en
 
     public ClusterUp(PlanOptions options, Ending ending) {
         this(Optional.empty(), options, ending);
+    }
+
+    public ClusterUp(Optional<NodeSpec> added, PlanOptions options, Ending ending) {
+        this(added, options, ending, false);
+    }
+
+    public ClusterUp editingFile() {
+        return new ClusterUp(added, options, ending, true);
     }
 
     @Override
@@ -97,6 +107,7 @@ public record ClusterUp(Optional<NodeSpec> added, PlanOptions options, Ending en
                         preparation.importAuthority(options))),
                 preparation.here(),
                 List.of(preparation.trialStart()),
+                writeFile(cluster, stages),
                 preparation.onHosts(),
                 List.of(
                         stages.restartSilent().onlyIf(!cluster.cluster().isNew()),
@@ -122,6 +133,14 @@ public record ClusterUp(Optional<NodeSpec> added, PlanOptions options, Ending en
                         .noneMatch(this::onlyStartsBeside));
     }
 
+    private List<Stage> writeFile(OperationContext cluster, ClusterStages stages) {
+        if (!editsFile) {
+            return List.of();
+        }
+        return List.of(
+                CheckPreconditions.of(cluster.name(), List.of(stages.restartOutdated())), cluster.updateFileToApply());
+    }
+
     private Stage moveMembers(OperationContext cluster, ClusterStages stages) {
         return AddressChange.sinceApplied(cluster.cluster())
                 .filter(ClientChange::endsOldAccess)
@@ -139,7 +158,7 @@ public record ClusterUp(Optional<NodeSpec> added, PlanOptions options, Ending en
     /** A run that only repairs hosts leaves nothing to continue. */
     @Override
     public Optional<UnfinishedOperation> record(KnownCluster cluster) {
-        if (cluster.isNew() || options.recovering() || AppliedFile.isCurrent(cluster)) {
+        if (cluster.isNew() || options.recovering() || (!editsFile && AppliedFile.isCurrent(cluster))) {
             return Optional.empty();
         }
         return Optional.of(added.map(member -> UnfinishedOperations.growth(member, cluster.name()))
@@ -164,7 +183,11 @@ public record ClusterUp(Optional<NodeSpec> added, PlanOptions options, Ending en
 
     /** Applying the cluster file would undo the steps of {@code other}, which cannot finish without a quorum. */
     private boolean onlyStartsBeside(UnfinishedOperation other) {
-        return added.isEmpty() && !options.recovering() && !options.comparing() && other.isAheadOfClusterFile();
+        return added.isEmpty()
+                && !editsFile
+                && !options.recovering()
+                && !options.comparing()
+                && other.isAheadOfClusterFile();
     }
 
     @Override
@@ -235,7 +258,11 @@ public record ClusterUp(Optional<NodeSpec> added, PlanOptions options, Ending en
      */
     @Override
     public void begin(KnownCluster cluster) {
-        cluster.keep();
+        if (editsFile) {
+            AppliedFile.keepCopy(cluster);
+        } else {
+            cluster.keep();
+        }
         if (cluster.isNew()) {
             RevisionRecord.write(cluster.clusterDirectory(), 0);
         }

@@ -55,7 +55,7 @@ public final class AppliedFile {
     }
 
     /** Records the saved copy of the file, which is about to be replaced, unless there is a record. */
-    static void keepCopy(KnownCluster cluster) {
+    public static void keepCopy(KnownCluster cluster) {
         Path copy = cluster.clusterDirectory().file();
         if (!cluster.isNew() && !Files.exists(cluster.clusterDirectory().applied()) && Files.exists(copy)) {
             ClusterFile.write(

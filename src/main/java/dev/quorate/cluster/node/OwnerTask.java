@@ -33,6 +33,7 @@ public enum OwnerTask {
     /** Changing the settings with which a member starts. An operation needs it unless it declares less access. */
     CONFIGURE(
             "cluster guard",
+            "cluster up --option",
             "recover auth",
             "recover certificates",
             "pki renew --install",

@@ -3,6 +3,7 @@ package dev.quorate.change.stages;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.quorate.Program;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.base.failure.ExitCode;
@@ -163,6 +164,47 @@ class RollingFilesIT {
 
         assertThat(configurations()).isEqualTo(files);
         assertThat(processes()).isEqualTo(processes);
+    }
+
+    @Test
+    void anOptionIsWrittenToTheClusterFileOnlyIfItsRolloutBegins() throws Exception {
+        cluster.up();
+        var program = new Program(directory).findingEtcd();
+        Path file = cluster.known().clusterDirectory().file();
+        String before = Files.readString(file);
+        String command = "cluster up lab --option max-txn-ops=321";
+
+        assertThat(program.scriptSucceeds(command + " --dry-run").output()).contains("max-txn-ops");
+        assertThat(program.scriptFails("cluster up lab --option auth-token=nonsense --yes")
+                        .text())
+                .contains("trial start");
+        assertThat(file).hasContent(before);
+
+        Node down = cluster.layout("etcd3").node();
+        down.services().stop(down.service());
+        program.scriptSucceeds(command + " --yes");
+
+        assertThat(file).content().contains("max-txn-ops: 321");
+        assertThat(configurations()).allMatch(text -> text.contains("max-txn-ops: 321"));
+        set(Setting.ofFlag("max-txn-ops").orElseThrow(), "321");
+        remember();
+        assertThat(cluster.up().changes()).isZero();
+    }
+
+    @Test
+    void anOptionWhoseRestartIsRefusedIsNotWrittenToTheClusterFile(@TempDir Path other) throws Exception {
+        try (LocalCluster single = LocalCluster.of(other, 1)) {
+            single.up();
+
+            assertThat(new Program(other)
+                            .findingEtcd()
+                            .scriptFails("cluster up lab --option max-txn-ops=321 --yes")
+                            .text())
+                    .contains("--allow-outage");
+
+            assertThat(single.known().clusterDirectory().file())
+                    .hasContent(single.known().document().text());
+        }
     }
 
     @Test

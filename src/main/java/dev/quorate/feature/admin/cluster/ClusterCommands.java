@@ -78,7 +78,7 @@ public record ClusterCommands(MemberChanges changes, CommandSpec.Handler status)
                                 RollingFlags.OUTAGE,
                                 PassphraseFlags.FILE,
                                 PassphraseFlags.ENVIRONMENT)
-                        .flags(START_ONLY, UPDATE_FILE, PlanHash.APPROVE)
+                        .flags(OptionChange.FLAG, START_ONLY, UPDATE_FILE, PlanHash.APPROVE)
                         .details(ClusterHelp.UP)
                         .runs(this::up),
                 command(changes.choice(), "drift", "Shows where the hosts differ from the cluster file", Effect.READS)
@@ -190,17 +190,33 @@ public record ClusterCommands(MemberChanges changes, CommandSpec.Handler status)
     private void up(Invocation invocation) throws Exception {
         KnownCluster cluster = changes.choice().cluster(invocation);
         cluster.remarks().forEach(invocation::note);
-        if (invocation.get(UPDATE_FILE) && invocation.get(START_ONLY)) {
-            throw OperatorException.of(
-                    ExitCode.BAD_ARGUMENTS, "--start-only and --update-file cannot be used together");
-        }
-        if (invocation.get(UPDATE_FILE)) {
+        requireOneMode(invocation);
+        if (invocation.given(OptionChange.FLAG)) {
+            setOptions(invocation, cluster);
+        } else if (invocation.get(UPDATE_FILE)) {
             changes.operations().get().run(invocation, cluster, new UpdateFromHosts());
         } else if (invocation.get(START_ONLY)) {
             changes.operations().get().run(invocation, cluster.asRunning(), new StartStoppedMembers(this::arrive));
         } else {
             apply(invocation, cluster, orderOf(cluster));
         }
+    }
+
+    private static void requireOneMode(Invocation invocation) {
+        if (invocation.get(UPDATE_FILE) && invocation.get(START_ONLY)) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS, "--start-only and --update-file cannot be used together");
+        }
+        if (invocation.given(OptionChange.FLAG) && (invocation.get(UPDATE_FILE) || invocation.get(START_ONLY))) {
+            throw OperatorException.of(
+                    ExitCode.BAD_ARGUMENTS, "--option cannot be used with --start-only or --update-file");
+        }
+    }
+
+    private void setOptions(Invocation invocation, KnownCluster cluster) throws Exception {
+        KnownCluster edited = OptionChange.applyAll(invocation.get(OptionChange.FLAG), cluster);
+        ClusterUp up = new ClusterUp(options(invocation), this::arrive).editingFile();
+        new RollingChange(changes.operations().get(), orderOf(edited)).run(invocation, edited, up, true);
     }
 
     /** It is the same for a colleague, whose file has other comments and SSH settings. */

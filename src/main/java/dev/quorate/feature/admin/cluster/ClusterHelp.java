@@ -48,6 +48,8 @@ final class ClusterHelp {
 
         To turn TLS on for a running cluster, change configuration.tls.peers, configuration.tls.clients or both from none to another mode. The members are restarted twice for each port, and all hosts must be available. The command asks again before the members stop serving clients without TLS. TLS cannot be turned off in this way.
 
+        With --option NAME=VALUE, the command also sets an etcd option for all members, such as quota-backend-bytes=8589934592. It edits the cluster file after etcd has accepted the value in a trial start. A dry run or a refused plan does not change the file.
+
         With --start-only, the command only starts the members that are stopped, with the files that they have. That also works while another change is unfinished, and without a quorum.
 
         If the cluster is already running, hosts that are unreachable or unsuitable are skipped, and the other hosts are updated. To create a cluster, all hosts must be available. The exit status is 0 if everything matches the cluster file, and 1 if a step failed. %s""".formatted(STATUSES);

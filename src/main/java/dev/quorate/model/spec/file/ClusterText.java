@@ -150,6 +150,27 @@ public record ClusterText(String text) {
                 : with(member, "options", YamlWriter.of(Map.of(option, YamlWriter.of(value))), lastLine(member) + 1);
     }
 
+    /** This text with {@code value} for one of the options that all members share. */
+    public ClusterText withOption(String option, String value) {
+        return with((MappingNode) root(), List.of("configuration", "options", option), YamlWriter.of(value));
+    }
+
+    /** The sections of {@code path} that are missing or empty are written in braces. */
+    private ClusterText with(MappingNode mapping, List<String> path, String yaml) {
+        List<String> rest = path.subList(1, path.size());
+        Node present = value(mapping, path.getFirst()).orElse(null);
+        if (!rest.isEmpty() && present instanceof MappingNode section) {
+            return with(section, rest, yaml);
+        }
+        String nested = yaml;
+        for (String key : rest.reversed()) {
+            nested = YamlWriter.of(Map.of(key, nested));
+        }
+        boolean empty = present != null
+                && present.getStartMark().getIndex() == present.getEndMark().getIndex();
+        return with(mapping, path.getFirst(), empty ? " " + nested : nested, lastLine(mapping) + 1);
+    }
+
     /** @param line where a new key is inserted, unless {@code mapping} is in braces */
     private ClusterText with(MappingNode mapping, String key, String yaml, int line) {
         Optional<Node> old = value(mapping, key);
@@ -240,7 +261,7 @@ public record ClusterText(String text) {
     static int lastLine(Node node) {
         return switch (node) {
             case MappingNode mapping
-            when !mapping.getValue().isEmpty() ->
+            when !mapping.getValue().isEmpty() && mapping.getFlowStyle() != FlowStyle.FLOW ->
                 lastLine(mapping.getValue().getLast().getValueNode());
             case SequenceNode sequence
             when !sequence.getValue().isEmpty() ->

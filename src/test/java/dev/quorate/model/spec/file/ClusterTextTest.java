@@ -3,6 +3,7 @@ package dev.quorate.model.spec.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.spec.NodeSpec;
 import java.nio.file.Path;
 import java.util.List;
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ClusterTextTest {
 
@@ -42,6 +44,32 @@ class ClusterTextTest {
         assertThat(changed)
                 .isEqualTo(TEXT.replace(
                         "            b.lan]\n", "            b.lan]\n  - name: etcd3\n    address: 10.0.0.3\n"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "configuration:\n",
+                "configuration:  # ours\n  # options: {}\n",
+                "configuration: {}\n",
+                "configuration: {options: {snapshot-count: 1}}\n",
+                "configuration:\n  options:\n",
+                "configuration:\n  options:\n    log-level: warn  # ours\n",
+                "configuration:\n  options:\n    snapshot-count: 1  # ours",
+                "configuration:\n  tls: {\n    clients: none\n  }\n"
+            })
+    void aSharedOptionIsSetHoweverItsSectionIsWritten(String section) {
+        String changed = new ClusterText(TEXT + section)
+                .withOption("snapshot-count", "7000")
+                .text();
+
+        assertThat(ClusterDocument.parse(Path.of("cluster.yaml"), changed)
+                        .spec()
+                        .configuration()
+                        .options())
+                .containsEntry(Setting.SNAPSHOT_COUNT, "7000");
+        assertThat(changed.split("#", -1)).hasSameSizeAs((TEXT + section).split("#", -1));
     }
 
     @Test
