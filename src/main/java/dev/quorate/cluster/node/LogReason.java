@@ -51,8 +51,8 @@ public final class LogReason {
 
     private static final Pattern ERROR = Pattern.compile("\"error\":\"|: Control process exited");
 
-    private static final Pattern FIELD =
-            Pattern.compile("\"(msg|error|panic|environment-variable)\":\"((?:[^\"\\\\]++|\\\\.)*+)\"");
+    private static final Pattern FIELD = Pattern.compile(
+            "\"(msg|(?:tmp-)?(?:dir-)?path|error|panic|environment-variable)\":\"((?:[^\"\\\\]++|\\\\.)*+)\"");
 
     /** A frame of a Go stack trace. The first line of a long trace is no longer among the last lines of the log. */
     private static final Pattern FRAME = Pattern.compile("\\.go:\\d+ \\+0x\\p{XDigit}+");
@@ -64,7 +64,7 @@ public final class LogReason {
 
     /** Errors of the operating system and of TLS, which new data would meet too. */
     private static final Pattern ABOUT_HOST = Pattern.compile(
-            "(?i)permission denied|not permitted|read-only file system|no space left|quota exceeded|too many open files|file too large|allocate memory|OS thread|Failed at step|out of memory|already locked|temporarily unavailable|\\bbind: |\\btls: |x509: ");
+            "(?i)permission denied|not permitted|read-only file system|no space left|quota exceeded|too many open files|file too large|allocate memory|OS thread|Failed at step|out of memory|already locked|no locks available|temporarily unavailable|\\bbind: |\\btls: |x509: ");
 
     private static final Pattern CHECKED = Pattern.compile(
             "(?i)permission denied|read-only file system|no space left|no such file|too many open files|Failed at step|already locked|\\bbind: |x509: ");
@@ -186,7 +186,10 @@ public final class LogReason {
         StringBuilder said = new StringBuilder();
         Matcher field = FIELD.matcher(line);
         while (field.find()) {
-            said.append(said.isEmpty() ? "" : ": ").append(field.group(2).replace("\\\"", "\""));
+            boolean repeated = field.group(1).endsWith("path") && line.indexOf(field.group(2), field.end()) >= 0;
+            if (!repeated) {
+                said.append(said.isEmpty() ? "" : ": ").append(field.group(2).replace("\\\"", "\""));
+            }
         }
         return SecretLines.removedFromError(said.isEmpty() ? line.strip() : said.toString());
     }

@@ -96,8 +96,22 @@ final class PeerDetectors {
                 Repair.of(
                         Action.REPAIR_NETWORK,
                         targets,
-                        text(links, PeerLink::from),
-                        text(links, link -> link.url().text())));
+                        text(oneWay(links), PeerLink::from),
+                        text(oneWay(links), link -> link.url().text())));
+    }
+
+    /** If one member is cut off in both directions, the links that lead to it describe the whole fault. */
+    private static List<PeerLink> oneWay(List<PeerLink> links) {
+        for (String member : distinct(links, PeerLink::to)) {
+            List<PeerLink> inward = only(links, link -> link.to().equals(member));
+            List<String> others = distinct(inward, PeerLink::from);
+            if (links.stream()
+                    .allMatch(link ->
+                            inward.contains(link) || (link.from().equals(member) && others.contains(link.to())))) {
+                return inward;
+            }
+        }
+        return links;
     }
 
     /** A connection to an address that the host does not have says nothing about a firewall. */

@@ -29,6 +29,16 @@ class LogReasonTest {
     }
 
     @Test
+    void quotesThePathOnce() {
+        String line = "{\"level\":\"panic\",\"msg\":\"failed to open database\",\"path\":\"/data/db\",\"error\":\"";
+        String noLocks = LogReason.of(List.of(line + "no locks available\"}"));
+
+        assertThat(noLocks).isEqualTo("failed to open database: /data/db: no locks available");
+        assertThat(LogReason.blamesData(noLocks)).isFalse();
+        assertThat(LogReason.of(List.of(line + "open /data/db: denied\"}"))).containsOnlyOnce("/data/db");
+    }
+
+    @Test
     void aRefusedSettingIsFatalAlthoughEtcdLogsItAsAWarning() {
         String refusal = "{\"level\":\"warn\",\"msg\":\"failed to verify flags\",\"error\":\"invalid value\"}";
 

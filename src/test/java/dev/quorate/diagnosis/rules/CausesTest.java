@@ -108,6 +108,22 @@ class CausesTest {
     }
 
     @Test
+    void aMemberThatIsCutOffInBothDirectionsIsOnOneSideOfTheRepair() {
+        Diagnosis found = new BrokenCluster()
+                .serving()
+                .serving()
+                .leaderless(2, 10)
+                .with(
+                        link("etcd3", "etcd1", Result.UNREACHABLE),
+                        link("etcd3", "etcd2", Result.UNREACHABLE),
+                        link("etcd1", "etcd3", Result.UNREACHABLE),
+                        link("etcd2", "etcd3", Result.UNREACHABLE))
+                .diagnosis();
+
+        assertThat(found.next()).contains("between etcd1, etcd2 and https://etcd3.test:2380;");
+    }
+
+    @Test
     void stalledConnectionsAreWaitedForBeforeAnotherCauseIsSought() {
         PeerLink stalled = link("etcd3", "etcd1", Result.STALLED);
         BrokenCluster hanging = new BrokenCluster().serving().serving().unanswering();
