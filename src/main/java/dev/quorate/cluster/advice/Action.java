@@ -94,6 +94,7 @@ public enum Action {
     FIND_CAUSE("Quorate cannot explain this{0}; read etcd's log {1}, and the kernel's log on the host"),
     REDUCE_DATA(
             "run {space} to see which keys fill the database, delete those that are not needed, and then recover the space; or raise quota-backend-bytes and restart the members one at a time"),
+    MOVE_DATA("{0}"),
     REDUCE_LOAD("{0}; then run recover again"),
     REPAIR_CONNECTION("{0}; then run recover again"),
     REMOVE_OBSTACLE("for {members}: {0}; then run recover again"),
@@ -127,6 +128,9 @@ public enum Action {
     CONFIGURE_MEMBERS(
             onCluster("cluster up"),
             "rewrites the configuration of {members} from the cluster file, and restarts etcd; {loss}"),
+    SET_OPTION(
+            onCluster("cluster up").and(" --option {0}"),
+            "{1} in the cluster file, applies that file, and restarts the members one at a time; {loss}"),
     REPAIR_OWNER(
             inContext("host exec --hosts {hosts} --sudo {0}").onHosts(),
             "gives the data files of {members} back to the user that runs etcd; {loss}"),

@@ -31,6 +31,8 @@ public record Precondition(Kind kind, List<String> members) {
         CREATION_INTERRUPTED("the data was left by an interrupted cluster up", null),
         RECOVERY_WANTED("you still want the recovery", null),
         RECOVERY_UNWANTED("you no longer want the recovery", null),
+        HTTP_CLIENTS("a client uses HTTP instead of gRPC", null),
+        DATA_MUST_LAST("the data is meant to be permanent", null),
         RESTART_FAILED("writes still hang after that restart", null),
         CAUSE_FIXED("the cause of its failure is fixed", null);
 

@@ -1,5 +1,7 @@
 package dev.quorate.cluster.node;
 
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /** What is special about the data of the members of a {@link MemberRuntime}. */
@@ -31,6 +33,11 @@ public interface DataHandling {
     /** Says that {@code node} has got another volume since its cluster was created, and where the old one may be. */
     default Optional<HostFact> replacedVolume(Node node) throws InterruptedException {
         return Optional.empty();
+    }
+
+    /** The directories with data that, by the definition of {@code node}, are deleted with its pod. */
+    default List<Path> temporaryDirectories(Node node) throws InterruptedException {
+        return List.of();
     }
 
     /** Whether a member that has lost its data begins again as a cluster of one, without {@link SettingsEdits#guardDefinition}. */

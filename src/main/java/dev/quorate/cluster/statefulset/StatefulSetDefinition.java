@@ -6,11 +6,14 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.container.BitnamiImage;
 import dev.quorate.model.nodeconfig.NodeSettings;
+import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.spec.StatefulSetSpec;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A StatefulSet as its owner has defined it now. The methods that resolve settings read ConfigMaps and Secrets on their first call.
@@ -177,6 +180,26 @@ public record StatefulSetDefinition(StatefulSetSpec spec, PlainValue json, Plain
                                 in(pod).subPath(mount)))
                         .stream())
                 .toList();
+    }
+
+    /** The directories with the data of {@code pod} whose volumes are deleted with it. */
+    public List<Path> temporaryDirectories(String pod) {
+        return Stream.of(Setting.DATA_DIR, Setting.WAL_DIR)
+                .flatMap(setting -> settings(pod).path(setting).stream())
+                .filter(this::isTemporary)
+                .toList();
+    }
+
+    private boolean isTemporary(Path directory) {
+        return container.get("volumeMounts").items().stream()
+                .filter(mount -> directory.startsWith(Path.of("/", mount.text("mountPath"))))
+                .max(Comparator.comparingInt(mount -> mount.text("mountPath").length()))
+                .map(mount -> mount.text("name"))
+                .filter(volume -> claim(volume, "").isEmpty())
+                .filter(volume -> podSpec().get("volumes").items().stream()
+                        .anyMatch(each ->
+                                each.text("name").equals(volume) && (each.has("emptyDir") || each.has("ephemeral"))))
+                .isPresent();
     }
 
     private Optional<String> claim(String volume, String pod) {

@@ -154,6 +154,8 @@ public final class ClientChecks {
                         path -> findings.note(
                                 path.member(),
                                 path.problem(),
-                                "if a client uses HTTP, advertise the client port and set enable-grpc-gateway to true; with client-cert-auth, etcd must also accept its own server certificate from a client (usage clientAuth, trusted CA, client-cert-allowed-hostname)"));
+                                path.switchedOff()
+                                        ? "if a client uses HTTP, set enable-grpc-gateway to true; to do that, run 'cluster up --option enable-grpc-gateway=true'"
+                                        : "if a client uses HTTP, advertise the client port and set enable-grpc-gateway to true; with client-cert-auth, etcd must also accept its own server certificate from a client (usage clientAuth, trusted CA, client-cert-allowed-hostname)"));
     }
 }

@@ -1,15 +1,20 @@
 package dev.quorate.diagnosis.check;
 
+import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EndpointStatus;
+import dev.quorate.diagnosis.evidence.CurrentKeys;
 import dev.quorate.diagnosis.reading.MemberReadings;
 import dev.quorate.kernel.finding.Findings;
 import dev.quorate.kernel.finding.Severity;
 import dev.quorate.kernel.output.ByteSize;
 import dev.quorate.session.health.MemberQuotas;
+import dev.quorate.session.health.MemberState;
 import dev.quorate.session.health.Metrics;
 import dev.quorate.session.health.MetricsPeriod;
 import dev.quorate.session.health.QuotaUse;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /** Checks of the size and the content of the databases. */
@@ -27,14 +32,17 @@ public final class DatabaseChecks {
     private DatabaseChecks() {}
 
     /** Finds databases that are nearly full (alert {@code etcdDatabaseQuotaLowSpace}). */
-    public static void quota(MemberReadings member, Findings findings) {
-        QuotaUse.of(member.state(), member.quota())
-                .ifPresent(use -> use.severity()
-                        .ifPresent(severity -> findings.add(
-                                severity,
-                                member.name(),
-                                use.text(),
-                                "run 'space recover', or increase quota-backend-bytes")));
+    public static void quota(ExaminedCluster cluster, Findings findings) {
+        Map<Endpoint, Long> quotas = new HashMap<>(cluster.evidence().readings().quotas());
+        quotas.putAll(cluster.evidence().client().serving().quotas());
+        String remedy = CurrentKeys.fillDatabase(cluster.evidence())
+                ? "delete keys, or increase quota-backend-bytes; 'recover' shows how"
+                : "run 'space recover', or increase quota-backend-bytes";
+        for (MemberState member : cluster.state().members()) {
+            QuotaUse.of(member, member.endpoint().map(quotas::get))
+                    .ifPresent(use -> use.severity()
+                            .ifPresent(severity -> findings.add(severity, member.name(), use.text(), remedy)));
+        }
     }
 
     /** Finds databases that will be full within four hours (alert {@code etcdExcessiveDatabaseGrowth}). */
@@ -96,7 +104,7 @@ public final class DatabaseChecks {
             findings.note(
                     member.name(),
                     "the history has never been compacted, so every write makes the database larger",
-                    "run 'compaction --keep 1000' and 'defrag --rolling', and set auto-compaction-retention on all members");
+                    "run 'compaction --keep 1000' and 'defrag --rolling', and set auto-compaction-retention on all members, unless it is set already");
         }
     }
 

@@ -5,12 +5,13 @@ import dev.quorate.base.time.DurationText;
 import dev.quorate.cluster.hosts.HostReply;
 import dev.quorate.cluster.node.HostFact;
 import dev.quorate.diagnosis.evidence.HostEvidence;
-import dev.quorate.diagnosis.reading.MemberReadings;
+import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.reading.Readings;
 import dev.quorate.kernel.finding.Findings;
 import dev.quorate.kernel.finding.Severity;
 import dev.quorate.kernel.output.ByteSize;
 import dev.quorate.session.health.DiskRoom;
+import dev.quorate.session.health.MemberState;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
@@ -45,8 +46,12 @@ public final class HostChecks {
 
     /** Finds disks without room for the second copy of the database that a defragmentation writes. */
     public static void diskSpace(ExaminedCluster cluster, Findings findings) {
-        for (MemberReadings member : cluster.members()) {
-            long needed = member.status().map(EndpointStatus::dbSizeInUse).orElse(0L) + LOG_FILES;
+        for (MemberEvidence member : cluster.evidence().members()) {
+            long needed = member.state()
+                            .flatMap(MemberState::status)
+                            .map(EndpointStatus::dbSizeInUse)
+                            .orElse(0L)
+                    + LOG_FILES;
             Optional.ofNullable(cluster.machines().get(member.name()))
                     .filter(HostEvidence::knowsFree)
                     .map(HostEvidence::free)
@@ -88,14 +93,23 @@ public final class HostChecks {
 
     /** Finds {@code force-new-cluster} left in a configuration after a recovery. */
     public static void forceFlag(ExaminedCluster cluster, Findings findings) {
-        cluster.machines().forEach((member, host) -> {
-            for (String file : host.forcedBy()) {
+        cluster.evidence().forcedBy().forEach((member, files) -> {
+            for (String file : files) {
                 findings.blocker(
                         member,
-                        file + " sets force-new-cluster, so the next restart will split the cluster",
+                        file + " sets force-new-cluster, so each start of this member removes all other members",
                         "remove the setting and run systemctl daemon-reload before the member restarts");
             }
         });
+    }
+
+    /** Finds data that does not survive a reboot, or its pod. */
+    public static void temporaryStorage(ExaminedCluster cluster, Findings findings) {
+        for (MemberEvidence member : cluster.evidence().members()) {
+            cluster.evidence().runProblems(member).stream()
+                    .filter(fact -> fact.is(HostFact.Kind.VOLATILE))
+                    .forEach(fact -> findings.warning(member.name(), fact.what(), fact.remedy()));
+        }
     }
 
     /** Finds containers whose data is deleted together with them. */

@@ -8,6 +8,7 @@ import dev.quorate.adapter.etcd.Readiness;
 import dev.quorate.base.concurrent.Pending;
 import dev.quorate.base.failure.Refusal;
 import dev.quorate.base.time.Sleeper;
+import dev.quorate.diagnosis.evidence.CurrentKeys;
 import dev.quorate.diagnosis.evidence.Depth;
 import dev.quorate.diagnosis.load.Traffic;
 import dev.quorate.diagnosis.reading.KnownCertificate;
@@ -32,7 +33,8 @@ import java.util.function.Function;
 public record MemberProbe(EtcdClient client, EtcdSettings.Timeouts timeouts, ClusterState state, Depth depth) {
 
     /** The metrics that {@code status} shows. */
-    private static final List<String> BRIEF = List.of(MemberQuotas.METRIC, MemberReadings.START_TIME);
+    private static final List<String> BRIEF =
+            List.of(MemberQuotas.METRIC, MemberReadings.START_TIME, CurrentKeys.KEYS, CurrentKeys.REVISION);
 
     private static final List<String> ALL = List.of("");
 

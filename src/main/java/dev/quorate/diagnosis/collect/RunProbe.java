@@ -63,6 +63,7 @@ record RunProbe(Clock clock, Clock working, MissingDisks missingDisks) {
         Map<String, String> discards = new ConcurrentHashMap<>();
         Map<String, List<HostFact>> problems = reported(asked, hosts, discards);
         add(problems, all.getFirst().name(), ofCluster(all, endpoints));
+        addTemporary(problems, all, hosts);
         Map<String, RecentErrors> logs = logs(
                 problems,
                 down.stream()
@@ -104,6 +105,26 @@ record RunProbe(Clock clock, Clock working, MissingDisks missingDisks) {
                 member,
                 more,
                 (own, _) -> Stream.concat(own.stream(), more.stream()).toList());
+    }
+
+    /** The files of a pod without a volume claim cannot be read, so only its definition shows why. */
+    private void addTemporary(
+            Map<String, List<HostFact>> problems, List<NodeLayout> all, Map<String, HostReply<HostEvidence>> hosts)
+            throws InterruptedException {
+        List<NodeLayout> unread = all.stream()
+                .filter(layout -> EvidenceCollector.answer(hosts, layout)
+                        .value()
+                        .filter(host -> host.unread().isEmpty())
+                        .isEmpty())
+                .toList();
+        search(
+                problems,
+                unread,
+                LOG_TIMEOUT,
+                HostFact.Kind.UNKNOWN,
+                layout -> layout.runtime().data().temporaryDirectories(layout.node()).stream()
+                        .map(directory -> HostFact.of("process-empty-dir", directory))
+                        .toList());
     }
 
     /** These checks take several commands on each host, so they wait for an error in a log. */

@@ -119,11 +119,9 @@ public final class Detectors {
             several(RecordDetectors::replacementOpen),
             always(RecordDetectors::snapshotGiven),
             several(RecoveryDetectors::unfinished),
-            always(RiskDetectors::clocks),
             always(RiskDetectors::crashes),
             withQuorum(RiskDetectors::incompleteLearner),
             always(RiskDetectors::processes),
-            withQuorum(RiskDetectors::quota),
             withQuorum(RiskDetectors::votesDiffer),
             withQuorum(RiskDetectors::unfinishedJoin),
             always(RiskDetectors::unverified),
@@ -134,7 +132,6 @@ public final class Detectors {
             withQuorum(ServingDetectors::available),
             withQuorum(ServingDetectors::cutOff),
             withQuorum(ServingDetectors::degraded),
-            withQuorum(ServingDetectors::fullDisk),
             withQuorum(ServingDetectors::mixedVersions),
             withQuorum(ServingDetectors::noSpace),
             withQuorum(ServingDetectors::partlyHidden),
@@ -156,7 +153,6 @@ public final class Detectors {
             withoutQuorum(StartDetectors::cannotStart),
             withQuorum((evidence, _) -> StartDetectors.displacedByCopy(evidence)),
             withoutQuorum(StartDetectors::displacedByCopy),
-            always(StartDetectors::forceFlag),
             always(StartDetectors::obstacles),
             withQuorum(StartDetectors::renamedByCopy),
             withQuorum(UrlDetectors::addedWithOtherUrl),
@@ -185,7 +181,7 @@ public final class Detectors {
             check("raft-lag", "members", NOTICED, MemberChecks::raftLag, STATUS),
             check("unfinished-operation", "members", SHOWN, MemberChecks::unfinishedOperation),
             check("settings", "settings", SHOWN, HostChecks::settings, SETTINGS),
-            check("quota", "database size", SHOWN, each(DatabaseChecks::quota), QUOTA),
+            check("quota", "database size", SHOWN, DatabaseChecks::quota, QUOTA).judgedBy(RiskDetectors::quota),
             check("database-growth", "database size", NOTICED, DatabaseChecks::databaseGrowth, QUOTA, METRICS),
             check("fragmentation", "database size", NOTICED, each(DatabaseChecks::fragmentation), STATUS),
             check("history", "database size", NOTICED, each(DatabaseChecks::uncompacted), METRICS),
@@ -220,10 +216,14 @@ public final class Detectors {
             check("auth-revision", "metrics", NOTICED, MetricChecks::authRevision, METRICS),
             check("open-files", "metrics", NOTICED, each(MetricChecks::openFiles), METRICS),
             check("host-unreachable", "hosts", SHOWN, HostChecks::uncheckedHost, HOST),
-            check("disk-space", "hosts", SHOWN, HostChecks::diskSpace, FREE_SPACE, STATUS),
-            check("host-clock", "hosts", SHOWN, HostChecks::hostClock, CLOCK),
+            check("disk-space", "hosts", SHOWN, HostChecks::diskSpace, FREE_SPACE, STATUS)
+                    .judgedBy(RiskDetectors::fullDisk),
+            check("host-clock", "hosts", SHOWN, HostChecks::hostClock, CLOCK).judgedBy(RiskDetectors::clocks),
             check("stray-files", "hosts", SHOWN, HostChecks::strayFiles, FREE_SPACE, DATA_FILES),
-            check("force-new-cluster-flag", "hosts", SHOWN, HostChecks::forceFlag, HOST),
+            check("force-new-cluster-flag", "hosts", SHOWN, HostChecks::forceFlag, HOST)
+                    .judgedBy(StartDetectors::forceFlag),
+            check("temporary-storage", "hosts", SHOWN, HostChecks::temporaryStorage, HOST)
+                    .judgedBy(RiskDetectors::temporaryStorage),
             check("container-volume", "hosts", SHOWN, HostChecks::volume, HOST),
             check("empty-start", "hosts", SHOWN, HostChecks::emptyStart, HOST_FILES),
             check("repair", "hosts", SHOWN, HostChecks::repair, HOST_FILES),
@@ -245,9 +245,9 @@ public final class Detectors {
                 .toList();
     }
 
-    private static Row check(
+    private static RoutineCheck check(
             String id, String topic, RoutineCheck.Weight weight, Check<ExaminedCluster> check, CheckInput... inputs) {
-        return new RoutineCheck(id, topic, weight, check, List.of(inputs));
+        return new RoutineCheck(id, topic, weight, check, List.of(inputs), Optional.empty());
     }
 
     /** A condition of which the output says whether it was checked, even if it was not found. */

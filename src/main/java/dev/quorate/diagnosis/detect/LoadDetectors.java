@@ -1,6 +1,7 @@
 package dev.quorate.diagnosis.detect;
 
 import dev.quorate.cluster.advice.Action;
+import dev.quorate.cluster.advice.Precondition;
 import dev.quorate.cluster.advice.RepairOptions;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.MemberCondition;
@@ -8,11 +9,13 @@ import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.load.Bottleneck;
 import dev.quorate.diagnosis.load.FailedStreams;
 import dev.quorate.diagnosis.load.LoadEvidence;
+import dev.quorate.diagnosis.load.PathTrial;
 import dev.quorate.diagnosis.load.RefusedRequests;
 import dev.quorate.diagnosis.load.Traffic;
 import dev.quorate.diagnosis.repair.Repair;
 import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.diagnosis.result.ClusterCondition;
+import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.session.health.ClusterState;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -123,7 +126,24 @@ final class LoadDetectors {
         List<Cause> causes = evidence.client().load().unusableGateways().stream()
                 .map(path -> Cause.fact(Cause.Kind.GATEWAY, path.member(), path.problem()))
                 .toList();
-        return Problem.ifAny(ProblemKind.GATEWAY_UNUSABLE, causes, Repair.NONE);
+        List<String> off = evidence.client().load().unusableGateways().stream()
+                .filter(PathTrial::switchedOff)
+                .map(PathTrial::member)
+                .toList();
+        return off.isEmpty()
+                ? Problem.ifAny(ProblemKind.GATEWAY_UNUSABLE, causes, Repair.NONE)
+                : Problem.ifAny(ProblemKind.GATEWAY_OFF, causes, enableGateway(off));
+    }
+
+    /** The gateway may be off on purpose. */
+    private static Repair enableGateway(List<String> members) {
+        return repairs ->
+                RepairOptions.of(repairs.setOption(Setting.ENABLE_GRPC_GATEWAY, "true", "enables the JSON gateway")
+                        .orElseGet(() -> repairs.step(
+                                Action.CHANGE_SETTING,
+                                members,
+                                "set enable-grpc-gateway to true, and restart one member at a time"))
+                        .onlyIf(Precondition.Kind.HTTP_CLIENTS));
     }
 
     /** Only the client's owner knows whether a refusal is a fault. */

@@ -13,6 +13,7 @@ import static dev.quorate.diagnosis.detect.ProblemRole.MEMBERS;
 import static dev.quorate.diagnosis.detect.ProblemRole.NEEDS_RECOVERY;
 import static dev.quorate.diagnosis.detect.ProblemRole.NO_FAULT;
 import static dev.quorate.diagnosis.detect.ProblemRole.OBSTACLE;
+import static dev.quorate.diagnosis.detect.ProblemRole.OPTIONAL;
 import static dev.quorate.diagnosis.detect.ProblemRole.PREFERRED;
 import static dev.quorate.diagnosis.detect.ProblemRole.RISK;
 import static dev.quorate.diagnosis.detect.ProblemRole.SPLIT;
@@ -107,6 +108,8 @@ public enum ProblemKind {
             explainedBy(OLDER_DATA, FOREIGN_ENDPOINTS, SEPARATE_CLUSTERS, OLD_CLUSTER, RESTORED_SEPARATELY)),
     NEW_VOLUME(ALTERNATIVE, onlyWith(AVAILABLE, OLDER_DATA)),
     SNAPSHOT_GIVEN(ALTERNATIVE),
+    GATEWAY_OFF(OPTIONAL, onlyWith(AVAILABLE)),
+    STORAGE_TEMPORARY(OPTIONAL, precedes(GATEWAY_OFF)),
 
     FOUND_EARLIER(EARLIER_FINDING),
     /** Data that differs is worse than a database that is full. */

@@ -44,7 +44,9 @@ public enum ProblemRole {
     /** Every repair fails until this is fixed. */
     OBSTACLE(Timing.BEFORE),
     /** It is reported only if no other problem has a condition. */
-    FAILED_CHECK(Timing.AFTER);
+    FAILED_CHECK(Timing.AFTER),
+    /** It may be intended. Its repair is offered only if the hosts were examined, and there is nothing else to do. */
+    OPTIONAL(Timing.IF_IDLE);
 
     /** Where the repair of a problem goes, compared with the repairs of the roles above. */
     public enum Timing {
@@ -53,7 +55,8 @@ public enum ProblemRole {
         FIRST,
         BEFORE,
         AFTER,
-        ALTERNATIVE
+        ALTERNATIVE,
+        IF_IDLE
     }
 
     private final Timing timing;

@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** The problems of one cluster, after the relations between them have been resolved. */
 public final class Problems {
@@ -79,7 +80,10 @@ public final class Problems {
             List<Problem> own = reported.stream()
                     .filter(problem -> problem.role() == role && !isFault(problem))
                     .toList();
-            shown.addAll(role.timing() == Timing.AFTER || role.timing() == Timing.ALTERNATIVE ? own : own.reversed());
+            shown.addAll(
+                    Set.of(Timing.AFTER, Timing.ALTERNATIVE, Timing.IF_IDLE).contains(role.timing())
+                            ? own
+                            : own.reversed());
         }
         return shown;
     }
@@ -114,7 +118,8 @@ public final class Problems {
     }
 
     private static boolean canWait(Problem problem) {
-        return problem.role().timing() == Timing.AFTER && !problem.role().namesDiagnosis();
+        return problem.role() == ProblemRole.OPTIONAL
+                || (problem.role().timing() == Timing.AFTER && !problem.role().namesDiagnosis());
     }
 
     /** In the order of the repairs, so that the cause of the first step comes first. */

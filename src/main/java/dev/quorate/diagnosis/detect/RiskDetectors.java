@@ -1,11 +1,14 @@
 package dev.quorate.diagnosis.detect;
 
 import dev.quorate.cluster.advice.Action;
+import dev.quorate.cluster.advice.Precondition;
 import dev.quorate.cluster.advice.RepairOptions;
 import dev.quorate.cluster.node.HostFact;
+import dev.quorate.cluster.node.MachineAdvice;
 import dev.quorate.cluster.node.RecentErrors;
 import dev.quorate.cluster.node.RecurringFaults;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
+import dev.quorate.diagnosis.evidence.CurrentKeys;
 import dev.quorate.diagnosis.evidence.EvidenceObservations;
 import dev.quorate.diagnosis.evidence.MemberCondition;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
@@ -14,6 +17,8 @@ import dev.quorate.diagnosis.repair.Repairs;
 import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.diagnosis.result.Observation;
+import dev.quorate.kernel.finding.Finding;
+import dev.quorate.kernel.finding.Location;
 import dev.quorate.kernel.finding.Severity;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberState;
@@ -32,21 +37,70 @@ final class RiskDetectors {
 
     private RiskDetectors() {}
 
-    static Optional<Problem> quota(ClusterEvidence evidence, ClusterState state) {
-        return QuotaUse.fullest(state, evidence.client().serving().quotas())
-                .flatMap(use -> use.severity().map(severity -> {
-                    Problem problem = Problem.of(
-                            ProblemKind.FILLING_UP,
-                            List.of(Cause.fact(Cause.Kind.QUOTA, use.member(), use.text())),
-                            repairs -> RepairOptions.of(repairs.recoverSpace()));
-                    return severity == Severity.BLOCKER
-                            ? problem.named(ClusterCondition.ALMOST_FULL)
-                            : problem.rated(severity);
-                }));
+    static Optional<Problem> quota(ClusterEvidence evidence, List<Finding> findings) {
+        Severity severity = findings.getFirst().severity();
+        return Problem.ifAny(
+                        ProblemKind.FILLING_UP,
+                        fullest(evidence),
+                        Repair.of(repairs -> repairs.space().options().next()))
+                .map(problem -> severity == Severity.BLOCKER
+                        ? problem.named(ClusterCondition.ALMOST_FULL)
+                        : problem.rated(severity));
     }
 
-    static Optional<Problem> clocks(ClusterEvidence evidence) {
-        List<String> wrong = new EvidenceObservations(evidence).failing(Observation.Subject.CLOCK);
+    /** The fullest database of a cluster that has a quorum, unless it has room. */
+    static List<Cause> fullest(ClusterEvidence evidence) {
+        String why = CurrentKeys.fillDatabase(evidence)
+                ? "; its current keys fill it, so a compaction would free little or nothing"
+                : "";
+        return evidence
+                .state()
+                .filter(ClusterState::quorum)
+                .flatMap(state ->
+                        QuotaUse.fullest(state, evidence.client().serving().quotas()))
+                .filter(use -> use.severity().isPresent())
+                .map(use -> Cause.fact(Cause.Kind.QUOTA, use.member(), use.text() + why))
+                .stream()
+                .toList();
+    }
+
+    static Optional<Problem> fullDisk(ClusterEvidence evidence, List<Finding> findings) {
+        List<String> full = blocked(evidence, findings);
+        return Problem.when(
+                evidence.quorum() && !full.isEmpty(),
+                ProblemKind.SERVES_ON_FULL_DISK,
+                repairs -> RepairOptions.of(repairs.machines().freeSpace(full, MachineAdvice.SpaceUse.NEXT_LOG_FILE)));
+    }
+
+    /** Some clusters, such as one for Kubernetes events, are kept in memory on purpose. */
+    static Optional<Problem> temporaryStorage(ClusterEvidence evidence, List<Finding> findings) {
+        List<Cause> causes = findings.stream()
+                .map(found -> Cause.of(Cause.Kind.TEMPORARY_STORAGE, found, found.message()))
+                .toList();
+        return Optional.of(Problem.of(
+                        ProblemKind.STORAGE_TEMPORARY,
+                        causes,
+                        repairs -> RepairOptions.of(repairs.step(
+                                        Action.MOVE_DATA,
+                                        evidence.reporting(HostFact.Kind.VOLATILE),
+                                        findings.getFirst().remedy())
+                                .onlyIf(Precondition.Kind.DATA_MUST_LAST)))
+                .rated(Severity.WARNING));
+    }
+
+    /** The members whose hosts have a blocker. */
+    private static List<String> blocked(ClusterEvidence evidence, List<Finding> findings) {
+        if (!evidence.hosts()) {
+            return List.of();
+        }
+        return findings.stream()
+                .filter(found -> found.severity() == Severity.BLOCKER)
+                .map(found -> ((Location.Named) found.location()).name())
+                .toList();
+    }
+
+    static Optional<Problem> clocks(ClusterEvidence evidence, List<Finding> findings) {
+        List<String> wrong = blocked(evidence, findings);
         return Problem.ifAny(
                 ProblemKind.CLOCK_WRONG,
                 wrong.stream()

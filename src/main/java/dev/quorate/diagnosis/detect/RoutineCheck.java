@@ -14,15 +14,27 @@ import dev.quorate.kernel.finding.Finding;
 import dev.quorate.kernel.finding.Findings;
 import dev.quorate.kernel.finding.Severity;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
 /**
  * A row of {@link Detectors} that has an ID of its own. Users keep IDs in alert rules and scripts, so an ID never changes.
  *
  * @param inputs the readings without which the check cannot tell that all is well
+ * @param verdict takes the place of {@code weight} for findings that have their own problem and repair
  */
-record RoutineCheck(String id, String topic, Weight weight, Check<ExaminedCluster> check, List<CheckInput> inputs)
+record RoutineCheck(
+        String id,
+        String topic,
+        Weight weight,
+        Check<ExaminedCluster> check,
+        List<CheckInput> inputs,
+        Optional<Verdict> verdict)
         implements Detectors.Row {
+
+    /** Makes a problem of the findings of a check. There is at least one, and the worst comes first. */
+    interface Verdict extends BiFunction<ClusterEvidence, List<Finding>, Optional<Problem>> {}
 
     /** What the findings of a check mean for the verdict. */
     enum Weight {
@@ -36,22 +48,33 @@ record RoutineCheck(String id, String topic, Weight weight, Check<ExaminedCluste
         LASTS
     }
 
+    RoutineCheck judgedBy(Verdict own) {
+        return new RoutineCheck(id, topic, weight, check, inputs, Optional.of(own));
+    }
+
     @Override
     public Detectors.Result apply(ClusterEvidence evidence) {
         boolean readable = evidence.depth().level() != Depth.Level.ENDPOINTS || inputs.isEmpty();
-        if (!readable || (weight == Weight.SHOWN && !evidence.depth().routine())) {
+        boolean listed = readable && (weight != Weight.SHOWN || evidence.depth().routine());
+        if (!listed && verdict.isEmpty()) {
             return new Detectors.Result(List.of(), List.of());
         }
         var cluster = new ExaminedCluster(evidence);
         var findings = new Findings();
         check.check(cluster, findings);
-        List<CheckGap> gaps = inputs.stream()
+        List<Finding> found = findings.worstFirst();
+        List<Problem> problems = verdict.isEmpty() || found.isEmpty()
+                ? problems(found, evidence.quorum())
+                : verdict.get().apply(evidence, found).stream().toList();
+        return new Detectors.Result(
+                problems, listed ? List.of(new CheckOutcome(id, topic, found, gaps(cluster))) : List.of());
+    }
+
+    private List<CheckGap> gaps(ExaminedCluster cluster) {
+        return inputs.stream()
                 .flatMap(input -> input.gaps(cluster).stream())
                 .distinct()
                 .toList();
-        return new Detectors.Result(
-                problems(findings.worstFirst(), evidence.quorum()),
-                List.of(new CheckOutcome(id, topic, findings.worstFirst(), gaps)));
     }
 
     /** One warning stands for all of a check, because they have the same remedy. */

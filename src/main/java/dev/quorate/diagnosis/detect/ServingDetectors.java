@@ -8,7 +8,6 @@ import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
 import dev.quorate.cluster.advice.Precondition;
 import dev.quorate.cluster.advice.RepairOptions;
-import dev.quorate.cluster.node.MachineAdvice;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.EvidenceObservations;
 import dev.quorate.diagnosis.evidence.MassDeletion;
@@ -18,6 +17,7 @@ import dev.quorate.diagnosis.load.Traffic;
 import dev.quorate.diagnosis.repair.Repair;
 import dev.quorate.diagnosis.repair.Repairs;
 import dev.quorate.diagnosis.result.Cause;
+import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.diagnosis.result.Observation;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.kernel.output.Quoting;
@@ -46,6 +46,9 @@ final class ServingDetectors {
             return Optional.empty();
         }
         String leader = state.leader().map(MemberState::name).orElseThrow();
+        if (state.writesSlow()) {
+            return Optional.of(slowWrites());
+        }
         // A log that is older than its database would have made the member a damaged one.
         boolean read =
                 evidence.members().stream().anyMatch(member -> member.name().equals(leader) && member.hasUsableData());
@@ -67,16 +70,27 @@ final class ServingDetectors {
                                         : List.of())));
     }
 
+    /** A restart cures a hang, but makes no disk faster. */
+    private static Problem slowWrites() {
+        return Problem.of(
+                        ProblemKind.WRITES_HANG,
+                        repairs -> RepairOptions.of(repairs.members()
+                                .readLogs(List.of(), "a disk is probably slow; see runbook slow-disk")))
+                .named(ClusterCondition.WRITES_SLOW);
+    }
+
     /** Defragmenting pauses one member after another, so members that are down come first. */
     static Optional<Problem> noSpace(ClusterEvidence evidence, ClusterState state) {
-        return Problem.when(
-                state.raised(Alarm.Type.NOSPACE),
+        if (!state.raised(Alarm.Type.NOSPACE)) {
+            return Optional.empty();
+        }
+        return Optional.of(Problem.of(
                 ProblemKind.NO_SPACE,
-                repairs -> RepairOptions.of(
-                                hasRoom(evidence, state)
-                                        ? repairs.step(Action.DISARM_SPACE_ALARM)
-                                        : repairs.recoverSpace())
-                        .precededBy(repairs.members().steps(broken(evidence))));
+                RiskDetectors.fullest(evidence),
+                repairs -> (hasRoom(evidence, state)
+                                ? RepairOptions.of(repairs.step(Action.DISARM_SPACE_ALARM))
+                                : repairs.space().options())
+                        .precededBy(repairs.members().steps(broken(evidence)))));
     }
 
     /** After the quota was raised, the history need not go. A single large write can raise the alarm well below the quota. */
@@ -172,14 +186,6 @@ final class ServingDetectors {
                 repairs -> RepairOptions.of(repairs.step(
                                 Action.REPAIR_NETWORK, names, urls, majority, " (a wrong MTU has the same effect)"))
                         .or(repairs.members().readLog(minority.getFirst()))));
-    }
-
-    static Optional<Problem> fullDisk(ClusterEvidence evidence, ClusterState state) {
-        List<String> full = new EvidenceObservations(evidence).failing(Observation.Subject.FREE_SPACE);
-        return Problem.when(
-                !full.isEmpty(),
-                ProblemKind.SERVES_ON_FULL_DISK,
-                repairs -> RepairOptions.of(repairs.machines().freeSpace(full, MachineAdvice.SpaceUse.NEXT_LOG_FILE)));
     }
 
     static Optional<Problem> mixedVersions(ClusterEvidence evidence, ClusterState state) {

@@ -2,6 +2,7 @@ package dev.quorate.diagnosis.detect;
 
 import dev.quorate.adapter.etcd.Alarm;
 import dev.quorate.cluster.advice.Action;
+import dev.quorate.cluster.advice.RepairOptions;
 import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.Isolation;
 import dev.quorate.cluster.node.MemberRuntime;
@@ -24,6 +25,7 @@ import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.QuotaUse;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -246,11 +248,11 @@ final class SettingDetectors {
                         .severity()
                         .isEmpty())
                 .findFirst()
-                .map(larger -> raise(settings, use, larger, state.raised(Alarm.Type.NOSPACE)));
+                .map(larger -> raise(evidence, use, larger, state.raised(Alarm.Type.NOSPACE)));
     }
 
-    private static Problem raise(SettingComparison settings, QuotaUse use, SettingEntry larger, boolean alarm) {
-        List<String> small = settings.members().stream()
+    private static Problem raise(ClusterEvidence evidence, QuotaUse use, SettingEntry larger, boolean alarm) {
+        List<String> small = evidence.settings().members().stream()
                 .filter(member -> member.effective(QUOTA)
                         .filter(entry -> bytes(entry) < bytes(larger))
                         .isPresent())
@@ -262,10 +264,27 @@ final class SettingDetectors {
         String rest = (small.size() > 1 ? " (one at a time)" : "") + (alarm ? "; then run 'alarm disarm'" : "");
         Problem problem = Problem.of(
                 ProblemKind.QUOTA_TOO_SMALL,
-                List.of(Cause.fact(Cause.Kind.QUOTA, use.member(), use.text())),
-                Repair.of(Action.CHANGE_SETTING, small, how + rest));
+                RiskDetectors.fullest(evidence),
+                repairs -> RepairOptions.of(
+                                larger.status() == SettingEntry.Status.IN_EFFECT && isInClusterFile(evidence, use)
+                                        ? repairs.space()
+                                                .raiseQuota(Collections.max(evidence.client()
+                                                        .serving()
+                                                        .quotas()
+                                                        .values()))
+                                        : List.of())
+                        .or(repairs.step(Action.CHANGE_SETTING, small, how + rest)));
         boolean full = use.severity().equals(Optional.of(Severity.BLOCKER));
         return full && !alarm ? problem.named(ClusterCondition.ALMOST_FULL) : problem.rated(Severity.WARNING);
+    }
+
+    /** A quota that has another source may override the one that {@code cluster up} writes. */
+    private static boolean isInClusterFile(ClusterEvidence evidence, QuotaUse use) {
+        return evidence.members().stream()
+                .filter(member -> member.name().equals(use.member()))
+                .flatMap(member -> new MemberAddresses(evidence).wanted(member).stream())
+                .anyMatch(wanted ->
+                        wanted.get(Setting.QUOTA_BACKEND_BYTES).equals(Optional.of(Long.toString(use.quota()))));
     }
 
     private static long bytes(SettingEntry quota) {

@@ -9,13 +9,13 @@ import dev.quorate.cluster.advice.RepairOptions;
 import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.StartRequirements;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
-import dev.quorate.diagnosis.evidence.HostEvidence;
 import dev.quorate.diagnosis.evidence.MemberCondition;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.evidence.UnformedCluster;
 import dev.quorate.diagnosis.repair.Repair;
 import dev.quorate.diagnosis.repair.Repairs;
 import dev.quorate.diagnosis.result.Cause;
+import dev.quorate.kernel.finding.Finding;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.nodeconfig.SettingEntry;
 import dev.quorate.session.health.ClusterState;
@@ -237,21 +237,15 @@ final class StartDetectors {
     }
 
     /** A recovery in place sets the flag itself, for one start. */
-    static Optional<Problem> forceFlag(ClusterEvidence evidence) {
+    static Optional<Problem> forceFlag(ClusterEvidence evidence, List<Finding> findings) {
         if (evidence.site().recovery().isPresent()) {
             return Optional.empty();
         }
-        List<Cause> causes = new ArrayList<>();
+        List<Cause> causes = findings.stream()
+                .map(found -> Cause.of(Cause.Kind.FORCE_FLAG, found, found.message()))
+                .toList();
         Map<String, String> places = new LinkedHashMap<>();
-        for (MemberEvidence member : evidence.members()) {
-            for (String place : member.host().map(HostEvidence::forcedBy).orElse(List.of())) {
-                causes.add(Cause.fact(
-                        Cause.Kind.FORCE_FLAG,
-                        member.name(),
-                        place + " sets force-new-cluster, so each start of this member removes all other members"));
-                places.merge(member.name(), place, (first, next) -> first + " and " + next);
-            }
-        }
+        evidence.forcedBy().forEach((member, files) -> places.put(member, String.join(" and ", files)));
         return Problem.ifAny(ProblemKind.FORCE_FLAG, causes, Repair.each(Action.REMOVE_FORCE_FLAG, places));
     }
 }

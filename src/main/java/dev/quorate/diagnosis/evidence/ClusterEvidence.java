@@ -16,7 +16,9 @@ import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.ProbeResult;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -238,6 +240,16 @@ public record ClusterEvidence(
                         settings.of(member.name()).stream().flatMap(found -> found.faults().stream()),
                         site.runs().of(member).stream())
                 .toList();
+    }
+
+    /** What gives members {@code force-new-cluster}, by their names. */
+    public Map<String, List<String>> forcedBy() {
+        Map<String, List<String>> places = new LinkedHashMap<>();
+        members.forEach(member -> member.host()
+                .map(HostEvidence::forcedBy)
+                .filter(files -> !files.isEmpty())
+                .ifPresent(files -> places.put(member.name(), files)));
+        return places;
     }
 
     /** The members that one of these keeps from starting. */

@@ -22,16 +22,18 @@ import java.util.TreeMap;
  * @param refusal why etcd does not know who this client is
  * @param traffic what each member did during a second or a few, by its name; measured only if all serve
  * @param quotas the maximum size of the database at each endpoint
+ * @param currentBytes see {@link CurrentKeys#read}
  */
 public record ServingEvidence(
         Optional<Failure> refusal,
         MemberHashes hashes,
         Map<String, Traffic> traffic,
         MassDeletion.Search deletion,
-        Map<Endpoint, Long> quotas) {
+        Map<Endpoint, Long> quotas,
+        long currentBytes) {
 
     public static final ServingEvidence NONE =
-            new ServingEvidence(Optional.empty(), MemberHashes.NONE, Map.of(), MassDeletion.Search.NONE, Map.of());
+            new ServingEvidence(Optional.empty(), MemberHashes.NONE, Map.of(), MassDeletion.Search.NONE, Map.of(), 0);
 
     /** All but the traffic, which is measured afterwards so that these reads and watches are not counted as those of clients. */
     public static ServingEvidence of(EtcdClient client, EtcdSettings settings, ClusterState state)
@@ -42,15 +44,15 @@ public record ServingEvidence(
         Optional<Failure> refusal = state.allServe() ? refusal(client, settings) : Optional.empty();
         MassDeletion.Search deletion =
                 state.allServe() && refusal.isEmpty() ? deletion(client, state) : MassDeletion.Search.NONE;
-        return new ServingEvidence(refusal, hashes, Map.of(), deletion, quotas);
+        return new ServingEvidence(refusal, hashes, Map.of(), deletion, quotas, CurrentKeys.read(client, state));
     }
 
     public static ServingEvidence of(MemberHashes hashes, Map<Endpoint, Long> quotas) {
-        return new ServingEvidence(Optional.empty(), hashes, Map.of(), MassDeletion.Search.NONE, quotas);
+        return new ServingEvidence(Optional.empty(), hashes, Map.of(), MassDeletion.Search.NONE, quotas, 0);
     }
 
     public ServingEvidence with(Map<String, Traffic> measured) {
-        return new ServingEvidence(refusal, hashes, measured, deletion, quotas);
+        return new ServingEvidence(refusal, hashes, measured, deletion, quotas, currentBytes);
     }
 
     /** The mean time that each member takes to sync its log, in seconds, by its name. */

@@ -145,13 +145,23 @@ public record ClientPaths(EtcdClient client, EtcdSettings settings, ClusterState
         if (reply.value().isEmpty()) {
             return PathTrial.untimed(Subject.GATEWAY, member.name(), Answer.UNKNOWN, "it did not respond");
         }
-        GatewayAnswer found = reply.value().get();
+        return answered(member, reply.value().get());
+    }
+
+    private static PathTrial answered(MemberState member, GatewayAnswer found) {
         Answer answer = switch (found.state()) {
             case WORKS -> Answer.YES;
             case OFF, FAILS -> Answer.NO;
             case REFUSES_CERTIFICATE -> Answer.SKIPPED;
         };
-        return PathTrial.untimed(Subject.GATEWAY, member.name(), answer, problem(found));
+        return new PathTrial(
+                Subject.GATEWAY,
+                member.name(),
+                answer,
+                problem(found),
+                Duration.ZERO,
+                Duration.ZERO,
+                found.state() == GatewayAnswer.State.OFF);
     }
 
     private static String problem(GatewayAnswer found) {

@@ -12,8 +12,10 @@ import java.util.Map;
  * @param member empty for the login, which is valid for all members
  * @param problem why it has not succeeded; empty if it has
  * @param fair the part of {@code took} in which this process did not wait for a CPU itself
+ * @param switchedOff whether a setting of the member disables this path
  */
-public record PathTrial(Subject path, String member, Answer answer, String problem, Duration took, Duration fair) {
+public record PathTrial(
+        Subject path, String member, Answer answer, String problem, Duration took, Duration fair, boolean switchedOff) {
 
     /** The default timeout of etcdctl for a request. */
     static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
@@ -28,6 +30,10 @@ public record PathTrial(Subject path, String member, Answer answer, String probl
 
     /** A try ends at the timeout, so its fair time is always a little less. */
     private static final Duration TOLERANCE = Duration.ofMillis(200);
+
+    public PathTrial(Subject path, String member, Answer answer, String problem, Duration took, Duration fair) {
+        this(path, member, answer, problem, took, fair, false);
+    }
 
     static PathTrial untimed(Subject path, String member, Answer answer, String problem) {
         return new PathTrial(path, member, answer, problem, Duration.ZERO, Duration.ZERO);

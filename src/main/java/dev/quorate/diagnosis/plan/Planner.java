@@ -7,6 +7,7 @@ import dev.quorate.diagnosis.detect.Problems;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.repair.Repair;
 import dev.quorate.diagnosis.repair.Repairs;
+import dev.quorate.diagnosis.result.ClusterCondition;
 
 /** Combines the repairs of the problems that are due into one list of options. */
 public record Planner(Problems problems, Repairs repairs) {
@@ -50,6 +51,12 @@ public record Planner(Problems problems, Repairs repairs) {
             case BEFORE -> others.precededBy(own.steps());
             case AFTER -> others.followedBy(own.steps());
             case ALTERNATIVE -> others.orElse(own);
+            case IF_IDLE ->
+                others.next().isEmpty()
+                                && problems.condition() == ClusterCondition.HEALTHY
+                                && repairs.evidence().examined()
+                        ? others.orElse(own)
+                        : others;
         };
     }
 }

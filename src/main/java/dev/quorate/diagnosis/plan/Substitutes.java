@@ -35,13 +35,16 @@ public record Substitutes(Planner planner) {
                 .followedBy(planner.problems().due().stream()
                         .filter(problem -> problem.role() == ProblemRole.FOLLOW_UP)
                         .flatMap(problem -> problem.repair().plan(repairs()).steps().stream())
+                        .takeWhile(step -> step.action() != Action.SET_OPTION) // what follows it depends on it
                         .filter(step -> step.action().endpointsSuffice())
                         .toList());
     }
 
     /** What is left to do if {@code step} does not help. */
     public Advice withoutEffect(Advice step) {
-        return step.action() == Action.RECOVER_SPACE ? repairs().step(Action.REDUCE_DATA) : unexplained();
+        return step.action() == Action.RECOVER_SPACE
+                ? repairs().space().withoutCompaction().steps().getFirst()
+                : unexplained();
     }
 
     private Advice unexplained() {

@@ -2,20 +2,23 @@ package dev.quorate.diagnosis.repair;
 
 import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
-import dev.quorate.cluster.advice.Loss;
 import dev.quorate.cluster.advice.Option;
 import dev.quorate.cluster.advice.Precondition;
 import dev.quorate.cluster.advice.RepairOptions;
 import dev.quorate.cluster.node.MachineAdvice;
+import dev.quorate.cluster.node.MemberOwner;
+import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.EvidenceObservations;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.load.PathTrial;
 import dev.quorate.diagnosis.result.Observation;
+import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.session.health.UncomparedMember;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -55,8 +58,15 @@ public record Repairs(ClusterEvidence evidence, Repair ofQuorum) {
         return step.onlyIf(machines().lost(), members);
     }
 
-    public Advice recoverSpace() {
-        return step(Action.RECOVER_SPACE).losing(Loss.of(Loss.Kind.HISTORY));
+    /** Empty if another system owns the settings of the members. */
+    public Optional<Advice> setOption(Setting option, String value, String effect) {
+        boolean allowed = evidence.site().runs().cluster().stream()
+                .allMatch(cluster -> MemberOwner.of(cluster).allows(OwnerTask.CONFIGURE));
+        return allowed ? Optional.of(step(Action.SET_OPTION, option.flag() + "=" + value, effect)) : Optional.empty();
+    }
+
+    public SpaceAdvice space() {
+        return new SpaceAdvice(this, evidence);
     }
 
     /** The steps that let the failed checks succeed. */

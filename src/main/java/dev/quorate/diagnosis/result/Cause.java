@@ -46,6 +46,7 @@ public record Cause(Kind kind, String member, boolean observed, String text) {
         SETTING,
         WRONG_OWNER,
         STRAY_FILES,
+        TEMPORARY_STORAGE,
         PROGRAM_MISSING,
         LOG_ENTRY,
         CONFIGURATION_DIFFERS,

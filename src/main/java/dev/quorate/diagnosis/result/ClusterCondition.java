@@ -17,6 +17,7 @@ public enum ClusterCondition {
     MEMBER_TLS_FAILED,
     SERVES_ON_FULL_DISK,
     WRITES_HANG,
+    WRITES_SLOW,
     NO_SPACE,
     DISK_FULL,
     CORRUPT,

@@ -2,6 +2,7 @@ package dev.quorate.diagnosis.result;
 
 import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
+import dev.quorate.cluster.advice.Precondition;
 import dev.quorate.cluster.advice.RepairOptions;
 import dev.quorate.kernel.finding.Severity;
 import dev.quorate.kernel.output.Tree;
@@ -49,12 +50,18 @@ public record Diagnosis(
         if (explainsSilence()) {
             return "the members are running, but none is responding";
         }
+        if (healthy() && causes.stream().anyMatch(cause -> cause.kind() == Cause.Kind.TEMPORARY_STORAGE)) {
+            return "healthy for now, but data is on temporary storage";
+        }
         return condition.text()
                 + (healthy() && concernsClients() ? ", but clients may be affected by the following" : "");
     }
 
     public boolean concernsClients() {
         return !steps().isEmpty()
+                || advice().stream()
+                        .flatMap(step -> step.preconditions().stream())
+                        .anyMatch(each -> each.kind() == Precondition.Kind.HTTP_CLIENTS)
                 || causes.stream()
                         .map(Cause::kind)
                         .anyMatch(Set.of(Cause.Kind.LOG_ENTRY, Cause.Kind.CLIENT_LOAD)::contains);

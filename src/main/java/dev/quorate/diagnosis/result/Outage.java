@@ -6,6 +6,7 @@ import dev.quorate.base.failure.ExitCode;
 public enum Outage {
     NONE(ExitCode.OK),
     LOST_WRITES(ExitCode.ERROR),
+    SLOW_WRITES(ExitCode.ERROR),
     NO_WRITES(ExitCode.ERROR),
     NO_QUORUM(ExitCode.ERROR),
     TWO_CLUSTERS(ExitCode.ERROR),

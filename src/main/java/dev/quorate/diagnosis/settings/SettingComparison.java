@@ -1,7 +1,6 @@
 package dev.quorate.diagnosis.settings;
 
 import dev.quorate.adapter.etcd.Endpoint;
-import dev.quorate.cluster.node.HostFact;
 import dev.quorate.kernel.finding.Finding;
 import dev.quorate.kernel.finding.Findings;
 import dev.quorate.kernel.finding.Location;
@@ -83,9 +82,6 @@ public record SettingComparison(List<ObservedSettings> members, Map<String, Endp
             }
         }
         changedFile(member).ifPresent(finding -> add.accept("config-file", finding));
-        member.faults().stream()
-                .filter(fault -> fault.kind() == HostFact.Kind.VOLATILE)
-                .forEach(fault -> add.accept("data-dir", Finding.warning(fault.what(), fault.remedy())));
     }
 
     private Optional<Finding> betweenMembers(String setting) {

@@ -143,7 +143,12 @@ public final class ClusterProbe {
      */
     public static ProbeResult forDiagnosis(EtcdClient client, Timeouts timeouts) throws InterruptedException {
         ProbeResult probed = afterElection(client, ProbeTimeouts.within(timeouts), Sleeper.real());
-        Optional<ProbeResult> tried = WriteProbe.addTo(PeerTraffic.addTo(probed, client, timeouts.dial()), client);
+        ProbeResult seen = PeerTraffic.addTo(probed, client, timeouts.dial());
+        if (seen instanceof ClusterState state && SlowCommits.mayHideMembers(state, client, timeouts.dial())) {
+            ProbeTimeouts longer = ProbeTimeouts.of(timeouts.dial().plus(timeouts.command()));
+            seen = PeerTraffic.addTo(new ClusterProbe(client, longer).probe(), client, timeouts.dial());
+        }
+        Optional<ProbeResult> tried = WriteProbe.addTo(seen, client);
         if (tried.isEmpty()) {
             ProbeResult again = new ClusterProbe(client, ProbeTimeouts.within(timeouts)).probe();
             ProbeResult heard = PeerTraffic.addTo(again, client, timeouts.dial());

@@ -31,6 +31,7 @@ import java.util.stream.Stream;
  * @param foreign the session's endpoints that answer for another cluster
  * @param heard the IDs of members that do not answer here, but send messages to one that does; see {@link PeerTraffic}
  * @param writesHang whether the leader was asked for a request through its log, and did not complete it; see {@link WriteProbe}
+ * @param writesSlow whether other writes completed while that request timed out
  */
 public record ClusterState(
         long clusterId,
@@ -38,7 +39,8 @@ public record ClusterState(
         Optional<Boolean> decides,
         List<Endpoint> foreign,
         Set<Long> heard,
-        boolean writesHang)
+        boolean writesHang,
+        boolean writesSlow)
         implements ProbeResult {
 
     /**
@@ -57,20 +59,21 @@ public record ClusterState(
     }
 
     public ClusterState(long clusterId, List<MemberState> members, Optional<Boolean> decides, List<Endpoint> foreign) {
-        this(clusterId, members, decides, foreign, Set.of(), false);
+        this(clusterId, members, decides, foreign, Set.of(), false, false);
     }
 
     ClusterState hearing(Set<Long> ids) {
-        return new ClusterState(clusterId, members, decides, foreign, ids, writesHang);
+        return new ClusterState(clusterId, members, decides, foreign, ids, writesHang, writesSlow);
     }
 
     /** The same cluster after a write of its leader has succeeded, which proves the quorum. */
     ClusterState writingWith(List<MemberState> checked) {
-        return new ClusterState(clusterId, checked, Optional.of(true), foreign, heard, writesHang);
+        return new ClusterState(clusterId, checked, Optional.of(true), foreign, heard, writesHang, writesSlow);
     }
 
     public ClusterState withMembers(UnaryOperator<MemberState> change) {
-        return new ClusterState(clusterId, members.stream().map(change).toList(), decides, foreign, heard, writesHang);
+        return new ClusterState(
+                clusterId, members.stream().map(change).toList(), decides, foreign, heard, writesHang, writesSlow);
     }
 
     /** The same cluster with the votes of the member list, to compare it with a check that has not asked raft. */
@@ -78,8 +81,8 @@ public record ClusterState(
         return withMembers(member -> member.with(RaftRole.AS_LISTED));
     }
 
-    ClusterState withHangingWrites() {
-        return new ClusterState(clusterId, members, decides, foreign, heard, true);
+    ClusterState withHangingWrites(boolean slow) {
+        return new ClusterState(clusterId, members, decides, foreign, heard, true, slow);
     }
 
     /** The member list. */

@@ -30,6 +30,8 @@ public final class WriteProbe {
     private enum Outcome {
         ANSWERED,
         HANGS,
+        /** The write timed out, but the member has applied others meanwhile. */
+        SLOW,
         /** The write failed, and the member no longer has the leader and term that it had reported. */
         LEADER_CHANGED
     }
@@ -41,7 +43,8 @@ public final class WriteProbe {
         }
         return switch (write(leaderToTry(state).orElseThrow(), client)) {
             case ANSWERED -> throughFollowers(state, client);
-            case HANGS -> Optional.of(state.withHangingWrites());
+            case HANGS -> Optional.of(state.withHangingWrites(false));
+            case SLOW -> Optional.of(state.withHangingWrites(true));
             case LEADER_CHANGED -> Optional.empty();
         };
     }
@@ -57,9 +60,14 @@ public final class WriteProbe {
         }
         List<MemberState> members = new ArrayList<>();
         for (MemberState member : state.members()) {
-            members.add(outcomes.get(members.size()) == Outcome.HANGS ? stalled(member) : member);
+            members.add(outcomes.get(members.size()) == Outcome.ANSWERED ? member : stalled(member));
         }
-        return Optional.of(outcomes.contains(Outcome.HANGS) ? state.writingWith(members) : state);
+        ClusterState checked = members.equals(state.members()) ? state : state.writingWith(members);
+        // A majority cannot be cut off from a leader that completes writes.
+        boolean slow = !outcomes.contains(Outcome.HANGS)
+                && state.votes().present()
+                && !checked.votes().present();
+        return Optional.of(slow ? state.withHangingWrites(true) : checked);
     }
 
     private static MemberState stalled(MemberState follower) {
@@ -93,12 +101,15 @@ public final class WriteProbe {
             outcome = unanswered(reply) ? Outcome.HANGS : Outcome.ANSWERED;
         }
         EndpointStatus before = member.status().orElseThrow();
-        boolean sameLeader = EndpointQuery.ask(only, TIMEOUT.dividedBy(5), client.maintenance()::status)
+        Optional<EndpointStatus> after = EndpointQuery.ask(only, TIMEOUT.dividedBy(5), client.maintenance()::status)
                 .getFirst()
                 .value()
-                .filter(now -> now.leader() == before.leader() && now.raftTerm() == before.raftTerm())
-                .isPresent();
-        return sameLeader ? outcome : Outcome.LEADER_CHANGED;
+                .filter(now -> now.leader() == before.leader() && now.raftTerm() == before.raftTerm());
+        if (after.isEmpty()) {
+            return Outcome.LEADER_CHANGED;
+        }
+        boolean advanced = after.get().header().revision() > before.header().revision();
+        return outcome == Outcome.HANGS && advanced ? Outcome.SLOW : outcome;
     }
 
     private static boolean unanswered(Reply<?> reply) {

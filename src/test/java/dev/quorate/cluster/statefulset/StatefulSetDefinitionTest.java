@@ -45,6 +45,16 @@ class StatefulSetDefinitionTest {
     }
 
     @Test
+    void findsDataThatIsDeletedWithItsPod() throws Exception {
+        assertThat(api.find().temporaryDirectories("etcd-0")).isEmpty();
+
+        api.withStatefulSet(withContainer("\"command\": [\"etcd\", \"--data-dir=/files/data\"]")
+                .replace("\"configMap\": {\"name\": \"files\"}", "\"emptyDir\": {}"));
+
+        assertThat(api.find().temporaryDirectories("etcd-0")).containsExactly(Path.of("/files/data"));
+    }
+
+    @Test
     void readsAScriptAndVariablesFromConfigMaps() throws Exception {
         api.withStatefulSet(
                         withContainer(

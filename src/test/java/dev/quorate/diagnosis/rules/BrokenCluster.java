@@ -244,7 +244,8 @@ public final class BrokenCluster {
                 new MemberHashes(100, byEndpoint, RevisionGap.NONE, List.of()),
                 SampleTraffic.syncing(syncs),
                 MassDeletion.Search.NONE,
-                Map.of());
+                Map.of(),
+                0);
         return this;
     }
 
@@ -327,7 +328,7 @@ public final class BrokenCluster {
     }
 
     BrokenCluster with(MemberHashes hashes) {
-        serving = new ServingEvidence(Optional.empty(), hashes, Map.of(), MassDeletion.Search.NONE, Map.of());
+        serving = new ServingEvidence(Optional.empty(), hashes, Map.of(), MassDeletion.Search.NONE, Map.of(), 0);
         return this;
     }
 

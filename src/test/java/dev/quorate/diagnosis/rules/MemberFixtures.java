@@ -183,7 +183,8 @@ final class MemberFixtures {
                 cluster.serving.hashes(),
                 Map.of(member, SampleTraffic.of(metrics)),
                 cluster.serving.deletion(),
-                Map.of());
+                Map.of(),
+                0);
         return cluster;
     }
 }

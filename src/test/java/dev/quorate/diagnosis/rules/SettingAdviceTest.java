@@ -101,7 +101,8 @@ class SettingAdviceTest {
                 MemberHashes.NONE,
                 Map.of(),
                 MassDeletion.Search.NONE,
-                Map.of(state.answering().getFirst(), 10_000L));
+                Map.of(state.answering().getFirst(), 10_000L),
+                0);
         var settings = new SettingComparison(
                 List.of(
                         member("etcd1", "quota-backend-bytes", "10000"),

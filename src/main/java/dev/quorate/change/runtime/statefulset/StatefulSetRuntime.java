@@ -174,6 +174,12 @@ public final class StatefulSetRuntime extends AbstractRuntime {
     }
 
     @Override
+    public List<Path> temporaryDirectories(Node node) throws InterruptedException {
+        PodAccess access = PodAccess.of(node);
+        return access.definition().temporaryDirectories(access.name());
+    }
+
+    @Override
     public Optional<HostFact> replacedVolume(Node node) throws InterruptedException {
         PodAccess access = PodAccess.of(node);
         return new PodClaims(access, access.definition()).replaced();

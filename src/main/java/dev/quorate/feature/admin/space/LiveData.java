@@ -1,11 +1,8 @@
 package dev.quorate.feature.admin.space;
 
 import dev.quorate.adapter.etcd.EtcdClient;
-import dev.quorate.adapter.etcd.KeyRange;
-import dev.quorate.adapter.etcd.KeyValue;
-import dev.quorate.adapter.etcd.RangePages;
-import dev.quorate.adapter.etcd.RangeRequest;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.diagnosis.evidence.CurrentKeys;
 import dev.quorate.kernel.plan.StepState;
 import java.util.List;
 import java.util.Optional;
@@ -13,9 +10,6 @@ import java.util.stream.Collectors;
 
 /** Finds out whether the current keys alone exceed the quota of a member, so that no compaction can make room. */
 record LiveData(EtcdClient client, List<MemberSpace> members) {
-
-    /** The database needs at least this many bytes for a revision, besides the key and its value. */
-    private static final int OVERHEAD = 40;
 
     /** Empty if the keys may fit, or cannot be read: a doubt must not keep a cluster from accepting writes again. */
     Optional<StepState.Blocked> refusal() throws InterruptedException {
@@ -36,17 +30,7 @@ record LiveData(EtcdClient client, List<MemberSpace> members) {
 
     /** An estimate is not enough to refuse, so this reads the values, up to the quota. */
     private boolean exceed(long quota) {
-        long size = 0;
-        try (RangePages pages =
-                client.keys().pages(RangeRequest.of(KeyRange.all()).withSerializable(true))) {
-            for (KeyValue each : pages.keyValues()) {
-                size += (long) each.key().length() + each.value().length() + OVERHEAD;
-                if (size >= quota) {
-                    return true;
-                }
-            }
-        }
-        return false;
+        return CurrentKeys.sizeUntil(client, size -> size >= quota) >= quota;
     }
 
     private StepState.Blocked blocked(long quota, long used) {

@@ -86,6 +86,7 @@ record MembersReport(
                 throw OperatorException.of(
                         code, "the endpoints belong to different clusters", "stop your clients, then " + run);
             case NO_QUORUM, NO_ANSWER -> throw OperatorException.of(code, "the cluster has no quorum");
+            case SLOW_WRITES -> throw OperatorException.of(code, "some writes time out", run);
             case NO_WRITES -> throw OperatorException.of(code, "the cluster cannot complete writes", run);
             case LOST_WRITES ->
                 throw OperatorException.of(code, "the cluster has lost writes that it had earlier", run);

@@ -17,6 +17,9 @@ final class QuorumSummary {
         if (state.behindProxy()) {
             return "quorum: the cluster has a leader; a gRPC proxy hides its members";
         }
+        if (state.writesSlow()) {
+            return "SLOW WRITES: the cluster completes writes, but some time out";
+        }
         if (state.writesHang()) {
             return "NO WRITES: the cluster has a leader, but writes do not complete";
         }

@@ -26,8 +26,14 @@ record CauseLines(Assessment assessment) {
             Kind.ACTIVITY,
             Kind.START_UNCHECKED);
 
+    private static final Set<Kind> BOTTLENECKS = Set.of(Kind.SLOW_DISK, Kind.CLIENT_LOAD, Kind.CPU_LIMIT);
+    private static final Set<ClusterCondition> TIMING_OUT =
+            Set.of(ClusterCondition.OVERLOADED, ClusterCondition.WRITES_SLOW, ClusterCondition.WRITES_HANG);
+
     /** The most telling comes first. */
     private enum Rank {
+        /** Why requests time out. */
+        BOTTLENECK,
         MAIN,
         /** What was found on a member that does not serve. */
         FINDING,
@@ -61,7 +67,12 @@ record CauseLines(Assessment assessment) {
     }
 
     private Rank rank(Cause cause) {
-        boolean general = cause.kind() == Kind.SNAPSHOT || (cause.member().isEmpty() && isUnformed());
+        if (TIMING_OUT.contains(assessment.condition()) && BOTTLENECKS.contains(cause.kind())) {
+            return Rank.BOTTLENECK;
+        }
+        boolean general = cause.kind() == Kind.SNAPSHOT
+                || cause.kind() == Kind.HIDDEN_MEMBERS
+                || (cause.member().isEmpty() && isUnformed());
         if (assessment.mainCauses().contains(cause)) {
             return general ? Rank.OTHER : Rank.MAIN;
         }

@@ -59,8 +59,16 @@ log=$(named '\.wal$') && log=${log#* } && find "/proc/$etcd/root${log%/*}/" -max
 case ${database#* } in /tmp/* | /var/tmp/*)
     [ -z "$unit" ] || [ "$(systemctl show -p MainPID -- "$unit" 2>/dev/null)" != "MainPID=$1" ] || echo "temporary ${database#* }"
     ;;
-/run/*db)
-    case $(stat -f -c %T "/proc/$etcd/root${database#* }") in tmpfs) echo "volatile ${database#* }" ;; '') echo 'files hidden' ;; esac
+/*db)
+    for file in "${database#* }" "$log"; do
+        [ -n "$file" ] || continue
+        case $(stat -f -c %T "/proc/$etcd/root${file%/*}" "${file%/*}" 2>/dev/null | head -n 1) in
+        tmpfs | ramfs) echo "volatile ${file%/*}" && break ;;
+        '') echo 'files hidden' ;;
+        esac
+    done
+    mount=$(sed -n 's/^mnt_id:[[:space:]]*//p' "/proc/$etcd/fdinfo/${database%% *}" 2>/dev/null)
+    ! grep -qs "^$mount .*/kubernetes.io~empty-dir/" "/proc/$etcd/mountinfo" || echo "empty-dir ${database#* }"
     ;;
 esac
 # etcd goes on writing to open files, whatever becomes of their directories. The user is empty if it has CAP_DAC_OVERRIDE.

@@ -155,7 +155,8 @@ class StatusViewsTest {
                                                 MemberHashes.NONE,
                                                 Map.of(),
                                                 MassDeletion.Search.NONE,
-                                                quotas),
+                                                quotas,
+                                                0),
                                         Optional.empty(),
                                         LocalRecords.NONE))
                                 .diagnosis());

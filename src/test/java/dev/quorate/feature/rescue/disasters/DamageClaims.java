@@ -28,6 +28,7 @@ record DamageClaims(Damage damage, List<String> victims) {
     /** @param present false once a person has undone the damage */
     List<Cause> falseFacts(Report report, boolean present) {
         return report.facts().stream()
+                .filter(cause -> cause.kind() != Cause.Kind.TEMPORARY_STORAGE) // the disks of these hosts are in memory
                 .filter(cause ->
                         cause.kind() != Cause.Kind.SETTING || !damage.resource().has(Use.SETTINGS))
                 .filter(cause -> !SYMPTOMS.contains(cause.kind())

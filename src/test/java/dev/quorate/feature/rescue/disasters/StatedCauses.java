@@ -72,6 +72,8 @@ final class StatedCauses {
             case REVISION_FELL, DATA_REPLACED, MEMBER_AHEAD, SEPARATE_CLUSTER -> any(FILE_FAULTS) || repairing;
             case LEARNER, UNSTARTED -> any(Kind.LEARNER) || repairing;
             case REMOVED_MEMBER, RECOVERY_OPEN, OPERATION_UNFINISHED, REPAIR_FAILED, PROGRAM_MISSING -> repairing;
+            // The disks that tests mount are in memory.
+            case TEMPORARY_STORAGE -> cause.text().contains("tmpfs");
             // Symptoms and quotations, which any fault or a busy machine can produce.
             case NO_ANSWER,
                     CUT_OFF,

@@ -80,6 +80,7 @@ class UnseenMembersIT {
                 .with("--quota-backend-bytes=1000000")
                 .start()) {
             AllDiagnoses all = connectedTo(etcd.server(0).authority());
+            all.type("put a overwritten");
             all.type("put large " + "x".repeat(820_000));
             Waits.await("the commit").until(() -> all.type("status").contains("next: "));
 

@@ -48,4 +48,5 @@ members:
     free_disk: 50000000000
     version: "3.5.30"
 unfinished: []
+recent_changes: []
 settings: []

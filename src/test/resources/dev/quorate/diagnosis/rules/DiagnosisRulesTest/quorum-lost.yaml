@@ -139,4 +139,5 @@ members:
   - name: etcd5
     condition: host-silent
 unfinished: []
+recent_changes: []
 settings: []
