@@ -18,7 +18,7 @@ public record ExternalRenewal(PkiStore store, List<Certificate> alsoTrusted) {
     public boolean supersedes(CertificateChain found, Certificate stored) {
         return isExternal(found)
                 && found.leaf().subject().equals(stored.subject())
-                && isLater(found, stored.validity().notBefore().plus(Validity.BACKDATE), stored.serialText());
+                && isLater(found, stored, stored.validity().notBefore().plus(Validity.BACKDATE), stored.serialText());
     }
 
     /** Whether {@code found} is valid, and has replaced the key of {@code stored}. Renewing {@code stored} does not make that key new. */
@@ -26,7 +26,7 @@ public record ExternalRenewal(PkiStore store, List<Certificate> alsoTrusted) {
         return isExternal(found)
                 && !found.leaf().isOf(stored.x509().getPublicKey())
                 && firstWithKeyOf(stored)
-                        .filter(first -> isLater(found, Instant.parse(first.get("time")), first.get("serial")))
+                        .filter(first -> isLater(found, stored, Instant.parse(first.get("time")), first.get("serial")))
                         .isPresent();
     }
 
@@ -40,10 +40,13 @@ public record ExternalRenewal(PkiStore store, List<Certificate> alsoTrusted) {
                         .isPresent();
     }
 
-    /** Other tools may not backdate. That matters only before the store's certificate is installed: what a host has afterwards came later. */
-    private boolean isLater(CertificateChain found, Instant issued, String serial) {
-        boolean installed = entries(serial).anyMatch(entry -> entry.is(IndexEntry.Event.INSTALLED));
-        return found.leaf().validity().notBefore().isAfter(installed ? issued.minus(Validity.BACKDATE) : issued);
+    /** Other tools may not backdate. A certificate like {@code stored} that a host has after its installation is a colleague's, and is backdated too. */
+    private boolean isLater(CertificateChain found, Certificate stored, Instant issued, String serial) {
+        Certificate leaf = found.leaf();
+        boolean backdated = entries(serial).anyMatch(entry -> entry.is(IndexEntry.Event.INSTALLED))
+                && leaf.usages().equals(stored.usages())
+                && leaf.names().containsAll(stored.names());
+        return leaf.validity().notBefore().isAfter(backdated ? issued.minus(Validity.BACKDATE) : issued);
     }
 
     private Optional<IndexEntry> firstWithKeyOf(Certificate stored) {
