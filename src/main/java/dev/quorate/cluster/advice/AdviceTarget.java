@@ -62,6 +62,11 @@ public record AdviceTarget(
 
     /** What the {@link #adoption} does to the cluster file, as a verb. */
     String adoptionVerb() {
-        return adoption.filter(arguments -> arguments.endsWith(UPDATE)).isPresent() ? "updates" : "creates";
+        return isOutdated() ? "updates" : "creates";
+    }
+
+    /** Whether the cluster has a cluster file, which the {@link #adoption} only updates. */
+    public boolean isOutdated() {
+        return adoption.filter(arguments -> arguments.endsWith(UPDATE)).isPresent();
     }
 }

@@ -49,6 +49,9 @@ public enum Automation {
         if (action.command().orElseThrow().isFreeText()) {
             return RECORDED;
         }
+        if (step.needsAdoption() && step.target().isOutdated()) {
+            return ATTENDED; // it takes over what somebody else has written
+        }
         if (DIAGNOSES.contains(action)) {
             return DIAGNOSIS;
         }

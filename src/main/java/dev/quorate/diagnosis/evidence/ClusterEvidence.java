@@ -141,7 +141,9 @@ public record ClusterEvidence(
         if (!examined()) {
             return new AdviceTarget(subject.scope(), subject.scope(), Optional.empty(), true, subject.options());
         }
+        // A cluster whose file is only out of date keeps its context.
         String context = subject.unknown()
+                .filter(found -> !found.flags().equals(AdviceTarget.UPDATE))
                 .map(UnknownCluster::connection)
                 .orElse(subject.scope().isEmpty() ? "" : " --context " + cluster());
         Optional<AdviceTarget> direct = subject.unknown()

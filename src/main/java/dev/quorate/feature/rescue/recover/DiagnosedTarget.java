@@ -7,6 +7,7 @@ import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.records.UnfinishedOperations;
 import dev.quorate.diagnosis.collect.Assessments;
+import dev.quorate.diagnosis.evidence.UnknownCluster;
 import dev.quorate.diagnosis.rules.Assessment;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.kernel.command.InnerCommands;
@@ -32,6 +33,7 @@ final class DiagnosedTarget implements RepairTarget {
     private Optional<String> diagnosis = Optional.empty();
 
     private Optional<Adoption> found = Optional.empty();
+    private Optional<String> newName = Optional.empty();
 
     /** The login and the timeouts for later diagnoses, which name their own context. */
     private List<String> options = List.of();
@@ -62,6 +64,7 @@ final class DiagnosedTarget implements RepairTarget {
                             ConnectionFlags.ofLine(shared.sessions()).stream(), SudoFlags.given(invocation).stream())
                     .filter(option -> !option.startsWith(" --context "))
                     .toList();
+            newName = cluster.unknown().map(UnknownCluster::name);
             Optional<KnownCluster> saved = found.map(Adoption::spec).flatMap(shared.clusterChoice()::describing);
             if (saved.isEmpty()) {
                 return Optional.of(assessments.apply(invocation).of(cluster));
@@ -84,12 +87,17 @@ final class DiagnosedTarget implements RepairTarget {
         if (outer.dryRun()) {
             return Optional.empty();
         }
-        String name = shared.sessions().standing().cluster().orElseThrow();
+        String name = newName.orElseThrow();
         use(name);
         boolean unfinished = !UnfinishedOperations.of(
                         new ClusterDirectory(shared.stateDirectory().cluster(name)))
                 .isEmpty();
-        return found.isPresent() && !unfinished && options.equals(step.target().options())
+        // The step does not name its cluster.
+        boolean inUse = shared.sessions().standing().cluster().equals(newName);
+        return found.isPresent()
+                        && inUse
+                        && !unfinished
+                        && options.equals(step.target().options())
                 ? step.afterAdoption()
                 : Optional.empty();
     }

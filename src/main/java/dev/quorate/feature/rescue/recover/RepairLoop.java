@@ -155,8 +155,16 @@ final class RepairLoop {
     }
 
     private Optional<RepairEnd> adoptFor(Advice step) throws Exception {
+        if (runs.stream().anyMatch(run -> run.step().command().equals(step.command()))) {
+            return Optional.of(RepairEnd.NO_PROGRESS);
+        }
         List<Advice> adopted = new ArrayList<>();
         attempt(step, () -> {
+            if (step.target().isOutdated()) {
+                confirm(step);
+                commands.run(step.command());
+                return;
+            }
             if (!isAttended()) {
                 confirm(step); // no file is written for a repair that nobody can confirm
             }

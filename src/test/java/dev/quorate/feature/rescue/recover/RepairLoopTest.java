@@ -43,6 +43,9 @@ class RepairLoopTest {
     private static final AdviceTarget KNOWN = AdviceTarget.of("");
     private static final AdviceTarget FOUND =
             new AdviceTarget("", "", Optional.of(" etcd --hosts a"), false, List.of());
+    private static final RepairOptions OUTDATED =
+            RepairOptions.of(new AdviceTarget(" prod", "", Optional.of(" prod --update"), false, List.of())
+                    .advise(Action.REPLACE_MEMBER, List.of("n")));
     private static final Advice START = step(Action.START_MEMBERS);
     private static final Advice REPLACE = step(Action.REPLACE_MEMBER);
     private static final Advice FORCE = ifGone(step(Action.FORCE_NEW_CLUSTER).losing(Loss.of(Loss.Kind.OTHER_MEMBERS)));
@@ -66,6 +69,7 @@ class RepairLoopTest {
     static Stream<RepairOptions> decisions() {
         return Stream.of(
                 HOST_OFF,
+                OUTDATED,
                 RepairOptions.of(ifGone(step(Action.REMOVE_MEMBER))),
                 RepairOptions.of(step(Action.REBUILD_MEMBER).losing(Loss.of(Loss.Kind.OWN_WRITES)))
                         .or(START),
@@ -111,6 +115,15 @@ class RepairLoopTest {
                         .or(shrink));
 
         assertThat(operator.notes().getLast()).startsWith("remaining: member replace m --host ADDRESS");
+    }
+
+    @Test
+    void updatesAnOutdatedCopyOnceAndThenDiagnosesTheSameCluster() {
+        operator.atTerminal().typing("yes");
+
+        assertEnds("no-progress", OUTDATED, OUTDATED);
+
+        assertThat(cluster.ran).containsExactly("cluster adopt prod --update");
     }
 
     static Stream<RepairOptions> manual() {
