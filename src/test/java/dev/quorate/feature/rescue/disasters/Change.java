@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * An operation that stops halfway, and what happens next.
@@ -20,6 +21,9 @@ import java.util.stream.IntStream;
  * @param detail chooses what else there is to choose
  */
 record Change(Operation operation, int steps, boolean paused, Event event, boolean abandoned, int detail) {
+
+    /** From this seed on, a colleague takes over. */
+    static final long FIRST_TAKEOVER = 1_000_000;
 
     enum Operation {
         SETTINGS(2, true),
@@ -48,14 +52,23 @@ record Change(Operation operation, int steps, boolean paused, Event event, boole
         TWO_CRASHES,
         LOST_DATA,
         RESTART_OF_ALL,
-        OTHER_CHANGE
+        OTHER_CHANGE,
+        COLLEAGUE_WITH_EMPTY_HOME,
+        COLLEAGUE_WITH_STALE_COPY;
+
+        boolean isTakeover() {
+            return this == COLLEAGUE_WITH_EMPTY_HOME || this == COLLEAGUE_WITH_STALE_COPY;
+        }
     }
 
-    /** Any 45 consecutive seeds have each operation with each event. */
+    /** Any 45 consecutive seeds have each operation with each event; of the takeovers, any 18 do. */
     static Scenario scenario(long seed) {
         var random = new SplittableRandom(seed);
         Operation operation = Operation.values()[Math.floorMod(seed, Operation.values().length)];
-        Event event = Event.values()[Math.floorMod(seed, Event.values().length)];
+        List<Event> events = Stream.of(Event.values())
+                .filter(each -> each.isTakeover() == (seed >= FIRST_TAKEOVER))
+                .toList();
+        Event event = events.get(Math.floorMod(seed, events.size()));
         var change = new Change(
                 operation,
                 1 + random.nextInt(operation.steps),
@@ -78,6 +91,11 @@ record Change(Operation operation, int steps, boolean paused, Event event, boole
                 operation == Operation.UPGRADE ? EtcdBinaries.V3_5 : versions.get(random.nextInt(versions.size()));
         return new Scenario(
                 version, members, layout, Login.NONE, operation == Operation.RESTORE, List.of(), Optional.of(change));
+    }
+
+    boolean issuesCertificates() {
+        return Set.of(Operation.RENEWAL, Operation.ROTATION, Operation.GROW, Operation.TLS_SWITCH)
+                .contains(operation);
     }
 
     /** The causes that the operation itself can make true. */

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
@@ -35,6 +36,7 @@ final class Halfway {
     private final Path file;
     private final String before;
     private final FormerClient client;
+    private final Optional<Colleague> colleague;
 
     /** Whether a question has said that clients will be refused. */
     private boolean asked;
@@ -45,6 +47,8 @@ final class Halfway {
         this.file = Lab.clusterIn(lab.home()).file();
         this.before = Files.readString(file);
         this.client = new FormerClient(lab);
+        this.colleague =
+                change.event().isTakeover() ? Optional.of(new Colleague(lab, change.event())) : Optional.empty();
     }
 
     /** Returns the faults of the event. */
@@ -55,6 +59,7 @@ final class Halfway {
         heed(result);
         if (result.status() == 0 && change.paused()) {
             lab.transcript().add("the pause came after the last member");
+            takeOver(false);
             return faults();
         }
         Rules.require(7, result.status() != 0, "the operation was complete before it could be killed");
@@ -66,11 +71,27 @@ final class Halfway {
                 7,
                 !change.paused() || isHalted(result) || !result.text().contains("Error:"),
                 "a pause is reported as an error");
-        requireNamed(List.of("status", "doctor --period 1ms"));
+        takeOver(true);
+        requireNamed(colleague.isPresent() ? List.of("status") : List.of("status", "doctor --period 1ms"));
+        if (colleague.isPresent() && change.operation() == Operation.RESTORE && !change.abandoned()) {
+            Rules.require(
+                    10, lab.type(unattended(command())).status() == 0, "the colleague cannot continue the restore");
+        }
         if (change.event() == Change.Event.OTHER_CHANGE) {
             heed(lab.type(unattended(otherChange())));
         }
         return faults();
+    }
+
+    private void takeOver(boolean unfinished) throws IOException, InterruptedException {
+        if (colleague.isEmpty()) {
+            return;
+        }
+        colleague.get().takeOver();
+        if (change.event() == Change.Event.COLLEAGUE_WITH_STALE_COPY) {
+            Rules.require(7, unfinished().isEmpty() != unfinished, "the colleague is not told what is unfinished");
+            colleague.get().updateCopy();
+        }
     }
 
     private String edited() {
@@ -96,7 +117,7 @@ final class Halfway {
 
     private Path snapshot() throws IOException {
         try (Stream<Path> files =
-                Files.list(Lab.clusterIn(lab.home()).directory().resolve("snapshots"))) {
+                Files.list(Colleague.firstOperatorsDirectory(lab.home()).resolve("snapshots"))) {
             return files.filter(each -> each.toString().endsWith(".db"))
                     .findFirst()
                     .orElseThrow();
@@ -161,7 +182,7 @@ final class Halfway {
             case TWO_CRASHES -> List.of(new Fault(Kind.KILL, Part.ALL, voters.subList(0, 2), false, 0));
             case LOST_DATA -> List.of(new Fault(Kind.WIPE, Part.ALL, voters.subList(0, 1), false, 0));
             case RESTART_OF_ALL -> List.of(new Fault(Kind.KILL, Part.ALL, all, true, 0));
-            case OTHER_CHANGE -> List.of();
+            case OTHER_CHANGE, COLLEAGUE_WITH_EMPTY_HOME, COLLEAGUE_WITH_STALE_COPY -> List.of();
         };
     }
 
@@ -193,6 +214,11 @@ final class Halfway {
         }
         for (String line : lines) {
             Program.Result result = lab.type(line.startsWith("cluster abort") ? line : unattended(line));
+            if (colleague.isPresent()
+                    && change.issuesCertificates()
+                    && colleague.get().getsAuthorityAfter(result)) {
+                result = lab.type(unattended(line));
+            }
             heed(result);
             if (isHalted(result)) {
                 result = lab.type(unattended(line));

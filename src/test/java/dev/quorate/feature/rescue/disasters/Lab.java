@@ -137,7 +137,9 @@ record Lab(Scenario scenario, Site site, Path home, Transcript transcript, Atomi
 
     /** How a client reaches one member, without a login. */
     EtcdSettings anonymous(String member) {
-        Path pki = site.clientCertificates().orElse(clusterIn(home).directory().resolve("pki"));
+        Path pki = site.clientCertificates()
+                .or(() -> Colleague.certificatesOfApplications(home))
+                .orElse(clusterIn(home).pki());
         return anonymous(member, clientsUseTls.get(), pki);
     }
 

@@ -28,4 +28,11 @@ class UnfinishedChangesIT {
     Stream<DynamicTest> manySeeds() {
         return seeds.tests(SeedList.drawn(getClass(), 40, 3, 8, 28, 32, 168));
     }
+
+    @Tag("long")
+    @TestFactory
+    Stream<DynamicTest> aColleagueTakesOver() {
+        long first = Change.FIRST_TAKEOVER;
+        return seeds.tests(SeedList.chosen(first + "-" + (first + 17)));
+    }
 }
