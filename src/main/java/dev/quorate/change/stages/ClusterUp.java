@@ -170,7 +170,9 @@ public record ClusterUp(Optional<NodeSpec> added, PlanOptions options, Ending en
     public boolean ends(UnfinishedOperation other, KnownCluster cluster) {
         return switch (other.kind()) {
             case SETTINGS -> added.isEmpty() || !other.progress().exclusive();
-            case VERSION, RENEWAL, GROW, SHRINK, REPLACEMENT, TLS_SWITCH ->
+            case RENEWAL ->
+                !other.progress().exclusive() && !cluster.clusterDirectory().hasCertificatesOfColleague();
+            case VERSION, GROW, SHRINK, REPLACEMENT, TLS_SWITCH ->
                 !other.progress().exclusive();
             case RESTART, ROTATION, RECOVERY -> false;
         };

@@ -58,7 +58,7 @@ public final class ClientSettings {
                     .map(saved -> withMembers(saved, spec))
                     .orElseGet(() -> ofColleague(spec, clusterDirectory, wayIn));
         }
-        if (!here && !clusterDirectory.isAdopted() && clusterDirectory.hasCertificatesFromElsewhere()) {
+        if (!here && clusterDirectory.hasCertificatesOfColleague()) {
             return ofColleague(spec, clusterDirectory, wayIn);
         }
         EtcdSettings own =

@@ -89,6 +89,11 @@ public record ClusterDirectory(Path directory) {
                 || (Files.exists(joined()) && !hasMemberCertificates() && !AppliedFile.isWithoutCertificates(this));
     }
 
+    /** Whether Quorate issued them, but on another machine. */
+    public boolean hasCertificatesOfColleague() {
+        return !isAdopted() && hasCertificatesFromElsewhere();
+    }
+
     private boolean hasMemberCertificates() {
         PkiStore store = PkiStore.at(pki(), Clock.systemUTC());
         return store.hasMemberCertificates()

@@ -40,6 +40,7 @@ public final class UnfinishedOperations {
                         records.rotation().stream(),
                         records.journal.stream().filter(records::standsAlone))
                 .flatMap(each -> each)
+                .map(records::forThisMachine)
                 .map(records::withPresentState)
                 .toList();
     }
@@ -158,6 +159,13 @@ public final class UnfinishedOperations {
                         new TlsSwitch.Modes(change.from().clients(), change.to().peers()))
                 ? new Commands(up, up, "set configuration.tls.clients to none in the cluster file (the peers keep TLS)")
                 : new Commands(up, "", "");
+    }
+
+    /** Certificates that a colleague has renewed are not here, so they must be issued again. */
+    private UnfinishedOperation forThisMachine(UnfinishedOperation operation) {
+        return operation.kind() == Kind.RENEWAL && cluster.hasCertificatesOfColleague()
+                ? operation.continuedBy("pki renew --all --install --cluster " + cluster.name())
+                : operation;
     }
 
     /** A console that was killed could not record that. */

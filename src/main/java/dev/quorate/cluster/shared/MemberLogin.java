@@ -35,7 +35,8 @@ public record MemberLogin(ClusterSpec spec, Path directory) {
             List<String> members,
             Consumer<String> notes)
             throws InterruptedException {
-        ClusterSpec spec = cluster.spec();
+        // A switch to TLS needs the login before it ends.
+        ClusterSpec spec = cluster.switched().spec();
         ClusterDirectory directory = cluster.clusterDirectory();
         if (ClientSettings.withoutFiles(spec).isPresent()
                 || spec.service().route().isPresent()
@@ -87,7 +88,7 @@ public record MemberLogin(ClusterSpec spec, Path directory) {
     }
 
     private EtcdSettings.Tls copy(Host host, NodeSpec member) throws IOException, InterruptedException {
-        ClusterCertificates files = new ClusterCertificates(spec.on(member));
+        ClusterCertificates files = new ClusterCertificates(spec.on(member).below(host.root()));
         ClusterCertificates.Pair ofKubeadm = new ClusterCertificates.Pair(
                 files.authority().resolveSibling("healthcheck-client.crt"),
                 files.authority().resolveSibling("healthcheck-client.key"));

@@ -87,6 +87,9 @@ public final class AuditTrail {
                                 || declined.failure().refusal() == Refusal.NOT_ASKED))) {
             return List.of(AuditNote.CAUSE.of(Refusal.NOT_CONFIRMED.name()));
         }
+        if (thrown instanceof FailureException paused && paused.failure().refusal() == Refusal.PAUSED) {
+            return List.of(AuditNote.CAUSE.of(Refusal.PAUSED.name()));
+        }
         if (!(thrown instanceof FailureException failed)
                 || !parsed.command().flags().contains(PlanHash.APPROVE)) {
             return List.of();

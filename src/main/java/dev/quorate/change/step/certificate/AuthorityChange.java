@@ -51,7 +51,7 @@ record AuthorityChange(HostCertificates member) {
                 return Optional.of(new StepState.Blocked(
                         "%s on %s contains a CA that this machine does not have, and replacing it would lock out all clients"
                                 .formatted(file.target(), layout.host().name()),
-                        ("to keep the certificates of the hosts, run 'cluster adopt %s --hosts %s --force --copy-certificate';"
+                        ("if a colleague has that CA, import it with 'pki import'; to keep the certificates of the hosts, run 'cluster adopt %s --hosts %s --force --copy-certificate';"
                                         + " to use a new CA instead, first move that file away on every host")
                                 .formatted(layout.spec().name(), layout.member().sshHost())));
             }

@@ -162,7 +162,12 @@ public record AdoptCommands(
             throws IOException, InterruptedException {
         newCluster.write(invocation, join.name(), file.text());
         if (!invocation.get(ClusterFlags.PRINT) && !invocation.dryRun()) {
-            saveConnection(invocation, join.copyRecord(file).asRunning().spec(), true);
+            KnownCluster cluster = join.copyRecord(file);
+            saveConnection(invocation, cluster.asRunning().spec(), true);
+            if (cluster.isSwitchingToTls()) {
+                MemberLogin.copyIfNeeded(
+                        cluster, hosts, Optional.of(offered.apply(join.name())), List.of(), invocation::note);
+            }
             recordRevision(join.name());
             advise(invocation, List::of, next(invocation, join.name()));
         }

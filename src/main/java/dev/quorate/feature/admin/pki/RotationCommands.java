@@ -22,6 +22,8 @@ import dev.quorate.model.pki.AuthorityRotation;
 import dev.quorate.model.spec.ClusterCertificates;
 import dev.quorate.session.passphrase.PassphraseFlags;
 import dev.quorate.session.passphrase.SudoFlags;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 
 /** {@code pki rotate-ca}. */
@@ -84,6 +86,7 @@ record RotationCommands(SharedServices shared) implements CommandGroup {
         MemberOwner.require(OwnerTask.REPLACE_CA, cluster.spec());
         new ClusterCertificates(cluster.spec()).requireUsed();
         AuthorityRotation rotation = new AuthorityRotation(cluster.pki(shared.clock()), shared.clock());
+        requireNotBegunElsewhere(rotation, cluster);
         requirePossible(rotation, order);
         new IssueForAdopted(order.title(), shared, shared.passphrases().once(invocation))
                 .runIfNeeded(invocation, cluster);
@@ -95,6 +98,19 @@ record RotationCommands(SharedServices shared) implements CommandGroup {
             throw new BadValueException("must be 1, 2 or 3");
         }
         return Integer.parseInt(word);
+    }
+
+    /** A second rotation would create another CA than the one that members and clients have been given. */
+    private static void requireNotBegunElsewhere(AuthorityRotation rotation, KnownCluster cluster) {
+        Path mark = cluster.clusterDirectory().rotation();
+        if (Files.exists(mark) && !rotation.isOpen()) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "a CA rotation of %s was started on another machine, which has the new CA"
+                            .formatted(cluster.name()),
+                    "continue it there, or copy the cluster's pki directory from that machine; if the rotation has finished or that machine is lost, delete "
+                            + mark);
+        }
     }
 
     /** Resuming never starts a rotation of its own. */
