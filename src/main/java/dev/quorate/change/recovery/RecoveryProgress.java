@@ -73,11 +73,15 @@ public final class RecoveryProgress {
                 Duration.between(record.begun(), clock.instant()),
                 phase,
                 List.copyOf(silent),
-                ClusterLock.holder(cluster.clusterDirectory())
-                        .filter(holder -> RECOVERIES.contains(holder.command()))
-                        .map(ClusterLock.Holder::text),
+                runningNow(cluster),
                 !spared || !hosts.isEmpty() || record.verified(),
                 phase.isObsolete() ? Optional.empty() : lack(own.isEmpty(), elsewhere)));
+    }
+
+    private static Optional<String> runningNow(KnownCluster cluster) {
+        return ClusterLock.holder(cluster.clusterDirectory())
+                .filter(holder -> RECOVERIES.contains(holder.command()))
+                .map(ClusterLock.Holder::text);
     }
 
     private static Optional<UnfinishedRecovery.Lack> lack(boolean snapshot, boolean survivingData) {
