@@ -143,20 +143,28 @@ public final class ClusterProbe {
      */
     public static ProbeResult forDiagnosis(EtcdClient client, Timeouts timeouts) throws InterruptedException {
         ProbeResult probed = afterElection(client, ProbeTimeouts.within(timeouts), Sleeper.real());
-        ProbeResult seen = PeerTraffic.addTo(probed, client, timeouts.dial());
-        if (seen instanceof ClusterState state && SlowCommits.mayHideMembers(state, client, timeouts.dial())) {
-            ProbeTimeouts longer = ProbeTimeouts.of(timeouts.dial().plus(timeouts.command()));
-            seen = PeerTraffic.addTo(new ClusterProbe(client, longer).probe(), client, timeouts.dial());
-        }
-        Optional<ProbeResult> tried = WriteProbe.addTo(seen, client);
+        Optional<ProbeResult> tried = WriteProbe.addTo(withSilentMembers(probed, client, timeouts), client);
         if (tried.isEmpty()) {
             ProbeResult again = new ClusterProbe(client, ProbeTimeouts.within(timeouts)).probe();
-            ProbeResult heard = PeerTraffic.addTo(again, client, timeouts.dial());
+            ProbeResult heard = withSilentMembers(again, client, timeouts);
             tried = Optional.of(WriteProbe.addTo(heard, client).orElse(heard));
         }
         return tried.get() instanceof ClusterState state
                 ? RaftMembership.addTo(state, client, timeouts.dial())
                 : tried.get();
+    }
+
+    /** A member that has not answered may be slow, or hidden from this machine. */
+    private static ProbeResult withSilentMembers(ProbeResult probed, EtcdClient client, Timeouts timeouts)
+            throws InterruptedException {
+        ProbeResult seen = PeerTraffic.addTo(probed, client, timeouts.dial());
+        Duration longer = timeouts.dial().plus(timeouts.command());
+        if (seen instanceof ClusterState state && SlowCommits.mayHideMembers(state, client, longer)) {
+
+            return PeerTraffic.addTo(
+                    new ClusterProbe(client, ProbeTimeouts.of(longer)).probe(), client, timeouts.dial());
+        }
+        return seen;
     }
 
     /**

@@ -6,7 +6,7 @@ import dev.quorate.session.EndpointQuery;
 import java.time.Duration;
 import java.util.List;
 
-/** A member reports no status while it commits its database, so on a very slow disk it looks absent. It still serves its metrics. */
+/** A member reports no status while it commits its database, so on a very slow disk it looks absent. Its metrics show why. */
 final class SlowCommits {
 
     private static final String COMMITS = "etcd_disk_backend_commit_duration_seconds_bucket";
@@ -18,6 +18,7 @@ final class SlowCommits {
     static boolean mayHideMembers(ClusterState state, EtcdClient client, Duration deadline)
             throws InterruptedException {
         List<Endpoint> endpoints = state.members().stream()
+                .filter(member -> member.healthy() || state.votes().healthy() == 0)
                 .flatMap(member -> member.endpoint().stream())
                 .toList();
         if (endpoints.isEmpty() || !isDoubtful(state)) {

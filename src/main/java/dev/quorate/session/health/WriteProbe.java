@@ -101,7 +101,7 @@ public final class WriteProbe {
             outcome = unanswered(reply) ? Outcome.HANGS : Outcome.ANSWERED;
         }
         EndpointStatus before = member.status().orElseThrow();
-        Optional<EndpointStatus> after = EndpointQuery.ask(only, TIMEOUT.dividedBy(5), client.maintenance()::status)
+        Optional<EndpointStatus> after = EndpointQuery.ask(only, TIMEOUT, client.maintenance()::status)
                 .getFirst()
                 .value()
                 .filter(now -> now.leader() == before.leader() && now.raftTerm() == before.raftTerm());

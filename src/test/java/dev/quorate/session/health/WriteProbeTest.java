@@ -10,6 +10,8 @@ import dev.quorate.testing.FakeCluster;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class WriteProbeTest {
 
@@ -31,6 +33,26 @@ class WriteProbeTest {
         assertThat(result)
                 .isInstanceOfSatisfying(
                         ClusterState.class, state -> assertThat(state.quorum()).isFalse());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, 1", "4, 3"})
+    void asksSilentMembersAgainOnlyIfCommitsAreSlow(int fastCommits, int healthy) throws Exception {
+        cluster.answering("http://a:2379", 1, 1, 90);
+        EtcdClient client = proxy((_, call, arguments) -> {
+            if (!call.getName().equals("metrics")) {
+                return call.invoke(cluster, arguments);
+            }
+            lead(1);
+            return """
+    etcd_disk_backend_commit_duration_seconds_bucket{le="1.024"} %d
+    etcd_disk_backend_commit_duration_seconds_bucket{le="+Inf"} 10
+    """.formatted(fastCommits);
+        });
+
+        var state = (ClusterState) ClusterProbe.forDiagnosis(client, EtcdSettings.Timeouts.DEFAULT);
+
+        assertThat(state.votes().healthy()).isEqualTo(healthy);
     }
 
     private EtcdClient losingTheLeaderOnWrite(Object member) {
