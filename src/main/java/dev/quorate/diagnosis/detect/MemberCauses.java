@@ -7,6 +7,7 @@ import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.node.HostFact;
 import dev.quorate.diagnosis.evidence.AddedMembers;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
+import dev.quorate.diagnosis.evidence.CurrentKeys;
 import dev.quorate.diagnosis.evidence.HostEvidence;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.evidence.MemberFindings;
@@ -14,7 +15,9 @@ import dev.quorate.diagnosis.evidence.StoredPeerUrls;
 import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.diagnosis.result.Cause.Kind;
 import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberState;
+import dev.quorate.session.health.QuotaUse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -56,6 +59,22 @@ final class MemberCauses {
                     .forEach(change -> causes.add(Cause.fact(Kind.SETTING, member.name(), change.what())));
         }
         return causes;
+    }
+
+    /** The fullest database of a cluster that has a quorum, unless it has room. */
+    static List<Cause> fullest(ClusterEvidence evidence) {
+        String why = CurrentKeys.fillDatabase(evidence)
+                ? "; its current keys fill it, so a compaction would free little or nothing"
+                : "";
+        return evidence
+                .state()
+                .filter(ClusterState::quorum)
+                .flatMap(state ->
+                        QuotaUse.fullest(state, evidence.client().serving().quotas()))
+                .filter(use -> use.severity().isPresent())
+                .map(use -> Cause.fact(Cause.Kind.QUOTA, use.member(), use.text() + why))
+                .stream()
+                .toList();
     }
 
     /** What threatens the data of a member, whether or not a problem is about it. */

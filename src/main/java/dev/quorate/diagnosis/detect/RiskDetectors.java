@@ -8,7 +8,6 @@ import dev.quorate.cluster.node.MachineAdvice;
 import dev.quorate.cluster.node.RecentErrors;
 import dev.quorate.cluster.node.RecurringFaults;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
-import dev.quorate.diagnosis.evidence.CurrentKeys;
 import dev.quorate.diagnosis.evidence.EvidenceObservations;
 import dev.quorate.diagnosis.evidence.MemberCondition;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
@@ -22,7 +21,6 @@ import dev.quorate.kernel.finding.Location;
 import dev.quorate.kernel.finding.Severity;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberState;
-import dev.quorate.session.health.QuotaUse;
 import dev.quorate.session.health.RaftRole;
 import dev.quorate.session.health.Role;
 import java.util.ArrayList;
@@ -41,27 +39,11 @@ final class RiskDetectors {
         Severity severity = findings.getFirst().severity();
         return Problem.ifAny(
                         ProblemKind.FILLING_UP,
-                        fullest(evidence),
+                        MemberCauses.fullest(evidence),
                         Repair.of(repairs -> repairs.space().options().next()))
                 .map(problem -> severity == Severity.BLOCKER
                         ? problem.named(ClusterCondition.ALMOST_FULL)
                         : problem.rated(severity));
-    }
-
-    /** The fullest database of a cluster that has a quorum, unless it has room. */
-    static List<Cause> fullest(ClusterEvidence evidence) {
-        String why = CurrentKeys.fillDatabase(evidence)
-                ? "; its current keys fill it, so a compaction would free little or nothing"
-                : "";
-        return evidence
-                .state()
-                .filter(ClusterState::quorum)
-                .flatMap(state ->
-                        QuotaUse.fullest(state, evidence.client().serving().quotas()))
-                .filter(use -> use.severity().isPresent())
-                .map(use -> Cause.fact(Cause.Kind.QUOTA, use.member(), use.text() + why))
-                .stream()
-                .toList();
     }
 
     static Optional<Problem> fullDisk(ClusterEvidence evidence, List<Finding> findings) {

@@ -86,7 +86,7 @@ final class ServingDetectors {
         }
         return Optional.of(Problem.of(
                 ProblemKind.NO_SPACE,
-                RiskDetectors.fullest(evidence),
+                MemberCauses.fullest(evidence),
                 repairs -> (hasRoom(evidence, state)
                                 ? RepairOptions.of(repairs.step(Action.DISARM_SPACE_ALARM))
                                 : repairs.space().options())

@@ -264,7 +264,7 @@ final class SettingDetectors {
         String rest = (small.size() > 1 ? " (one at a time)" : "") + (alarm ? "; then run 'alarm disarm'" : "");
         Problem problem = Problem.of(
                 ProblemKind.QUOTA_TOO_SMALL,
-                RiskDetectors.fullest(evidence),
+                MemberCauses.fullest(evidence),
                 repairs -> RepairOptions.of(
                                 larger.status() == SettingEntry.Status.IN_EFFECT && isInClusterFile(evidence, use)
                                         ? repairs.space()
