@@ -41,7 +41,8 @@ public final class StatusOutput {
                 all.past().highest().filter(_ -> all.quorum()),
                 records);
         return DiagnosisRules.assess(seen.with(
-                        Depth.ENDPOINTS, Readings.of(List.of(), all.readings().backups())))
+                        Depth.ENDPOINTS,
+                        Readings.of(all.readings().members(), all.readings().backups())))
                 .diagnosis();
     }
 
