@@ -93,7 +93,7 @@ record CopyUpdater(MemberChanges changes, ClusterHosts hosts) {
                 changes.contexts().get().connection(cluster.name()),
                 update.comparison().hosts().holders(update.record()),
                 invocation::note);
-        changes.updateConnection(invocation, updated);
+        changes.updateConnection(invocation, updated.asRunning());
         invocation.note("updated " + cluster.clusterDirectory().directory());
     }
 
