@@ -63,7 +63,9 @@ class AdviceForEveryRuntimeTest {
     private static final Pattern UNREACHABLE = Pattern.compile(String.join(
             "|",
             // They are about a host that is reached by SSH, or about a PKI that Quorate keeps.
-            "adapter/(remote|x509)/.*|model/pki/.*|.*/(Contradictions|HostKeyRule|StoreChecks)",
+            "adapter/(remote|x509)/.*|model/pki/.*|.*/(AuthorityExport|Contradictions|HostKeyRule|StoreChecks)",
+            // It only recognizes commands.
+            ".*/SharedOperations",
             // They are part of the command that they name, or of one that is refused with it.
             "feature/practice/drill/.*|feature/admin/cluster/upgrade/.*|change/schedule/.*",
             ".*/(ApiServerPause|RotateAuthority|BackupAgentChange|BackupReinstaller|CheckInPlace|CheckServed|ClusterCommands|ClusterDown|KnownBackups|LostHosts|MigrateCommands|RecoverCertificates|RollingCommands|ScheduleChange|ScheduleStatus|SchedulesView|ShrinkCluster|TrustOldAuthority|UnfinishedOperations)",

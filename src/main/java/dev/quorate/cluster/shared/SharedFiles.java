@@ -119,9 +119,13 @@ public record SharedFiles(Map<String, String> texts) {
         return Pattern.compile("(?m)^([^\"'#\\n]*(?:(?:\"[^\"\\n]*\"|'[^'\\n]*')[^\"'#\\n]*){0,20})(?<!\\S)(#.*)")
                 .matcher(file.text())
                 .replaceAll(line -> {
-                    byte[] comment = SecretLines.removedFrom(line.group(2).getBytes(StandardCharsets.UTF_8));
-                    return Matcher.quoteReplacement(
-                            line.group(1) + new String(comment, StandardCharsets.UTF_8).stripTrailing());
+                    // In a comment, a comma separates choices, and not a name from its value.
+                    byte[] comment = SecretLines.removedFrom(
+                            line.group(2).replace(',', '\0').getBytes(StandardCharsets.UTF_8));
+                    return Matcher.quoteReplacement(line.group(1)
+                            + new String(comment, StandardCharsets.UTF_8)
+                                    .replace('\0', ',')
+                                    .stripTrailing());
                 });
     }
 

@@ -6,6 +6,7 @@ import dev.quorate.cluster.records.OperationJournal;
 import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.file.PortableFile;
+import dev.quorate.model.spec.file.SpecWriter;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -118,6 +119,21 @@ class SharedFilesTest {
 
         assertThat(fromHost("operations", journal).orElseThrow().texts().get("operations"))
                 .endsWith("\trecover prod\tcluster abort prod\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"service:\n  open-files:\n", "    service:\n", "certificates:\n  peer-authority:\n"})
+    void aFileAsAdoptionWritesItComesBackUnchanged(String empty) {
+        String adopted =
+                SpecWriter.write(new PortableFile(FILE + empty).document().spec(), "");
+
+        SharedFiles sent =
+                new SharedFiles(Map.of("cluster.yaml", adopted, "joined", "etcd1\n")).forHosts(CLUSTER, "prod");
+
+        assertThat(sent.fromHost(CLUSTER, "prod")
+                        .flatMap(SharedFiles::clusterFile)
+                        .map(PortableFile::text))
+                .contains(adopted);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.quorate.feature.admin.pki;
 
+import dev.quorate.cluster.node.UsableHints;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.ConfigurationSpec;
@@ -36,9 +37,10 @@ final class RevocationAdvice {
                         + (yaml
                                 ? "etcd cannot read %s from a YAML configuration file".formatted(OPTION)
                                 : "the cluster file does not set " + OPTION),
-                "to use the list, first copy %s to every host. Then %sadd %s with that path to configuration.options, and run 'cluster up'"
-                        .formatted(list, yaml ? "set configuration.form to flags, " : "", OPTION),
-                "or run 'pki rotate-ca', which does not reissue revoked certificates");
+                UsableHints.of(cluster.get())
+                        .in(
+                                "to use the list, first copy %s to every host. Then %sadd %s with that path to configuration.options, and run 'cluster up'; or run 'pki rotate-ca', which does not reissue revoked certificates"
+                                        .formatted(list, yaml ? "set configuration.form to flags, " : "", OPTION)));
     }
 
     private static boolean hasOption(Map<Setting, String> options) {

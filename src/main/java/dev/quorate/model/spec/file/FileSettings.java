@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -17,8 +18,12 @@ import java.util.stream.Stream;
  */
 public record FileSettings(Map<SettingPath, String> values) {
 
-    /** The only section that has an effect even if it is empty. */
-    private static final SettingPath PROFILE = SettingPath.of("profile");
+    /** The sections that have an effect even if they are empty. */
+    private static final Pattern SIGNIFICANT =
+            Pattern.compile("profile|certificates/peer-authority|members/[^/]+/service");
+
+    /** Without a value, it means the limit of systemd, which is not its default. */
+    private static final String OPEN_FILES = "open-files";
 
     public FileSettings {
         values = Collections.unmodifiableMap(new LinkedHashMap<>(values));
@@ -32,7 +37,8 @@ public record FileSettings(Map<SettingPath, String> values) {
     }
 
     private static void collect(SettingPath path, PlainValue value, Map<SettingPath, String> values) {
-        if (path.equals(PROFILE) && value.fields().isEmpty()) {
+        if (SIGNIFICANT.matcher(String.join("/", path.keys())).matches()
+                && value.fields().isEmpty()) {
             values.put(path, "{}");
         } else if (value.isMapping()) {
             value.fields().forEach((key, field) -> collect(path.child(key), field, values));
@@ -40,6 +46,8 @@ public record FileSettings(Map<SettingPath, String> values) {
             value.items().forEach(member -> collect(path.child(member.text("name")), member, values));
         } else if (value.isList()) {
             values.put(path, YamlWriter.of(value.texts()));
+        } else if (value.text().isEmpty() && path.keys().getLast().equals(OPEN_FILES)) {
+            values.put(path, "null");
         } else if (!value.text().isEmpty() || path.isOption()) {
             values.put(path, value.text().matches("true|false") ? value.text() : YamlWriter.of(value.text()));
         }

@@ -13,7 +13,10 @@ final class ChartPairs {
     static final List<List<String>> KINDS = List.of(
             List.of("replacesALostVolume", "rebuildsADamagedMember"),
             List.of("recoversALostQuorum", "repairsTheOnlyMember", "continuesAKilledRepair"),
-            List.of("restoresASnapshotWhenAllDataIsDestroyed", "restoresToATime", "aColleagueContinuesAnInterruptedRestore"),
+            List.of(
+                    "restoresASnapshotWhenAllDataIsDestroyed",
+                    "restoresToATime",
+                    "aColleagueContinuesAnInterruptedRestore"),
             List.of("freesSpace", "examinesAndRestartsAHealthyRelease"));
 
     private ChartPairs() {}
