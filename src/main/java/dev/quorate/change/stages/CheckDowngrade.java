@@ -47,7 +47,7 @@ record CheckDowngrade(OperationContext cluster, List<MemberSteps> members) imple
                 ? StepState.done("", List.of(what))
                 : StepState.blocked(
                         what + "; the file is probably out of date",
-                        "get the current cluster file from whoever upgraded the cluster, or set etcd.version to %s; to downgrade, run 'cluster downgrade %s %s'"
+                        "get the current cluster file from the person who upgraded the cluster, or set etcd.version to %s; to downgrade, run 'cluster downgrade %s %s'"
                                 .formatted(oldest.get(), wanted, cluster.name()));
     }
 

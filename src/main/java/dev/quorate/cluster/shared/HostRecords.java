@@ -96,7 +96,7 @@ public record HostRecords(List<HostRecord> hosts) {
                         "",
                         "",
                         RecordedChange.Outcome.UNRECORDED,
-                        "files were changed on %s without a record (by hand, by another tool or by an earlier release of Quorate): %s"
+                        "files were changed on %s without a record (manually, by another tool or by an earlier release of Quorate): %s"
                                 .formatted(
                                         String.join(
                                                 ", ",

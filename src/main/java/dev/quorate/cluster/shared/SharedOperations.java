@@ -12,7 +12,7 @@ final class SharedOperations {
 
     private static final Pattern COMMAND = Pattern.compile(
             "(cluster (up|abort|resume|restart|upgrade|downgrade|grow|shrink|migrate)|member replace|pki rotate-ca)"
-                    + "( (--(member|host|park|until-step|new-keys)|[\\w:][\\w.:=-]*)){1,40}");
+                    + "( (--member|--host|--park|--until-step|--new-keys|[\\w:][\\w.:=-]*)){1,40}");
 
     private SharedOperations() {}
 

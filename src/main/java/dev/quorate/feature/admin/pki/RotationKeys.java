@@ -49,7 +49,7 @@ record RotationKeys(ClusterSpec spec, PkiStore store, AuthorityRotation rotation
                 List.of(
                         replaced
                                 ? "this rotation replaces the keys of members and clients, so each client needs its new certificate and its new key"
-                                : "this rotation keeps the keys of members and clients, so whoever has one of them keeps access; a rotation with --new-keys replaces them"));
+                                : "this rotation keeps the keys of members and clients, so anyone who has one of them keeps access; a rotation with --new-keys replaces them"));
         names(this::isRevoked).ifPresent(names -> notes.add("not reissued, because revoked: " + names));
         names(this::isLeftOut)
                 .ifPresent(names -> notes.add(
