@@ -120,11 +120,11 @@ class RecoverE2E {
                 .run("etcd3", "sh", "-c", "systemctl stop etcd && cp $0 /srv/kept && echo 'logger: zap' >$0", settings);
         assertThat(found.console().run(assess.split(" ")).output())
                 .as("a member that has lost its settings is counted once")
-                .contains("etcd: degraded")
+                .contains("prod: degraded")
                 .doesNotContain("default,", "force-new-cluster");
         found.hosts().run("etcd3", "cp", "/srv/kept", settings);
         assertThat(found.console().run(direct.split(" ")).output())
-                .contains("etcd: degraded")
+                .contains("prod: degraded")
                 .doesNotContain("no metrics");
     }
 
