@@ -18,19 +18,19 @@
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <maven.compiler.release>25</maven.compiler.release>
-    <spring-boot.version>4.2.0</spring-boot.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
     <spring-shell.version>4.0.3</spring-shell.version>
-    <jline.version>4.6.0</jline.version>
+    <jline.version>4.7.1</jline.version>
     <jetcd.version>0.8.7</jetcd.version>
     <vertx.version>5.1.2</vertx.version>
-    <grpc.version>1.85.1</grpc.version>
-    <netty.version>4.2.21.Final</netty.version>
+    <grpc.version>1.86.0</grpc.version>
+    <netty.version>4.2.22.Final</netty.version>
     <commons-lang3.version>3.22.0</commons-lang3.version>
     <!-- Of the code generator; the library of the same version comes with Spring Boot. -->
     <protobuf.version>4.36.2</protobuf.version>
     <sshj.version>0.41.2</sshj.version>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <jackson.version>2.23.0</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <guava.version>33.8.0-jre</guava.version>
     <archunit.version>1.5.1</archunit.version>
     <error-prone.version>2.53.0</error-prone.version>
