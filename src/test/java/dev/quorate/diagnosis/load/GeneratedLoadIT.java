@@ -19,7 +19,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A seed picks a release of etcd, and an abusive client or a noisy neighbour. Seven consecutive seeds have each of them. */
+/**
+ * A seed picks a release of etcd, and an abusive client or a noisy neighbour. Seven consecutive seeds have each of them.
+ *
+ * <p>The diagnosis must name each. The neighbour writes to the disk, whose delay is injected.
+ */
 class GeneratedLoadIT {
 
     private static final List<String> RELEASES =

@@ -33,6 +33,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 /**
  * Clusters that other tools built go through adoption, maintenance and repairs while a client writes. No acknowledged write is
  * lost, and {@code /etc} changes only where it must.
+ *
+ * <p>The layouts are our own scripts, not the tools themselves. They follow kubespray (with {@code etcd-events}), Autobase,
+ * Pigsty (with authentication), Debian's package and a wrapper script. {@code scripts/test --hosts} runs the first, and
+ * {@code scripts/test --long layouts} the others.
  */
 @Tag("hosts")
 @Timeout(900)
