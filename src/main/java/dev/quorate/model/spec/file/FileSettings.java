@@ -22,11 +22,18 @@ public record FileSettings(Map<SettingPath, String> values) {
     private static final Pattern SIGNIFICANT =
             Pattern.compile("profile|certificates/peer-authority|members/[^/]+/service");
 
+    /** The value of such a section. A setting in the section takes its place. */
+    static final String EMPTY_SECTION = "{}";
+
     /** Without a value, it means the limit of systemd, which is not its default. */
     private static final String OPEN_FILES = "open-files";
 
     public FileSettings {
-        values = Collections.unmodifiableMap(new LinkedHashMap<>(values));
+        Map<SettingPath, String> copy = new LinkedHashMap<>(values);
+        values.keySet().stream()
+                .filter(path -> path.keys().size() > 1)
+                .forEach(path -> copy.remove(path.parent(), EMPTY_SECTION));
+        values = Collections.unmodifiableMap(copy);
     }
 
     /** @throws OperatorException if {@code text} is not a YAML mapping */
@@ -39,7 +46,7 @@ public record FileSettings(Map<SettingPath, String> values) {
     private static void collect(SettingPath path, PlainValue value, Map<SettingPath, String> values) {
         if (SIGNIFICANT.matcher(String.join("/", path.keys())).matches()
                 && value.fields().isEmpty()) {
-            values.put(path, "{}");
+            values.put(path, EMPTY_SECTION);
         } else if (value.isMapping()) {
             value.fields().forEach((key, field) -> collect(path.child(key), field, values));
         } else if (path.equals(SettingPath.MEMBERS)) {

@@ -16,6 +16,7 @@ public record PortableFile(String text) {
     private static final SettingPath NAME = SettingPath.of("name");
     private static final SettingPath TOKEN = SettingPath.of("token");
     private static final SettingPath SOURCE = SettingPath.of("etcd", "source");
+    private static final SettingPath PEER_CA = SettingPath.of("certificates", "peer-authority");
 
     /** Stands for a source on another machine: the hosts already have those programs. */
     private static final String PRESENT = "present";
@@ -37,6 +38,7 @@ public record PortableFile(String text) {
     public FileSettings shared() {
         FileSettings all = FileSettings.of(text);
         return all.only(path -> !isLocal(path, all))
+                .with(PEER_CA, all.below(PEER_CA).values().isEmpty() ? "" : FileSettings.EMPTY_SECTION)
                 .with(TOKEN, all.values().getOrDefault(TOKEN, all.get(NAME)))
                 .with(SOURCE, hasLocalSource(all) ? PRESENT : all.get(SOURCE));
     }

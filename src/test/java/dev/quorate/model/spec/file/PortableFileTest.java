@@ -62,4 +62,24 @@ class PortableFileTest {
         assertThat(sent.withLocalOf(file).document().spec())
                 .isEqualTo(file.document().spec());
     }
+
+    @Test
+    void aPeerAuthorityThatHasOnlyLocalSettingsIsStillShared() {
+        var file = new PortableFile("""
+                name: a
+                members:
+                  - {name: m1, address: 10.0.0.1}
+                certificates:
+                  peer-authority:
+                    import: /private/ca
+                """);
+
+        PortableFile sent = file.withoutLocal("a");
+
+        assertThat(sent.text()).doesNotContain("private");
+        assertThat(sent.shared()).isEqualTo(file.shared());
+        assertThat(sent.document().spec().certificates().peerAuthority()).isPresent();
+        assertThat(sent.withLocalOf(file).document().spec())
+                .isEqualTo(file.document().spec());
+    }
 }
