@@ -16,6 +16,7 @@ import dev.quorate.diagnosis.evidence.MemberInstallation;
 import dev.quorate.diagnosis.evidence.RunEvidence;
 import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.diagnosis.result.Diagnosis;
+import dev.quorate.feature.rescue.recover.AssessmentView;
 import dev.quorate.kernel.command.DryRunResult;
 import java.time.Instant;
 import java.util.Collections;
@@ -205,5 +206,17 @@ class QuotedLogsTest {
                                 Map.of("etcd1", new RecentErrors(List.of(), 2)))
                         .next())
                 .contains("restore the snapshot again");
+    }
+
+    @Test
+    void anErrorThatDidNotStopTheMemberIsNotShownAsTheCause() {
+        BrokenCluster cluster = new BrokenCluster().serving().serving().stopped(2, 9);
+        cluster.runs = new RunEvidence(RunReports.NONE, Optional.empty(), Map.of("etcd3", log("Forbidden")));
+
+        String shown =
+                new AssessmentView(cluster.assessment()).table().caption().above();
+
+        assertThat(shown.lines()).element(1).asString().contains("etcd3: etcd is not running");
+        assertThat(shown).contains("Forbidden");
     }
 }

@@ -76,6 +76,9 @@ record CauseLines(Assessment assessment) {
         if (assessment.mainCauses().contains(cause)) {
             return general ? Rank.OTHER : Rank.MAIN;
         }
+        if (cause.kind() == Kind.LOG_ENTRY && hasStoppedWithoutError(cause.member())) {
+            return Rank.OTHER;
+        }
         boolean circumstantial = CIRCUMSTANTIAL.contains(cause.kind());
         if (absent().anyMatch(member -> member.name().equals(cause.member()))
                 && cause.kind() != Kind.LEARNER
@@ -84,6 +87,13 @@ record CauseLines(Assessment assessment) {
         }
         boolean mayBeReferredTo = assessment.diagnosis().steps().stream().anyMatch(Advice::isManual);
         return circumstantial && !mayBeReferredTo && absent().findAny().isPresent() ? Rank.BACKGROUND : Rank.OTHER;
+    }
+
+    /** The errors in its log were then not fatal, and may be unrelated. */
+    private boolean hasStoppedWithoutError(String name) {
+        return absent().anyMatch(member -> member.name().equals(name)
+                && assessment.conditionOf(member) == MemberCondition.STOPPED
+                && member.lastError().isEmpty());
     }
 
     /** What only the table would say about {@code member}, if that has this rank. */
