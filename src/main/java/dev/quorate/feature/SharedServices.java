@@ -258,7 +258,7 @@ public final class SharedServices implements AutoCloseable {
                 new SnapshotDirectory(stateDirectory(), sessions(), clock()),
                 clusterChoice(),
                 settings -> sshHosts().host(settings),
-                remote -> new RcloneStorage(thisMachine(), remote, stateDirectory(), environment));
+                remote -> RcloneStorage.configured(thisMachine(), remote, stateDirectory(), environment));
     }
 
     /** Finds and opens the places of continuous backups. */

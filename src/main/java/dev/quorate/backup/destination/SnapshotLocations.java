@@ -106,11 +106,7 @@ public record SnapshotLocations(
 
     public SnapshotStorage directory(String word) throws InterruptedException {
         if (word.startsWith(RcloneStorage.PREFIX)) {
-            return rclone.apply(RcloneStorage.remoteIn(word)
-                    .orElseThrow(() -> OperatorException.of(
-                            ExitCode.INVALID_INPUT,
-                            "the location does not specify an rclone remote",
-                            "use the form rclone:REMOTE:PATH; 'rclone listremotes' lists the remotes")));
+            return rclone.apply(word.substring(RcloneStorage.PREFIX.length()));
         }
         if (word.matches("(s3|gs|https?)://.*")) {
             throw OperatorException.of(

@@ -52,6 +52,22 @@ public record RcloneStorage(Host here, String remote, StateDirectory stateDirect
     /** Their values are file names, so they may be on a command line. */
     private static final List<String> FILE_VARIABLES = List.of("RCLONE_CONFIG", "AWS_CA_BUNDLE");
 
+    /**
+     * The storage at {@code remote}, which a host may have named. A connection string could make rclone run a command on this machine.
+     *
+     * @throws OperatorException unless it has the form of a configured remote
+     */
+    public static RcloneStorage configured(
+            Host here, String remote, StateDirectory stateDirectory, Map<String, String> environment) {
+        if (remoteIn(PREFIX + remote).isEmpty()) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "the location does not specify an rclone remote",
+                    "use the form rclone:REMOTE:PATH; 'rclone listremotes' lists the remotes");
+        }
+        return new RcloneStorage(here, remote, stateDirectory, environment);
+    }
+
     /** The {@code REMOTE:PATH} in {@code rclone:REMOTE:PATH}; empty for any other word. */
     public static Optional<String> remoteIn(String word) {
         return Optional.of(LOCATION.matcher(word)).filter(Matcher::matches).map(parts -> parts.group(1));

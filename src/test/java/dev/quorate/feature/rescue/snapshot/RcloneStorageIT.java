@@ -30,6 +30,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Copies snapshots with the real rclone. Its backend for local files stands in for a bucket. */
 class RcloneStorageIT {
@@ -128,5 +130,16 @@ class RcloneStorageIT {
                             .doesNotContain("\n", "Failed to");
                     assertThat(refused.failure().hint()).contains("rclone lsf");
                 });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {":local:/etc", "s3,endpoint=other:bucket", "/etc", "--config=other"})
+    void acceptsOnlyTheNameOfAConfiguredRemote(String remote) {
+        var home = new StateDirectory(directory);
+
+        assertThatThrownBy(() -> RcloneStorage.configured(here, remote, home, Map.of()))
+                .hasMessage("the location does not specify an rclone remote");
+        assertThat(RcloneStorage.configured(here, "s3:bucket", home, Map.of()).location("a.db"))
+                .isEqualTo("rclone:s3:bucket/a.db");
     }
 }
