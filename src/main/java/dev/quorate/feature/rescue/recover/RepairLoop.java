@@ -155,7 +155,9 @@ final class RepairLoop {
     }
 
     private Optional<RepairEnd> adoptFor(Advice step) throws Exception {
-        if (runs.stream().anyMatch(run -> run.step().command().equals(step.command()))) {
+        if (runs.stream()
+                .anyMatch(run -> run.step().afterAdoption().isPresent()
+                        && run.step().target().isOutdated() == step.target().isOutdated())) {
             return Optional.of(RepairEnd.NO_PROGRESS);
         }
         List<Advice> adopted = new ArrayList<>();
