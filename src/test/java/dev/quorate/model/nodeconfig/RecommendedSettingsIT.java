@@ -85,6 +85,10 @@ class RecommendedSettingsIT {
     private static Optional<String> sample(Setting setting) {
         return switch (setting.flag()) {
             case "listen-metrics-urls", "listen-client-http-urls" -> Optional.of(url("http"));
+            case "client-crl-file" ->
+                Optional.of(certificates
+                        .revocationList(certificates.client("leaver"))
+                        .toString());
             case "auth-token" -> Optional.of(signedTokens());
             default ->
                 Optional.ofNullable(SAMPLES.get(setting.flag()))

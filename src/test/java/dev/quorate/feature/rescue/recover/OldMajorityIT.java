@@ -202,7 +202,16 @@ class OldMajorityIT {
 
     /** With the records from before the recovery, as in a copy of the cluster's directory. */
     private void assertAnotherOperatorLearnsOfTheRecovery(LocalCluster cluster) {
-        Shell.run(home, List.of("sh", "-c", "rm -r clusters/lab/journal && mv journal-before clusters/lab/journal"));
+        String putBack = "rm -r clusters/lab/journal && cp -a journal-before clusters/lab/journal";
+        Shell.run(home, List.of("sh", "-c", putBack));
+
+        Program.Result informed = program().runScript("cluster up lab --dry-run");
+        assertThat(informed.status()).isNotZero();
+        assertThat(informed.error()).anyMatch(line -> line.contains("ran recover force-new-cluster"));
+        assertThat(JoinedMembers.of(cluster.known().clusterDirectory()).names()).containsExactly("etcd1");
+
+        // A recovery by an earlier release leaves no shared record.
+        Shell.run(home, List.of("sh", "-c", putBack + " && find clusters/lab -type f -name 'shared*' -delete"));
 
         Program.Result up = program().runScript("cluster up lab --dry-run");
         assertThat(up.output() + up.error()).contains("etcd2 was excluded by a recovery");
