@@ -151,7 +151,7 @@ recovery_cost_rows() {
 
 recovery_begin() {
     [[ -x /usr/bin/time ]] || die "these rows need GNU time"
-    hosts_begin && hosts_etcd=$("$root/scripts/fetch-etcd" 3.7.3)
+    hosts_begin && hosts_etcd=$("$root/scripts/fetch-etcd" 3.7.5)
 }
 
 bench_recovery() {

@@ -2,7 +2,7 @@
 # One range from two releases of etcd: 3.7 streams it, 3.5 is asked page by page. A sandbox of each, read in turns.
 # Sourced by scripts/bench, whose functions and variables it uses: root, quorate, work, keys, runs, say, once, middle, fill, row.
 
-readonly releases_old=3.5.30 releases_new=3.7.3
+readonly releases_old=3.5.30 releases_new=3.7.5
 
 bench_releases() {
     local version

@@ -43,7 +43,7 @@ public record MemberFiles(Path source, Optional<String> text) {
         return LocalMemberFiles.isMemberFile(text);
     }
 
-    /** @param wanted the etcd version to run; if empty, the recommended version that fits the options of the files best */
+    /** @param wanted the etcd version to run; if empty, the latest release that fits the options of the files best */
     public Adoption adopt(String name, Optional<EtcdVersion> wanted, SshSpec ssh) {
         LocalMemberFiles localFiles =
                 text.map(each -> LocalMemberFiles.of(source, each)).orElseGet(() -> LocalMemberFiles.at(source));
@@ -75,11 +75,11 @@ public record MemberFiles(Path source, Optional<String> text) {
     }
 
     /**
-     * The recommended version that has the fewest problems with the files. They do not name a version, but some options exist
+     * The latest release that has the fewest problems with the files. They do not name a version, but some options exist
      * only in some versions.
      */
     private EtcdVersion fitting(LocalMemberFiles localFiles) {
-        return Advisories.known().recommended().stream()
+        return Advisories.known().latest().stream()
                 .min(Comparator.comparingInt(version -> faults(localFiles, version)))
                 .orElseThrow();
     }

@@ -126,8 +126,7 @@ class GeneratedPagesTest {
                 NodeSpec.of("etcd1", "10.0.0.1"), NodeSpec.of("etcd2", "10.0.0.2"), NodeSpec.of("etcd3", "10.0.0.3"));
         ClusterSpec spec = ClusterSpec.of("prod", members)
                 .withToken("kX2vTq8LmZ4wRb7NcY1s")
-                .withEtcd(EtcdSpec.DEFAULT.withVersion(
-                        Advisories.known().recommended().getFirst()));
+                .withEtcd(EtcdSpec.DEFAULT.withVersion(Advisories.known().recommended()));
         return SpecWriter.write(spec, "The cluster prod.");
     }
 

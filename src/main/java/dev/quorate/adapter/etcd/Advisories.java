@@ -6,17 +6,18 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
- * Recommended releases of etcd and known problems in others, read from {@code advisories.txt}.
+ * The latest releases of etcd and the known problems of all releases, read from {@code advisories.txt}.
  *
- * @param recommended the recommended release of each minor version, the best for a new cluster first
+ * @param latest the latest release of each minor version, the highest first
  */
-public record Advisories(List<EtcdVersion> recommended, List<Advisory> all) {
+public record Advisories(List<EtcdVersion> latest, List<Advisory> all) {
 
     private static final String FILE = "advisories.txt";
 
-    private static final String RECOMMENDED = "recommended |";
+    private static final String LATEST = "latest |";
 
     public static Advisories known() {
         return of(BundledFile.text(Advisories.class, FILE));
@@ -28,13 +29,13 @@ public record Advisories(List<EtcdVersion> recommended, List<Advisory> all) {
                 .toList();
         return new Advisories(
                 lines.stream()
-                        .filter(line -> line.startsWith(RECOMMENDED))
+                        .filter(line -> line.startsWith(LATEST))
                         .flatMap(line -> Arrays.stream(
-                                line.substring(RECOMMENDED.length()).strip().split(" +")))
+                                line.substring(LATEST.length()).strip().split(" +")))
                         .map(Advisories::version)
                         .toList(),
                 lines.stream()
-                        .filter(line -> !line.startsWith(RECOMMENDED))
+                        .filter(line -> !line.startsWith(LATEST))
                         .map(Advisories::advisory)
                         .sorted(Comparator.comparing(Advisory::severity))
                         .toList());
@@ -60,6 +61,18 @@ public record Advisories(List<EtcdVersion> recommended, List<Advisory> all) {
 
     private static EtcdVersion version(String text) {
         return EtcdVersion.parse(text).orElseThrow(() -> new IllegalArgumentException("not a version: " + text));
+    }
+
+    /** The release to run. Older minor versions have serious bugs that none of their releases fixes. */
+    public EtcdVersion recommended() {
+        return latest.getFirst();
+    }
+
+    /** The latest release with the minor version of {@code version}. */
+    public Optional<EtcdVersion> latestOf(EtcdVersion version) {
+        return latest.stream()
+                .filter(release -> release.minorVersion().equals(version.minorVersion()))
+                .findFirst();
     }
 
     /** The advisories that affect any of {@code versions}, most severe first. */

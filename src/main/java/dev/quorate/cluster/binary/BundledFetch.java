@@ -23,8 +23,8 @@ final class BundledFetch {
 
     /** The versions to try if any will do: the newest first, then those of the distributions. */
     static final List<EtcdVersion> VERSIONS = List.of(
-            new EtcdVersion(3, 7, 3),
-            new EtcdVersion(3, 6, 16),
+            new EtcdVersion(3, 7, 5),
+            new EtcdVersion(3, 6, 18),
             new EtcdVersion(3, 5, 30),
             new EtcdVersion(3, 5, 16),
             new EtcdVersion(3, 4, 23));

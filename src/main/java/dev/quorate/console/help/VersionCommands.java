@@ -48,7 +48,7 @@ public record VersionCommands(Callable<View> versionsOfCluster) implements Comma
         return switch (compat) {
             case AUTO, V3_5 -> ETCDCTL;
             case V3_6 -> "3.6.16";
-            case V3_7 -> "3.7.3";
+            case V3_7 -> "3.7.5";
         };
     }
 

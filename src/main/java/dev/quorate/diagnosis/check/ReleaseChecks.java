@@ -6,7 +6,6 @@ import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.kernel.finding.Findings;
 import java.util.Collections;
 import java.util.List;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Checks of the versions of etcd that the members run. */
@@ -39,22 +38,22 @@ public final class ReleaseChecks {
         }
     }
 
-    /** The nearest recommended release that fixes some of {@code bugs}. */
+    /** The recommended release, and what a cluster gains that must keep its minor version. */
     private static String upgrade(Advisories known, List<Advisory> bugs, EtcdVersion running) {
-        for (EtcdVersion release : new TreeSet<>(known.recommended()).tailSet(running)) {
-            long fixed = bugs.stream().filter(bug -> !bug.concerns(release)).count();
-            if (fixed > 0) {
-                return "upgrade to " + release
-                        + (fixed == bugs.size()
-                                ? ""
-                                : ", which fixes " + fixed + " of them, " + scope(bugs.getFirst(), release));
-            }
+        String advice = "upgrade to " + Collections.max(List.of(known.recommended(), running));
+        EtcdVersion patch = known.latestOf(running).orElse(running);
+        if (running.atLeast(patch) || patch.equals(known.recommended())) {
+            return advice;
         }
-        return "upgrade to " + bugs.getFirst().fixed();
+        long fixed = bugs.stream().filter(bug -> !bug.concerns(patch)).count();
+        return fixed == 0
+                ? advice
+                : "%s; if you must stay on %s, %s fixes %d of them, %s"
+                        .formatted(advice, running.minorVersion(), patch, fixed, scope(bugs.getFirst(), patch));
     }
 
     private static String scope(Advisory named, EtcdVersion release) {
-        return named.concerns(release) ? "but not this one (fixed in " + named.fixed() + ")" : "including this one";
+        return named.concerns(release) ? "but not this one" : "including this one";
     }
 
     /** Finds a downgrade that was neither finished nor cancelled. */

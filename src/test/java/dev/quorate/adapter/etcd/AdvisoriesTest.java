@@ -29,8 +29,9 @@ class AdvisoriesTest {
     }
 
     @Test
-    void knowsNothingAgainstTheNewest() {
-        assertThat(concerning("3.7.3")).isEmpty();
+    void recommendsAReleaseWithoutASeriousBug() {
+        assertThat(concerning(Advisories.known().recommended().toString()))
+                .noneMatch(bug -> bug.severity().warns());
     }
 
     @Test
@@ -75,6 +76,9 @@ class AdvisoriesTest {
         PR 22201                     | 3.7.0 3.7.1               | 3.6.16 3.7.2
         PR 22637                     | 3.6.15                    | 3.6.16
         PR 22688                     | 3.5.22 3.5.35             | 3.5.21 3.5.36
+        PR 22685                     | 3.7.0 3.7.3               | 3.7.4
+        backend.go                   | 3.5.36 3.6.17 3.7.4       | 3.5.37 3.6.18 3.7.5
+        mkGteRange                   | 3.5.36 3.6.17 3.7.4       | 3.5.37 3.6.18 3.7.5
         PR 22472                     | 3.5.34                    | 3.5.35
         PR 22640                     | 3.5.34 3.7.2              | 3.5.35 3.7.3
         PR 22686                     | 3.6.0 3.6.16              | 3.6.17 3.7.3
@@ -99,12 +103,11 @@ class AdvisoriesTest {
     }
 
     @Test
-    void recommendsReleasesWithoutFaultsThatALaterOneOfTheirLineDoesNotHave() {
-        assertThat(Advisories.known().recommended())
-                .hasToString("[3.7.3, 3.6.16, 3.5.33, 3.4.45]")
-                .allSatisfy(version -> assertThat(concerning(version.toString()))
-                        .extracting(Advisory::severity)
-                        .doesNotContain(Advisory.Severity.NEVER_RUN, Advisory.Severity.SECURITY));
+    void theLatestReleaseOfAMinorVersionHasEveryFixOfThatVersion() {
+        assertThat(Advisories.known().latest())
+                .hasSizeGreaterThan(1)
+                .allSatisfy(release -> assertThat(concerning(release.toString()))
+                        .allMatch(bug -> bug.concerns(new EtcdVersion(release.major(), release.minor(), 999))));
     }
 
     @Test

@@ -30,7 +30,7 @@ class RollingChangesE2E {
         try (HostedCluster cluster = HostedCluster.onFreshHosts(home, MEMBERS)) {
             cluster.up(HostedCluster.etcd("3.4.23"));
 
-            for (String change : List.of("upgrade 3.5.30", "upgrade 3.6.16", "upgrade 3.7.3", "downgrade 3.5.30")) {
+            for (String change : List.of("upgrade 3.5.30", "upgrade 3.6.16", "upgrade 3.7.5", "downgrade 3.5.30")) {
                 cluster.underLoad("cluster " + change + " --yes --soak 1s");
 
                 assertThat(cluster.run("endpoint status --cluster").output().lines())

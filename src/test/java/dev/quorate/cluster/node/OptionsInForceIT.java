@@ -45,7 +45,7 @@ class OptionsInForceIT {
     private Path directory;
 
     static Stream<Arguments> formsOfVersions() {
-        return Stream.of("3.5.30", "3.6.16", "3.7.3")
+        return Stream.of("3.5.30", "3.6.16", "3.7.5")
                 .flatMap(version -> Stream.of(Form.values()).map(form -> Arguments.arguments(version, form)));
     }
 

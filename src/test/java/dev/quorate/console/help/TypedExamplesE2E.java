@@ -88,7 +88,7 @@ class TypedExamplesE2E {
               - {name: etcd1, address: 10.0.0.1}
               - {name: etcd2, address: 10.0.0.2}
               - {name: etcd3, address: 10.0.0.3}
-            etcd: {version: 3.5.33}
+            etcd: {version: 3.5.37}
             """));
     }
 
@@ -100,7 +100,8 @@ class TypedExamplesE2E {
                 .replace("stop 1", "stop 2")
                 .replace("etcd5", "etcd4")
                 .replace("--period 30s", "--period 1s")
-                .replace("3.5.33", EtcdBinaries.V3_5);
+                .replace("3.5.37", EtcdBinaries.V3_5)
+                .replace("3.6.18", EtcdBinaries.V3_6);
         return ADDRESS.matcher(known).replaceAll(address -> hosts.address("etcd" + address.group(1)));
     }
 

@@ -15,9 +15,10 @@ class AdvisoryCheckTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            3.5.30 | upgrade to 3.5.33, which fixes \\d+ of them, but not this one \\(fixed in 3.7.0\\);.*
-            3.5.1  | upgrade to 3.5.33, which fixes \\d+ of them, including this one;.*
-            3.7.0  | upgrade to 3.7.3;.*
+            3.5.30 | upgrade to 3.7.5; if you must stay on 3.5, 3.5.37 fixes \\d+ of them, but not this one;.*
+            3.5.1  | upgrade to 3.7.5; if you must stay on 3.5, 3.5.37 fixes \\d+ of them, including this one;.*
+            3.7.0  | upgrade to 3.7.5; for details.*
+            3.6.18 | upgrade to 3.7.5; for details.*
             """)
     void saysWhetherTheUpgradeFixesTheBugThatItNames(String version, String remedy) throws Exception {
         FakeCluster fake = new FakeCluster("a:2379")

@@ -23,7 +23,7 @@ class EtcdHelpIT {
     private static final Pattern GATE = Pattern.compile("(?m)^ +(\\w+)=true\\|false");
 
     @ParameterizedTest
-    @ValueSource(strings = {"3.4.23", "3.5.16", "3.5.30", "3.6.16", "3.7.3"})
+    @ValueSource(strings = {"3.4.23", "3.5.16", "3.5.30", "3.6.16", "3.7.5"})
     void theListHasTheOptionsThatEtcdHas(String version) throws IOException {
         EtcdBinaries.require(version);
         EtcdVersion etcd = EtcdVersion.parse(version).orElseThrow();

@@ -94,7 +94,7 @@ class EtcdYamlIT {
     private Path directory;
 
     @ParameterizedTest
-    @ValueSource(strings = {"3.4.23", "3.5.30", "3.6.16", "3.7.3"})
+    @ValueSource(strings = {"3.4.23", "3.5.30", "3.6.16", "3.7.5"})
     void etcdRefusesWhatWeSayItRefuses(String version) throws Exception {
         EtcdBinaries.require(version);
         List<String> differences = new ArrayList<>();
@@ -109,7 +109,7 @@ class EtcdYamlIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"3.4.23", "3.7.3"})
+    @ValueSource(strings = {"3.4.23", "3.7.5"})
     void etcdMakesNothingOfNumbersWithoutEnd(String version) throws Exception {
         EtcdBinaries.require(version);
         for (String line : NOT_CONVERTED) {

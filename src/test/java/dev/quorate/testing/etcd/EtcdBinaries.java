@@ -15,7 +15,7 @@ public final class EtcdBinaries {
     public static final String V3_5_OLD = "3.5.16";
     public static final String V3_5 = "3.5.30";
     public static final String V3_6 = "3.6.16";
-    public static final String V3_7 = "3.7.3";
+    public static final String V3_7 = "3.7.5";
 
     private EtcdBinaries() {}
 

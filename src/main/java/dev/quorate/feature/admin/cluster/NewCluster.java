@@ -46,7 +46,7 @@ record NewCluster(ClusterFiles files, Supplier<String> tokens) {
     /** The recommended release, unless etcd comes from another source, which decides the version. */
     private static EtcdVersion best(ClusterSpec spec) {
         return spec.etcd().source() instanceof EtcdSpec.Source.Release
-                ? Advisories.known().recommended().getFirst()
+                ? Advisories.known().recommended()
                 : spec.etcd().version();
     }
 

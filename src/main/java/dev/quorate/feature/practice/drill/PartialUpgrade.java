@@ -33,9 +33,8 @@ record PartialUpgrade() implements Disaster {
 
     private static EtcdVersion next(ClusterSpec spec) {
         EtcdVersion version = spec.etcd().version();
-        return Advisories.known().recommended().stream()
-                .filter(each -> each.major() == version.major() && each.minor() == version.minor() + 1)
-                .findFirst()
+        return Advisories.known()
+                .latestOf(new EtcdVersion(version.major(), version.minor() + 1, 0))
                 .orElseThrow(() -> OperatorException.of(
                         ExitCode.INVALID_INPUT,
                         "%s runs etcd %s, and no later minor version is known".formatted(spec.name(), version),

@@ -120,7 +120,7 @@ final class SpecReader {
             section.remark(
                     "version",
                     "the file does not specify an etcd version, so " + base.version() + " is assumed",
-                    "add etcd: {version: " + Advisories.known().recommended().getFirst()
+                    "add etcd: {version: " + Advisories.known().recommended()
                             + "}, or the version that the members run");
         }
         Source source = source(section);

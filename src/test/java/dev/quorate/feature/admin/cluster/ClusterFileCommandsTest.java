@@ -103,7 +103,7 @@ class ClusterFileCommandsTest {
                 .isEqualTo(
                         ofADistribution
                                 ? wanted
-                                : wanted.withEtcd(wanted.etcd().withVersion(new EtcdVersion(3, 7, 3))));
+                                : wanted.withEtcd(wanted.etcd().withVersion(new EtcdVersion(3, 7, 5))));
     }
 
     @Test

@@ -44,7 +44,7 @@ class DivergenceIT {
         try (EtcdCluster etcd = EtcdCluster.of(EtcdBinaries.V3_7).start()) {
             assertThat(program(etcd).runWith(RISKY, "txn").output()).startsWith("SUCCESS");
             assertThat(program(etcd).runWith("", "version", "--cluster").output())
-                    .isEqualTo("etcd1, 3.7.3\n");
+                    .isEqualTo("etcd1, 3.7.5\n");
         }
     }
 

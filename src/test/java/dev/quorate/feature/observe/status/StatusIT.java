@@ -79,7 +79,7 @@ class StatusIT {
 
         assertThat(healthy.status()).isZero();
         assertThat(healthy.output())
-                .contains("the server certificate expires in 29 days", "etcd 3.5.30 has 9 known bugs")
+                .contains("the server certificate expires in 29 days", "etcd 3.5.30 has 11 known bugs")
                 .doesNotContain("blocker: ", "failure", "disk", "calls", "replace");
 
         etcd.server(2).kill();

@@ -25,7 +25,7 @@ final class Version implements Check<ClusterSpec> {
                     "etcd " + version
                             + " does not support learners (and versions before 3.2 cannot transfer leadership), so"
                             + " members cannot be replaced or restarted safely",
-                    "use etcd " + Advisories.known().recommended().getFirst());
+                    "use etcd " + Advisories.known().recommended());
         }
         if (version.atLeast(BEYOND_KNOWN)) {
             findings.warning(

@@ -35,7 +35,7 @@ public record UpgradeCommands(
     private static final Argument<String> VERSION = Argument.required(
             "version",
             new ValueType<>("version", List.of("3.5", "3.6", "3.7"), CompletionKind.CHOICE, word -> word),
-            "etcd version, such as 3.6.16, or 3.6 for the recommended 3.6 release");
+            "etcd version, such as 3.7.5, or 3.7 for the latest 3.7 release that Quorate knows");
 
     @Override
     public List<CommandSpec> commands() {
@@ -49,7 +49,7 @@ public record UpgradeCommands(
                             If the command is interrupted, run it again.
 
                             Examples:
-                              cluster upgrade 3.6.16 prod
+                              cluster upgrade 3.6.18 prod
                               cluster upgrade 3.7 prod --dry-run""")
                         .runs(invocation -> change(invocation, Direction.UP)),
                 command(Direction.DOWN, "Downgrades a cluster to an older version of etcd, one member at a time")
@@ -59,7 +59,7 @@ public record UpgradeCommands(
                             If the command is interrupted, run it again.
 
                             Example:
-                              cluster downgrade 3.5.33 prod""")
+                              cluster downgrade 3.5.37 prod""")
                         .runs(invocation -> change(invocation, Direction.DOWN)));
     }
 

@@ -23,7 +23,7 @@ final class UpgradePath {
         EtcdVersion last = from;
         int direction = Integer.signum(to.minor() - from.minor());
         for (int minor = from.minor() + direction; minor != to.minor() + direction; minor += direction) {
-            EtcdVersion next = minor == to.minor() ? to : recommended(to.major(), minor);
+            EtcdVersion next = minor == to.minor() ? to : latest(new EtcdVersion(to.major(), minor, 0));
             requireStep(last, next);
             rungs.add(next);
             last = next;
@@ -41,28 +41,22 @@ final class UpgradePath {
         }
     }
 
-    private static EtcdVersion recommended(int major, int minor) {
-        return Advisories.known().recommended().stream()
-                .filter(version -> version.major() == major && version.minor() == minor)
-                .findFirst()
-                .orElseGet(() -> new EtcdVersion(major, minor, 0));
+    private static EtcdVersion latest(EtcdVersion first) {
+        return Advisories.known().latestOf(first).orElse(first);
     }
 
     /**
-     * Parses a version such as {@code 3.6.16}. For a minor version such as {@code 3.6}, returns its recommended release.
+     * Parses a version such as {@code 3.6.16}. For a minor version such as {@code 3.6}, returns its latest release.
      *
      * @throws OperatorException if {@code word} is not a version
      */
     static EtcdVersion version(String word) {
-        Optional<EtcdVersion> minor = EtcdVersion.parse(word + ".0")
-                .flatMap(any -> Advisories.known().recommended().stream()
-                        .filter(version -> version.minorVersion().equals(any.minorVersion()))
-                        .findFirst());
+        Optional<EtcdVersion> minor = EtcdVersion.parse(word + ".0").flatMap(Advisories.known()::latestOf);
         return EtcdVersion.parse(word)
                 .or(() -> minor)
                 .orElseThrow(() -> OperatorException.of(
                         ExitCode.BAD_ARGUMENTS,
                         "\"" + word + "\" is not a valid etcd version",
-                        "specify a version such as 3.6.16 or 3.6"));
+                        "specify a version such as 3.7.5 or 3.7"));
     }
 }

@@ -187,14 +187,16 @@ class ClusterLintTest {
         assertThat(text(lint(SOUND + "etcd: {version: 3.6.16}"))).isEqualTo("""
             10:8 warning known issue in etcd 3.6.16 (critical): the members' data can diverge if one transaction both writes and reads at a compacted revision (etcd#18667, PR 21432); fixed in 3.7.0
             10:8 warning known issue in etcd 3.6.16 (high): force-new-cluster can make a member permanently unusable (PR 22686); fixed in 3.6.17
+            10:8 warning known issue in etcd 3.6.16 (high): a host crash soon after defrag can leave the old database in place, without the later writes (etcd's backend.go); fixed in 3.5.37, 3.6.18, 3.7.5
+            10:8 note known issue in etcd 3.6.16 (medium): a request with an explicitly empty range end can read or delete all following keys (etcd's mkGteRange); fixed in 3.5.37, 3.6.18, 3.7.5
             """);
-        assertThat(lint(SOUND + "etcd: {version: 3.7.3}")).isEmpty();
+        assertThat(lint(SOUND + "etcd: {version: 3.7.5}")).isEmpty();
     }
 
     @Test
     void saysWhatTheVersionCallsAnOption() throws InterruptedException {
         assertThat(text(lint(SOUND + "configuration: {options: {experimental-corrupt-check-time: 1h}}")))
-                .startsWith("10:60 note experimental-corrupt-check-time is named corrupt-check-time in etcd 3.7.3");
+                .startsWith("10:60 note experimental-corrupt-check-time is named corrupt-check-time in etcd 3.7.5");
     }
 
     @Test
@@ -289,7 +291,7 @@ class ClusterLintTest {
     /** What names no version gets one that has no known faults. */
     private static ClusterDocument parse(String text) {
         boolean versioned = text.contains("\netcd:");
-        return ClusterDocument.parse(Path.of("cluster.yaml"), versioned ? text : text + "\netcd: {version: 3.7.3}\n");
+        return ClusterDocument.parse(Path.of("cluster.yaml"), versioned ? text : text + "\netcd: {version: 3.7.5}\n");
     }
 
     private static String text(List<Finding> findings) {

@@ -10,13 +10,13 @@ import org.junit.jupiter.api.Test;
 class UpgradePathTest {
 
     private static final EtcdVersion V3_5_30 = new EtcdVersion(3, 5, 30);
-    private static final EtcdVersion V3_6_16 = new EtcdVersion(3, 6, 16);
+    private static final EtcdVersion V3_6_18 = new EtcdVersion(3, 6, 18);
     private static final EtcdVersion V3_7_3 = new EtcdVersion(3, 7, 3);
 
     @Test
     void takesEveryMinorVersionOnTheWay() {
-        assertThat(UpgradePath.between(V3_5_30, V3_7_3)).containsExactly(V3_6_16, V3_7_3);
-        assertThat(UpgradePath.between(V3_7_3, V3_5_30)).containsExactly(V3_6_16, V3_5_30);
+        assertThat(UpgradePath.between(V3_5_30, V3_7_3)).containsExactly(V3_6_18, V3_7_3);
+        assertThat(UpgradePath.between(V3_7_3, V3_5_30)).containsExactly(V3_6_18, V3_5_30);
     }
 
     @Test
@@ -34,7 +34,7 @@ class UpgradePathTest {
 
     @Test
     void aMinorVersionMeansTheReleaseToTake() {
-        assertThat(UpgradePath.version("3.6")).isEqualTo(V3_6_16);
+        assertThat(UpgradePath.version("3.6")).isEqualTo(V3_6_18);
         assertThat(UpgradePath.version("v3.6.2")).isEqualTo(new EtcdVersion(3, 6, 2));
         assertThatThrownBy(() -> UpgradePath.version("latest")).hasMessage("\"latest\" is not a valid etcd version");
     }
