@@ -14,7 +14,6 @@ import dev.quorate.cluster.shared.CopyComparison;
 import dev.quorate.cluster.shared.CopyUpdate;
 import dev.quorate.cluster.shared.HostRecord;
 import dev.quorate.cluster.shared.HostRecords;
-import dev.quorate.cluster.shared.MemberLogin;
 import dev.quorate.cluster.shared.ReplacedSettings;
 import dev.quorate.cluster.shared.SharedRecord;
 import dev.quorate.kernel.command.CommandRestart;
@@ -123,7 +122,10 @@ final class CopyCheck {
     private void updateOrRefuse(CopyComparison found) throws InterruptedException {
         CopyUpdate update = CopyUpdate.of(found);
         boolean unasked = repair && found.isSafeToUpdate(update.record());
-        if (invocation.dryRun() || !(unasked || invocation.interactive())) {
+        // Only the operator's own command moves a CA aside.
+        if (invocation.dryRun()
+                || found.retiresOwnAuthority(update.record())
+                || !(unasked || invocation.interactive())) {
             throw found.refusal();
         }
         found.statement().lines().forEach(invocation::note);
@@ -142,13 +144,7 @@ final class CopyCheck {
 
     private CommandRestart restartAfter(CopyUpdate update) throws InterruptedException {
         update.apply(this::say);
-        update.comparison().hosts().copyIdentity(cluster);
-        MemberLogin.copyIfNeeded(
-                cluster.saved(),
-                access.hosts(),
-                access.saved().to(cluster.name()),
-                update.comparison().hosts().holders(update.record()),
-                this::say);
+        update.copyAccess(access.hosts(), access.saved().to(cluster.name()), this::say);
         return new CommandRestart();
     }
 

@@ -126,7 +126,7 @@ final class RecordWriter implements StepGate {
             return;
         }
         if (UnfinishedOperations.rotationStep(cluster.clusterDirectory()).isPresent()) {
-            copy.forgetRotation(); // this machine's own files say when it ends
+            copy.noteOwnRotation();
         }
         boolean ends = outcome != RecordedChange.Outcome.STARTED;
         SharedFiles local = copy.files();

@@ -55,6 +55,11 @@ public final class ClientSettings {
                 .isPresent();
         if (clusterDirectory.isAdopted() && !here && !AppliedFile.isWithoutCertificates(clusterDirectory)) {
             return wayIn.to(spec.name())
+                    .filter(saved -> !Files.exists(clusterDirectory.memberAuthority())
+                            || saved.tls()
+                                    .caCertificate()
+                                    .filter(Files::notExists)
+                                    .isEmpty())
                     .map(saved -> withMembers(saved, spec))
                     .orElseGet(() -> ofColleague(spec, clusterDirectory, wayIn));
         }

@@ -7,8 +7,10 @@ import dev.quorate.kernel.output.Quoting;
 import dev.quorate.kernel.output.Visible;
 import dev.quorate.model.spec.file.FileSettings;
 import dev.quorate.model.spec.file.SettingPath;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -26,7 +28,7 @@ public record CopyComparison(LocalCopy copy, Optional<SharedRecord> base, HostRe
         CURRENT,
         /** The hosts know more, but the cluster file that is in use needs no change. */
         BEHIND,
-        /** The cluster file lacks a change, or only a minority of the hosts vouches for the newer record. */
+        /** The cluster file lacks a change, the CA was replaced, or only a minority of the hosts vouches for the newer record. */
         STALE,
         /** Changes were made that did not know of each other. */
         FORKED
@@ -80,7 +82,23 @@ public record CopyComparison(LocalCopy copy, Optional<SharedRecord> base, HostRe
         if (unseen.size() > 1 || base.filter(own -> !newer.includes(own)).isPresent()) {
             return Standing.FORKED;
         }
-        return missing(newer).isEmpty() && isConfirmed(newer) ? Standing.BEHIND : Standing.STALE;
+        return missing(newer).isEmpty() && !retiresOwnAuthority(newer) && isConfirmed(newer)
+                ? Standing.BEHIND
+                : Standing.STALE;
+    }
+
+    /** Whether a rotation on another machine has replaced the CA of this one. */
+    public boolean retiresOwnAuthority(SharedRecord record) {
+        return copy.retiredAuthorities().includeOwn(record);
+    }
+
+    /** Whether a CA rotation has gone on since this machine copied the certificate of a member. */
+    public boolean outdatesLogin(SharedRecord record) {
+        return Files.exists(cluster().clusterDirectory().memberKey())
+                && Stream.of(SharedFiles.RETIRED, SharedFiles.ROTATION)
+                        .anyMatch(name -> !Objects.equals(
+                                record.files().texts().get(name),
+                                uneditedFiles().texts().get(name)));
     }
 
     /** One host must not be able to change unnoticed what this machine does on the others. */
@@ -152,6 +170,10 @@ public record CopyComparison(LocalCopy copy, Optional<SharedRecord> base, HostRe
             lines.addAll(
                     listed(record.changesSince(unseen().contains(record) ? base : Optional.of(unseen().getFirst()))));
             lines.addAll(differenceLines(missing(record), record));
+            if (retiresOwnAuthority(record)) {
+                lines.add("  The CA in %s was replaced. An update moves that directory aside."
+                        .formatted(cluster().clusterDirectory().pki()));
+            }
         }
         if (forked
                 && base.filter(own -> hosts.records().stream().noneMatch(record -> record.includes(own)))

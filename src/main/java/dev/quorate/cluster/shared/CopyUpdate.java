@@ -1,11 +1,15 @@
 package dev.quorate.cluster.shared;
 
+import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.hosts.ClusterHosts;
 import dev.quorate.model.spec.file.ClusterFile;
 import dev.quorate.model.spec.file.FileSettings;
 import dev.quorate.model.spec.file.PortableFile;
 import dev.quorate.model.spec.file.SettingPath;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,13 +36,23 @@ public record CopyUpdate(CopyComparison comparison, SharedRecord record) {
 
     /** Updates the cluster's directory. */
     public void apply(Consumer<String> notes) {
+        copy().retiredAuthorities().moveOwnAside(record, notes);
         PortableFile saved = copy().savedFile();
         copy().update(chosen(), record.files().clusterFile().isEmpty() ? saved : merged(saved, notes));
     }
 
     /** Accepts the record, but keeps the cluster file as it is. Its differences then count as local edits. */
-    public void applyExceptFile() {
+    public void applyExceptFile(Consumer<String> notes) {
+        copy().retiredAuthorities().moveOwnAside(record, notes);
         copy().updateExceptFile(chosen());
+    }
+
+    /** Gives the updated copy the cluster's ID and a login, both from the hosts. */
+    public void copyAccess(ClusterHosts hosts, Optional<EtcdSettings> saved, Consumer<String> notes)
+            throws InterruptedException {
+        KnownCluster updated = copy().cluster().saved();
+        comparison.hosts().copyIdentity(updated);
+        MemberLogin.copyIfNeeded(updated, hosts, saved, comparison.hosts().holders(record), notes);
     }
 
     /** Writes the changes that it lacks into the file of {@code --file}, if there is one. Belongs before {@link #apply}. */

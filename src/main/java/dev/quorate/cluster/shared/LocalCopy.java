@@ -60,7 +60,8 @@ public record LocalCopy(KnownCluster cluster) {
 
     /** For a cluster that was removed, so that the next one with its name begins a record of its own. */
     public void forget() {
-        List.of(directory().sharedBase(), pending(), directory().rotation()).forEach(LocalCopy::delete);
+        List.of(directory().sharedBase(), pending(), directory().rotation(), path(SharedFiles.RETIRED))
+                .forEach(LocalCopy::delete);
     }
 
     /** The saved cluster file, or else the one that the command was given. */
@@ -200,9 +201,19 @@ public record LocalCopy(KnownCluster cluster) {
         return SharedFiles.lines(own.lines().filter(line -> !shared.contains(line)));
     }
 
-    /** Drops what the hosts have said about a CA rotation. */
-    public void forgetRotation() {
+    /** For a CA rotation on this machine: drops what the hosts have said about it, and notes the CAs that it has replaced. */
+    public void noteOwnRotation() {
         delete(directory().rotation());
+        Path file = path(SharedFiles.RETIRED);
+        String earlier = read(file).orElse("");
+        String retired = retiredAuthorities().addedTo(earlier);
+        if (!retired.equals(earlier)) {
+            write(file, retired);
+        }
+    }
+
+    RetiredAuthorities retiredAuthorities() {
+        return new RetiredAuthorities(directory());
     }
 
     private static Optional<String> read(Path file) {

@@ -41,7 +41,9 @@ public record MemberLogin(ClusterSpec spec, Path directory) {
         if (ClientSettings.withoutFiles(spec).isPresent()
                 || spec.service().route().isPresent()
                 || cluster.pki(Clock.systemUTC()).hasAuthority()
-                || (saved.flatMap(settings -> settings.tls().caCertificate()).isPresent()
+                || (saved.flatMap(settings -> settings.tls().caCertificate())
+                                .filter(Files::exists)
+                                .isPresent()
                         && !Files.exists(directory.memberKey()))) {
             return;
         }

@@ -36,14 +36,15 @@ public record SharedFiles(Map<String, String> texts) {
     static final String OPERATIONS = "operations";
     static final String RECOVERY = "recovery";
     static final String ROTATION = "rotation";
+    static final String RETIRED = "retired-authorities";
     static final String BACKUPS = "backups";
     static final String SERVICES = "backup-services";
 
     private static final String MEMBER = "[A-Za-z0-9_][A-Za-z0-9_.-]{0,200}(?<!\\.before)";
     private static final Pattern CLUSTER_FILES = Pattern.compile("cluster\\.yaml|applied\\.yaml|moves/" + MEMBER);
     private static final Pattern OF_RECOVERY = Pattern.compile("joined|recovery|rejoining-" + MEMBER);
-    private static final Set<String> OTHERS =
-            Set.of(ADOPTED, VERIFIED, OPERATIONS, ROTATION, BACKUPS, SERVICES, "tls-switch", "added-endpoints");
+    private static final Set<String> OTHERS = Set.of(
+            ADOPTED, VERIFIED, OPERATIONS, ROTATION, RETIRED, BACKUPS, SERVICES, "tls-switch", "added-endpoints");
     private static final int MAX_FILES = 50;
     private static final int MAX_FILE_LENGTH = 64 << 10;
 

@@ -72,7 +72,7 @@ record RecordProbe(EvidenceCollector collector, StateDirectory stateDirectory) {
         }
         KnownCluster known = found.copy().cluster();
         CopyUpdate update = CopyUpdate.of(found);
-        if (standing == CopyComparison.Standing.BEHIND && !known.isNew()) {
+        if (standing == CopyComparison.Standing.BEHIND && !known.isNew() && !found.outdatesLogin(update.record())) {
             boolean differs = found.copy().differsFrom(update.record());
             update.apply(CommandNotes::say);
             return differs ? Optional.of(cluster.as(known.reread(), Optional.empty())) : Optional.empty();

@@ -87,10 +87,12 @@ public final class AuthorityRotation {
 
     /** Whether {@code authority} is one that the last step of this rotation removes. */
     public boolean retires(Certificate authority) {
-        return isAdopted()
-                && PemFiles.certificates(trusted()).stream()
-                        .skip(1)
-                        .anyMatch(old -> old.isOf(authority.x509().getPublicKey()));
+        return retired().stream().anyMatch(old -> old.isOf(authority.x509().getPublicKey()));
+    }
+
+    /** The authorities that no longer sign; none until the new one does. */
+    public List<Certificate> retired() {
+        return isAdopted() ? PemFiles.certificates(trusted()).stream().skip(1).toList() : List.of();
     }
 
     /** Whether a host that trusts {@code authorities} has had the last step from a copy of this store. */

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.x509.AuthorityRequest;
+import dev.quorate.adapter.x509.Subject;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.Sleeper;
@@ -33,11 +35,13 @@ import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
+import dev.quorate.model.pki.AuthorityRotation;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.file.ClusterFile;
 import dev.quorate.testing.Auditors;
 import dev.quorate.testing.FakeHost;
 import dev.quorate.testing.FakeInvocation;
+import dev.quorate.testing.etcd.Shell;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -253,6 +257,35 @@ class SeveralHomesTest {
         assertThatThrownBy(bob::repair).hasMessageContaining("+ members.etcd3.address: 127.0.0.9");
         reachable = ALL;
         assertThatThrownBy(bob::repair).hasMessageContaining("Recorded on etcd1:");
+    }
+
+    @Test
+    void aCopyWithAReplacedCaIsStaleUntilAnUpdateMovesItAside() throws Exception {
+        Clock clock = Clock.systemUTC();
+        var request = AuthorityRequest.of(Subject.ofCommonName("etcd CA"));
+        alice.cluster().pki(clock).ensureAuthority(request);
+        Shell.run(root, List.of("cp", "-a", "alice/prod/pki", "bob/prod/pki"));
+        var rotation = new AuthorityRotation(alice.cluster().pki(clock), clock);
+        rotation.prepare(request);
+        alice.repair();
+        assertThat(bob.compare().standing()).isEqualTo(CopyComparison.Standing.BEHIND);
+
+        rotation.adopt(what -> {
+            throw new AssertionError(what);
+        });
+        alice.repair();
+        rotation.dropFormer();
+        rotation.end();
+        alice.apply();
+
+        assertThatThrownBy(bob::repair).hasMessageContainingAll("out of date", "pki was replaced");
+        assertThat(bob.directory.pki()).exists();
+        CopyUpdate.of(bob.compare()).apply(_ -> {});
+        bob.apply();
+        alice.apply();
+        assertThat(bob.directory.pki()).doesNotExist();
+        assertThat(bob.directory.directory()).isDirectoryRecursivelyContaining("glob:**/pki.retired-*/ca.key");
+        assertThat(alice.directory.pki()).exists();
     }
 
     @Test

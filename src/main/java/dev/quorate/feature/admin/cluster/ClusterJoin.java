@@ -2,6 +2,7 @@ package dev.quorate.feature.admin.cluster;
 
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.job.CommandNotes;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.records.UnfinishedOperations;
@@ -80,7 +81,7 @@ record ClusterJoin(Invocation invocation, StateDirectory stateDirectory, Optiona
                 KnownCluster.of(ClusterFile.read(directory().file()), stateDirectory),
                 found.get().hosts());
         if (!comparison.unseen().isEmpty()) {
-            new CopyUpdate(comparison, found.get().record()).applyExceptFile();
+            new CopyUpdate(comparison, found.get().record()).applyExceptFile(CommandNotes::say);
         }
     }
 }

@@ -10,7 +10,6 @@ import dev.quorate.cluster.shared.CopyComparison;
 import dev.quorate.cluster.shared.CopyUpdate;
 import dev.quorate.cluster.shared.HostRecord;
 import dev.quorate.cluster.shared.HostRecords;
-import dev.quorate.cluster.shared.MemberLogin;
 import dev.quorate.cluster.shared.SharedRecord;
 import dev.quorate.kernel.command.CompletionKind;
 import dev.quorate.kernel.command.Flag;
@@ -81,19 +80,12 @@ record CopyUpdater(MemberChanges changes, ClusterHosts hosts) {
 
     private void apply(Invocation invocation, CopyUpdate update, KnownCluster cluster) throws InterruptedException {
         if (invocation.get(KEEP_FILE)) {
-            update.applyExceptFile();
+            update.applyExceptFile(invocation::note);
         } else {
             update.apply(invocation::note);
         }
-        KnownCluster updated = cluster.saved();
-        update.comparison().hosts().copyIdentity(updated);
-        MemberLogin.copyIfNeeded(
-                updated,
-                hosts,
-                changes.contexts().get().connection(cluster.name()),
-                update.comparison().hosts().holders(update.record()),
-                invocation::note);
-        changes.updateConnection(invocation, updated.asRunning());
+        update.copyAccess(hosts, changes.contexts().get().connection(cluster.name()), invocation::note);
+        changes.updateConnection(invocation, cluster.saved().asRunning());
         invocation.note("updated " + cluster.clusterDirectory().directory());
     }
 

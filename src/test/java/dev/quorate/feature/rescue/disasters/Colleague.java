@@ -95,10 +95,11 @@ final class Colleague {
         Files.writeString(cluster.directory().resolve("context"), "endpoints: " + endpoints + "\n" + login);
     }
 
-    /** A cluster file that lacks the change must not be applied, and the refusal must say how to update it. */
+    /** A copy that lacks the change or has the old CA must not be applied, and the refusal must say how to update it. */
     void updateCopy() throws IOException, InterruptedException {
         Path first = new ClusterDirectory(lab.home().resolve(FIRST)).file();
-        if (Files.mismatch(first, cluster.file()) >= 0) {
+        if (Files.mismatch(first, cluster.file()) >= 0
+                || Files.exists(first.resolveSibling("journal/retired-authorities"))) {
             String update = "cluster adopt lab --update";
             Program.Result result = lab.type("cluster up lab --yes");
             Rules.require(8, result.status() != 0 && result.text().contains(update), "a stale copy was not refused");
