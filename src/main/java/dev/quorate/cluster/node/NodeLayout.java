@@ -209,12 +209,23 @@ public record NodeLayout(
         return switch (form()) {
             case YAML, ENVIRONMENT -> Optional.of(node().configurationFile());
             case FLAGS -> Optional.empty();
-            case VARIABLES -> Optional.of(variables());
+            case VARIABLES -> Optional.of(variables(sharesUnit()));
         };
     }
 
-    private RenderedFile variables() {
-        Map<String, String> variables = new LinkedHashMap<>(new MemberVariables(spec).of(member));
+    /** The scripts of local processes differ in any case, because each has its own directory. */
+    private boolean sharesUnit() {
+        return form() == Form.VARIABLES && !runtime().site().isLocal();
+    }
+
+    /** The variables and the unit as earlier releases wrote them, with some of the member's values in the unit. */
+    public List<RenderedFile> earlierFormat() {
+        return sharesUnit() ? List.of(variables(false), unit(false).rendered()) : List.of();
+    }
+
+    private RenderedFile variables(boolean shared) {
+        var source = new MemberVariables(spec);
+        Map<String, String> variables = new LinkedHashMap<>(shared ? source.all(member) : source.of(member));
         initialCluster.ifPresent(members -> variables.put(MemberVariables.NODES, members));
         String text = variables.entrySet().stream()
                 .map(variable -> variable.getKey() + "=" + variable.getValue() + "\n")
@@ -230,18 +241,24 @@ public record NodeLayout(
         return files.isEmpty() || !spec.service().name().equals("etcd") ? OtherForms.NONE : new OtherForms(files, mark);
     }
 
+    /** The file of an adopted member may have only the basic variables. */
     public ServiceUnit unit() {
-        Optional<Path> environmentFile = Optional.of(configuration().file())
-                .filter(file -> form() == Form.ENVIRONMENT || form() == Form.VARIABLES);
-        return new ServiceUnit(spec.service(), environmentFile, command());
+        return unit(sharesUnit() && !adopted);
     }
 
-    private List<String> command() {
+    private ServiceUnit unit(boolean shared) {
+        Optional<Path> environmentFile = Optional.of(configuration().file())
+                .filter(file -> form() == Form.ENVIRONMENT || form() == Form.VARIABLES);
+        return new ServiceUnit(spec.service(), environmentFile, command(shared));
+    }
+
+    private List<String> command(boolean shared) {
         Node node = node();
         if (form() != Form.VARIABLES) {
             return node.configuration().command(node.program());
         }
-        NodeSettings settings = new MemberVariables(spec).settings(member, state);
+        var source = new MemberVariables(spec);
+        NodeSettings settings = shared ? source.sharedSettings(member, state) : source.settings(member, state);
         return new Node.Configuration(ConfigurationForm.FLAGS, configuration().file(), settings)
                 .command(node.program());
     }

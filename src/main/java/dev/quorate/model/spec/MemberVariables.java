@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** The form in which the unit is the same on every host: values that differ between members come from variables in a file. */
 public record MemberVariables(ClusterSpec spec) {
@@ -20,7 +22,10 @@ public record MemberVariables(ClusterSpec spec) {
     private static final String CLIENT_PORT = "CLIENT_PORT";
     private static final String PEER_PORT = "PEERS_PORT";
 
-    /** The variables in the file of {@code member}, by name. */
+    /** Values that mean the same in a file of variables without quotes. */
+    private static final Pattern PLAIN = Pattern.compile("[\\w./:,@+\\[\\]-]+");
+
+    /** The basic variables of {@code member}, by name. Earlier releases wrote only these. */
     public Map<String, String> of(NodeSpec member) {
         MemberUrls urls = new MemberUrls(spec);
         Map<String, String> variables = new LinkedHashMap<>();
@@ -33,7 +38,7 @@ public record MemberVariables(ClusterSpec spec) {
         return variables;
     }
 
-    /** The options of {@code member} for {@code ExecStart=}, with references to the variables in place of their values. */
+    /** The options of {@code member} for {@code ExecStart=}, with references to the basic variables in place of their values. */
     public NodeSettings settings(NodeSpec member, State state) {
         NodeSettings settings = new MemberSettings(spec).of(member, state);
         MemberUrls urls = new MemberUrls(spec);
@@ -45,6 +50,38 @@ public record MemberVariables(ClusterSpec spec) {
                 .with(Setting.INITIAL_CLUSTER, braced(NODES))
                 .with(Setting.INITIAL_CLUSTER_TOKEN, braced(TOKEN));
         return new MemberSettings(spec).finish(shared, member);
+    }
+
+    /** The basic variables, and one for each other option that depends on the member. */
+    public Map<String, String> all(NodeSpec member) {
+        Map<String, String> variables = of(member);
+        individual(member).forEach((setting, value) -> variables.put(variable(setting), value));
+        return variables;
+    }
+
+    /** Like {@link #settings}, with references to {@link #all} variables. */
+    public NodeSettings sharedSettings(NodeSpec member, State state) {
+        Map<Setting, String> references = individual(member);
+        references.replaceAll((setting, _) -> braced(variable(setting)));
+        return settings(member, state).withAll(references);
+    }
+
+    /** Compares two imaginary members, so that the result stays the same when real ones join or leave. */
+    private Map<Setting, String> individual(NodeSpec member) {
+        List<NodeSpec> pair = List.of(NodeSpec.of("a", member.address()), NodeSpec.of("b", "192.0.2.0"));
+        var imaginary = new MemberVariables(spec.withMembers(pair));
+        NodeSettings first = imaginary.settings(pair.getFirst(), State.NEW);
+        NodeSettings second = imaginary.settings(pair.getLast(), State.NEW);
+        Map<Setting, String> own =
+                new TreeMap<>(new MemberSettings(spec).of(member, State.NEW).values());
+        own.keySet().removeIf(setting -> first.get(setting).equals(second.get(setting)));
+        own.values().removeIf(PLAIN.asMatchPredicate().negate());
+        return own;
+    }
+
+    /** etcd refuses to start if it has both a flag and its own variable for that flag. */
+    private static String variable(Setting setting) {
+        return setting.variable().replaceFirst("^ETCD_", "NODE_");
     }
 
     /** {@code urls} with the ports replaced by variables. */

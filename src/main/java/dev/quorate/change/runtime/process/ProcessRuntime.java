@@ -5,6 +5,7 @@ import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.change.runtime.ForceFlag;
 import dev.quorate.change.runtime.InstalledRuntime;
 import dev.quorate.change.step.host.ContentComparison;
+import dev.quorate.change.step.host.OwnContent;
 import dev.quorate.change.step.host.WantedFile;
 import dev.quorate.change.step.member.AdoptedFileGuard;
 import dev.quorate.change.step.member.StopMember;
@@ -118,7 +119,7 @@ public final class ProcessRuntime extends InstalledRuntime implements HostInstal
     @Override
     public Optional<Step> writeService(NodeLayout layout, EditScope scope) {
         RenderedFile script = layout.unit().rendered();
-        ContentComparison meaning = WantedFile.foundedElsewhere(layout, Optional.of(script));
+        ContentComparison meaning = new OwnContent(layout, Optional.of(script));
         return Optional.of(AdoptedFileGuard.around(
                 new WriteStartScript(new WantedFile(layout.host(), script, layout.joined(), meaning)), layout));
     }

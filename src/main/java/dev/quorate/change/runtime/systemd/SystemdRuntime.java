@@ -8,7 +8,7 @@ import dev.quorate.change.runtime.InstalledRuntime;
 import dev.quorate.change.runtime.SshSite;
 import dev.quorate.change.step.host.CheckOtherEtcd;
 import dev.quorate.change.step.host.ContentComparison;
-import dev.quorate.change.step.host.WantedFile;
+import dev.quorate.change.step.host.OwnContent;
 import dev.quorate.change.step.member.AdoptedFileGuard;
 import dev.quorate.cluster.node.DataOwner;
 import dev.quorate.cluster.node.EditScope;
@@ -113,7 +113,7 @@ public final class SystemdRuntime extends InstalledRuntime {
             return Optional.of(AdoptedFileGuard.around(new EditUnit(layout, scope), layout));
         }
         ContentComparison meaning =
-                WantedFile.foundedElsewhere(layout, Optional.of(layout.unit().rendered()));
+                new OwnContent(layout, Optional.of(layout.unit().rendered()));
         return Optional.of(
                 AdoptedFileGuard.around(new WriteUnit(layout.host(), layout.unit(), layout.joined(), meaning), layout));
     }

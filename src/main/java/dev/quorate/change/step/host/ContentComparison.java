@@ -11,4 +11,9 @@ public interface ContentComparison {
 
     /** Whether the content on {@code host} has the wanted meaning, although its text differs. */
     boolean holds(Host host) throws InterruptedException;
+
+    /** Whether the text is what an earlier release of Quorate wrote for the same settings. It then counts as the wanted text. */
+    default boolean isEarlierFormat(Host host) throws InterruptedException {
+        return false;
+    }
 }

@@ -2,12 +2,10 @@ package dev.quorate.change.step.host;
 
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.PresentFile;
-import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.TextDifference;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.RenderedFile;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -51,8 +49,8 @@ public record WantedFile(Host host, RenderedFile wanted, boolean joined, Content
         return StepState.done();
     }
 
-    private boolean says(String text) {
-        return comparable(text).equals(comparable(wanted.content()));
+    boolean says(String text) throws InterruptedException {
+        return comparable(text).equals(comparable(wanted.content())) || meaning.isEarlierFormat(host);
     }
 
     private String comparable(String text) {
@@ -81,15 +79,5 @@ public record WantedFile(Host host, RenderedFile wanted, boolean joined, Content
         }
         byte[] content = content().getBytes(StandardCharsets.UTF_8);
         host.files().write(wanted.path(), content, wanted.access());
-    }
-
-    /** Accepts the state {@code existing} of a member that has its data, although this home has no record of the cluster. */
-    public static ContentComparison foundedElsewhere(NodeLayout layout, Optional<RenderedFile> wanted) {
-        if (layout.joined() || layout.joins() || wanted.isEmpty()) {
-            return ContentComparison.LITERAL;
-        }
-        byte[] joined = asJoined(wanted.get().content()).getBytes(StandardCharsets.UTF_8);
-        return host -> Arrays.equals(host.files().read(wanted.get().path()), joined)
-                && host.files().exists(layout.node().data());
     }
 }

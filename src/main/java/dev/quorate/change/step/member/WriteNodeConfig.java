@@ -2,6 +2,7 @@ package dev.quorate.change.step.member;
 
 import dev.quorate.adapter.remote.PresentFile;
 import dev.quorate.change.step.host.ContentComparison;
+import dev.quorate.change.step.host.OwnContent;
 import dev.quorate.change.step.host.WantedFile;
 import dev.quorate.cluster.node.MemberStorage;
 import dev.quorate.cluster.node.Node;
@@ -54,7 +55,7 @@ public final class WriteNodeConfig extends InformedStep<WriteNodeConfig.Found> {
 
     /** The step for the configuration file of {@code layout}, if it has one. */
     public static Step of(NodeLayout layout, String mark) {
-        ContentComparison meaning = WantedFile.foundedElsewhere(layout, layout.configurationFile());
+        ContentComparison meaning = new OwnContent(layout, layout.configurationFile());
         return AdoptedFileGuard.around(
                 new WriteNodeConfig(layout.node(), layout.configurationFile(), layout.otherForms(mark), meaning),
                 layout);
