@@ -7,6 +7,7 @@ import dev.quorate.adapter.remote.Host;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.step.host.AdmitUsers;
+import dev.quorate.change.step.host.CheckAccounts;
 import dev.quorate.change.step.host.ConfigureFirewall;
 import dev.quorate.change.step.host.UnlessAllocated;
 import dev.quorate.change.step.host.WriteProfile;
@@ -166,6 +167,10 @@ public final class ClusterStages {
                 .filter(profile -> !profile.users().isEmpty())
                 .map(this::admitUsers)
                 .orElse(Stage.NONE);
+    }
+
+    Stage checkAccounts() {
+        return CheckAccounts.of(reached, source.areOurs());
     }
 
     private Stage admitUsers(ProfileSpec profile) {

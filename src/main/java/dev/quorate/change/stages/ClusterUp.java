@@ -100,7 +100,7 @@ public record ClusterUp(Optional<NodeSpec> added, PlanOptions options, Ending en
                                 stages.checkHosts(),
                                 CheckPreconditions.of(
                                         cluster.name(),
-                                        Stage.sequence(List.of(preparation.prepareLogs()), JoinStages.edits(cluster))),
+                                        Stage.sequence(preparation.prerequisites(), JoinStages.edits(cluster))),
                                 FenceMember.reached(cluster),
                                 stages.parkLeftovers(),
                                 stages.parkFormerData()),

@@ -99,6 +99,11 @@ public record HostPreparation(OperationContext cluster, ClusterStages stages) {
                 List.of(stages.configureFirewalls(), stages.writeProfiles())));
     }
 
+    /** The stages that need something which only the operator can provide on a host. Inspect them before the first change. */
+    List<Stage> prerequisites() {
+        return List.of(stages.checkAccounts(), stages.configureFirewalls(), prepareLogs());
+    }
+
     Stage prepareLogs() {
         return PrepareLogDirectory.of(OperationContext.nodes(cluster.reached()));
     }

@@ -25,6 +25,7 @@ import dev.quorate.model.spec.MemberSettings.State;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.ServiceSpec;
 import dev.quorate.model.spec.ServiceSpec.Account;
+import dev.quorate.model.spec.file.ClusterDocument;
 import dev.quorate.testing.FakeHost;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -373,5 +374,25 @@ class HostStepsTest {
 
     private NodeLayout joined() {
         return new NodeLayout(layout.spec(), layout.member(), host, State.NEW, true);
+    }
+
+    @Test
+    void missingAccountsAreReportedUnlessAStepCreatesThem() throws Exception {
+        ClusterSpec spec = ClusterDocument.parse(Path.of("cluster.yaml"), """
+                name: demo
+                members: [{name: etcd1, address: 10.0.0.1}]
+                etcd: {owner: "root:adm"}
+                profile: {client: client, users: [etcd, ann, bob]}
+                """).spec();
+        host.answering("getent passwd ann", "ann:x:1000:1000::/:/bin/sh")
+                .answering("getent passwd bob", 2, "", "")
+                .answering("getent group adm", 2, "", "");
+        var member = new NodeLayout(spec, spec.members().getFirst(), host, State.NEW, false);
+
+        assertThat(CheckAccounts.of(List.of(member), true).steps().getFirst().inspect())
+                .isEqualTo(
+                        StepState.blocked(
+                                "group adm does not exist; user bob does not exist",
+                                "create the group adm, or change etcd.owner in the cluster file; create the user bob, or change profile.users in the cluster file"));
     }
 }
