@@ -23,6 +23,7 @@ class RepositoryTest {
                             "SECURITY.md",
                             "completions",
                             "docs",
+                            "examples",
                             "pom.xml",
                             "scripts",
                             "src");

@@ -44,7 +44,7 @@ class ManualTest {
         ManualPage readme = ManualPage.of(Path.of("README.md"));
         ManualPage index = ManualPage.of(Path.of("docs/README.md"));
 
-        assertThat(readme.text().lines().count()).isLessThanOrEqualTo(125);
+        assertThat(readme.text().lines().count()).isLessThanOrEqualTo(100);
         assertThat(readme.links()).contains(index.toString());
         assertThat(pages().stream()
                         .filter(page -> !page.equals(readme) && !page.equals(index))

@@ -3,12 +3,14 @@ package dev.quorate.manual;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.Catalogs;
+import dev.quorate.Program;
 import dev.quorate.console.line.Binder;
 import dev.quorate.console.line.ScriptVariables;
 import dev.quorate.console.run.SecretReferences;
 import dev.quorate.console.script.CommandChecker;
 import dev.quorate.console.script.Script;
 import dev.quorate.console.script.ScriptReader;
+import dev.quorate.model.spec.file.Example;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,5 +60,14 @@ class TutorialScriptsTest {
         } finally {
             assertThat(faults).isEmpty();
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"tutorial", "tutorials", "example", "examples"})
+    void theHelpListsThem(String word) {
+        String help = new Program(home).commandSucceeds("help " + word).output();
+
+        assertThat(Example.values()).allSatisfy(example -> assertThat(help).contains(example.label(), example.word()));
+        assertThat(help).contains("share/quorate/examples");
     }
 }

@@ -3,8 +3,10 @@ package dev.quorate.manual;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.quorate.model.spec.file.Example;
 import dev.quorate.testing.BuiltProgram;
 import dev.quorate.testing.etcd.EtcdBinaries;
+import dev.quorate.testing.etcd.Shell;
 import dev.quorate.testing.hosts.PackageArchive;
 import dev.quorate.testing.hosts.TestHosts;
 import java.io.IOException;
@@ -17,25 +19,21 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The five tutorials, from bare hosts to a verified cluster by the built program, and down again. The hosts are Debian's, so
- * versions of etcd they lack are replaced by 3.4.23 or 3.5.16. What was set up is looked at on the hosts with openssl,
- * systemctl, ss, curl and etcdctl by {@code scripts/tutorials/NNN/verify.sh}, and on this machine by {@code operator.sh}
- * beside it; once again after a host has lost its power.
+ * The five examples, from bare hosts to a verified cluster, and down again. Each is run from an unpacked package, with only its
+ * addresses changed. {@code verify.sh} then checks each host with openssl, systemctl, ss, curl and etcdctl, and {@code operator.sh}
+ * checks this machine. One host is checked again after it has lost its power.
  */
 @Tag("hosts")
 class TutorialsE2E {
 
-    private static final Path TUTORIALS = Path.of("scripts", "tutorials").toAbsolutePath();
+    private static final Path CHECKS = Path.of("src/test/resources/dev/quorate/manual/tutorials");
     private static final Pattern MEMBER_NAME = Pattern.compile("(?m)^ +- name: (\\S+)$");
-    private static final Map<String, String> VERSIONS =
-            Map.of("3.5.13", "3.5.16", "3.4.3", "3.4.23", "3.1.20", "3.4.23");
 
     /** Configured by an environment file and flags; a member that joins must be told in each form, as is shown of 001 too. */
     private static final Set<String> NOT_YAML = Set.of("000", "004");
@@ -44,10 +42,20 @@ class TutorialsE2E {
     private static final int SPARE = 4;
 
     @TempDir
+    private static Path installed;
+
+    @TempDir
     private Path home;
 
     private TestHosts hosts;
     private BuiltProgram quorate;
+
+    @BeforeAll
+    static void install() {
+        String script = Path.of("scripts/package").toAbsolutePath().toString();
+        Shell.run(installed, List.of(script, "--no-build", "--output", ".", "portable"));
+        Shell.run(installed, List.of("sh", "-c", "tar -xf *.tar.gz --strip-components=1"));
+    }
 
     /** The one that also restores a snapshot, and has a member leave and come back. */
     @Test
@@ -56,32 +64,57 @@ class TutorialsE2E {
     }
 
     @Tag("long")
-    @ParameterizedTest
-    @ValueSource(strings = {"000", "001", "002", "003"})
-    void otherTutorials(String tutorial) throws Exception {
-        isDoneVerifiedDoneAgainAndUndone(tutorial);
+    @Test
+    void tutorial000() throws Exception {
+        isDoneVerifiedDoneAgainAndUndone("000");
+    }
+
+    @Tag("long")
+    @Test
+    void tutorial001() throws Exception {
+        isDoneVerifiedDoneAgainAndUndone("001");
+    }
+
+    @Tag("long")
+    @Test
+    void tutorial002() throws Exception {
+        isDoneVerifiedDoneAgainAndUndone("002");
+    }
+
+    @Tag("long")
+    @Test
+    void tutorial003() throws Exception {
+        isDoneVerifiedDoneAgainAndUndone("003");
     }
 
     private void isDoneVerifiedDoneAgainAndUndone(String tutorial) throws Exception {
-        String text = Files.readString(TUTORIALS.resolve(tutorial).resolve("cluster.yaml"));
+        Path example = installed.resolve("share/quorate/examples/"
+                + Example.valueOf("EXAMPLE_" + tutorial).label());
+        Files.copy(example.resolve("tutorial.quorate"), home.resolve("tutorial.quorate"));
+        String text = Files.readString(example.resolve("cluster.yaml"));
         hosts = TestHosts.fresh(
                 (int) Math.max(SPARE, MEMBER_NAME.matcher(text).results().count()));
         quorate = new BuiltProgram(home);
+        Files.createSymbolicLink(
+                Files.createDirectories(home.resolve(".cache/quorate")).resolve("etcd"),
+                EtcdBinaries.etcd(EtcdBinaries.V3_7).getParent().getParent());
         Map<String, String> places = places(text);
-        Path file = Files.writeString(home.resolve(tutorial + ".yaml"), adapted(text, places));
+        Path file = Files.writeString(home.resolve("cluster.yaml"), adapted(text, places));
         knowNames(text, places);
         prepare(tutorial);
 
-        BuiltProgram.Result done = quorate.run(
-                "run", TUTORIALS.resolve(tutorial).resolve("tutorial.quorate").toString(), "--set", "file=" + file);
+        if (tutorial.equals("002")) {
+            isRefusedWithAMissingUser(file);
+        }
+        BuiltProgram.Result done = runScript();
         assertThat(done.status()).as(done.error()).isZero();
-        verify(tutorial, List.copyOf(places.values()));
+        verify(tutorial, List.copyOf(places.values()), places.size());
         verifyHere(tutorial, file, List.copyOf(places.values()));
         hosts.powerOff("etcd1");
         hosts.powerOn("etcd1");
         awaitStarted();
         knowNames(text, places);
-        verify(tutorial, List.copyOf(places.values()));
+        verify(tutorial, List.copyOf(places.values()), 1);
 
         if (tutorial.equals("004")) { // it was restored by hand, which has changed its ID
             assertThat(quorate.run("cluster", "up", "--file", file.toString(), "--yes", "--debug")
@@ -110,6 +143,25 @@ class TutorialsE2E {
                         "-c",
                         "pgrep -x etcd; ls -d /etc/etcd/pki 2>/dev/null; getent group etcdctl; true"))
                 .isBlank();
+    }
+
+    /** Without {@code QUORATE_CLASSES}, the package would build a class cache in the background. */
+    private BuiltProgram.Result runScript() throws Exception {
+        return quorate.script(
+                "cd && \"$1\" run tutorial.quorate --set file=cluster.yaml",
+                Map.of("JAVA_HOME", System.getProperty("java.home"), "QUORATE_CLASSES", "-Xshare:auto"),
+                List.of(installed.resolve("bin/quorate").toString()));
+    }
+
+    private void isRefusedWithAMissingUser(Path file) throws Exception {
+        String text = Files.readString(file);
+        Files.writeString(file, text.replace("# users:", "users:"));
+
+        assertThat(runScript().error()).contains("user vagrant does not exist");
+
+        assertThat(hosts.run("etcd1", "sh", "-c", "getent passwd etcd; find /usr/local/sbin -name 'etcd*'"))
+                .isBlank();
+        Files.writeString(file, text);
     }
 
     private void restore(Path file) throws Exception {
@@ -163,13 +215,9 @@ class TutorialsE2E {
 
     /** The tutorial's cluster file with addresses of the test hosts. */
     private static String adapted(String text, Map<String, String> places) {
-        String adapted = text.replace("users: [vagrant]", "users: [ops]");
+        String adapted = text;
         for (Map.Entry<String, String> place : places.entrySet()) {
             adapted = adaptedFor(adapted, place.getKey(), place.getValue());
-        }
-        for (Map.Entry<String, String> version : VERSIONS.entrySet()) {
-            adapted = adapted.replaceAll(
-                    "version: " + Pattern.quote(version.getKey()) + "\\b", "version: " + version.getValue());
         }
         return adapted;
     }
@@ -231,11 +279,11 @@ class TutorialsE2E {
         assertThat(hosts.run("etcd1", "systemctl", "is-active", "etcd")).contains("active");
     }
 
-    private void verify(String tutorial, List<String> addresses) throws IOException {
-        String script = Files.readString(TUTORIALS.resolve("verify-lib.sh"))
-                + Files.readString(TUTORIALS.resolve(tutorial).resolve("verify.sh"))
+    private void verify(String tutorial, List<String> addresses, int count) throws IOException {
+        String script = Files.readString(CHECKS.resolve("verify-lib.sh"))
+                + Files.readString(CHECKS.resolve(tutorial).resolve("verify.sh"))
                 + "finish\n";
-        for (int number = 1; number <= addresses.size(); number++) {
+        for (int number = 1; number <= count; number++) {
             List<String> words = new ArrayList<>(List.of("bash", "-c", script, "verify", Integer.toString(number)));
             words.addAll(addresses);
             String said = hosts.run("etcd" + number, words.toArray(String[]::new));
@@ -263,8 +311,8 @@ class TutorialsE2E {
 
     /** What the operator's machine has of it, and what the console says of it. A host that no member is on is its {@code SPARE}. */
     private void verifyHere(String tutorial, Path file, List<String> addresses) throws Exception {
-        String script = Files.readString(TUTORIALS.resolve("verify-lib.sh"))
-                + Files.readString(TUTORIALS.resolve(tutorial).resolve("operator.sh"))
+        String script = Files.readString(CHECKS.resolve("verify-lib.sh"))
+                + Files.readString(CHECKS.resolve(tutorial).resolve("operator.sh"))
                 + "finish\n";
         Path own = home.resolve("quorate");
         Path programs = EtcdBinaries.etcd(EtcdBinaries.V3_5).getParent();

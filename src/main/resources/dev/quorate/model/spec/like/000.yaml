@@ -14,7 +14,7 @@ members:
     host: node-3
 
 etcd:
-  version: 3.5.16
+  version: 3.5.16 # that of Debian 13; it must be the version that your distribution offers
   # The package starts etcd automatically. That process is stopped, and its data is moved aside.
   source: package
   packages: [etcd-server, etcd-client]

@@ -13,7 +13,7 @@ members:
     names: [etcd3.vagrant]
 
 etcd:
-  version: 3.4.3
+  version: 3.7.5
   source: release
   directory: /usr/local/sbin
   programs: [etcd, etcdctl]
@@ -74,5 +74,5 @@ certificates:
 profile:
   file: /etc/profile.d/etcdctl.sh
   client: etcdctl
-  # Users who can read the client key, in addition to root.
-  users: [vagrant]
+  # Users who can read the client key, in addition to root. They must exist on every host.
+  # users: [vagrant]

@@ -20,7 +20,7 @@ members:
     public: [54.93.140.30]
 
 etcd:
-  version: 3.1.20
+  version: 3.7.5
   source: release
   directory: /usr/bin
   programs: [etcd, etcdctl]

@@ -31,12 +31,12 @@ class KnownDefectsTest {
         001 | key: rsa-4096 | key: rsa-4096; | blocker "rsa-4096;" is not a valid value
         002 | /CN={member} | /CN=etcd1 | warning the certificates etcd1, etcd2, etcd3 all have the subject
         002 | [localhost, 127.0.0.1] | [localhost] | warning members listen on 127.0.0.1, but their certificates
-        002 | client: etcdctl | client: member | blocker users would receive the member's own key
+        002 | client: etcdctl | client: member~  users: [vagrant] | blocker users would receive the member's own key
         002 | shell: /sbin/nologin | shell: /bin/nologin | warning /bin/nologin does not exist on most systems
         001 | directory: /usr/local/bin | directory: /usr/local/sbin | note /usr/local/sbin is only on the PATH of root
         002 | etcd-002-Vh5qYd0nWm3xKc9T | etcd-cluster-0 | warning the token etcd-cluster-0 is widely used
         003 | address: 10.103.0.101 | address: 10.103.0.101 172.17.0.1 | blocker "10.103.0.101 172.17.0.1" is neither
-        003 | version: 3.5.16 | version: latest | blocker "latest" is not a valid value for etcd.version
+        003 | version: 3.7.5 | version: latest | blocker "latest" is not a valid value for etcd.version
         003 | max: TLS1.3 | ciphers: [TLS_AES_256_GCM_SHA384TLS_AES_128] | blocker "TLS_AES_256_GCM_SHA384TLS_AES_128"
         003 | max: TLS1.3 | ciphers: [TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256] | note TLS_ECDHE_RSA_WITH_AES_128_GCM
         003 | service: | ssh: {accept-new: true}~service: | warning host keys are accepted without verification

@@ -14,7 +14,7 @@ members:
 
 # The etcd binaries on each host.
 etcd:
-  version: 3.5.13
+  version: 3.7.5
   # source: release                             # release, package, present, or a path on this machine
   # directory: /usr/local/bin                   # directory of the binaries on the host
   # owner: root:root

@@ -17,7 +17,7 @@ members:
 
 # The etcd binaries on each host.
 etcd:
-  version: 3.4.3
+  version: 3.7.5
   # source: release                             # release, package, present, or a path on this machine
   directory: /usr/local/sbin                    # directory of the binaries on the host
   # owner: root:root
@@ -107,5 +107,5 @@ firewall:
 profile:
   file: /etc/profile.d/etcdctl.sh
   client: etcdctl
-  users: [vagrant]                              # users who can read the client key, in addition to root
+  # users: [ops]                                # users who can read the client key, in addition to root
   # group: etcdctl                              # the group that these users are added to

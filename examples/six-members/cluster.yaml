@@ -28,7 +28,7 @@ members:
     zone: pve2
 
 etcd:
-  version: 3.5.16
+  version: 3.7.5
   source: release
   directory: /usr/local/bin
   owner: root:adm

@@ -10,7 +10,7 @@ certificate=$pki/$host.crt
 authority=$pki/etcd-ca.crt
 
 for program in etcd etcdctl etcdutl; do owned "$program" "/usr/local/bin/$program" 755 root:adm; done
-holds "version" grep -q 'etcd Version: 3\.5\.16' <(etcd --version)
+holds "version" grep -q 'etcd Version: 3\.7\.5' <(etcd --version)
 
 same "the authority's key" "$(key_of $authority)" secp521r1
 same "the authority's days" "$(days $authority)" 7305
@@ -73,7 +73,7 @@ ctl() {
         --cacert $authority --cert "$certificate" --key "$pki/$host.key" "$@"
 }
 members 6 ctl
-agree 6 3.5.16 ctl
+agree 6 3.7.5 ctl
 same "health without certificate, on the port for metrics" "$(curl -sf "http://$address:2381/health")" '{"health":"true","reason":""}'
 holds "metrics" grep -q '^etcd_server_has_leader 1' <(curl -sf "http://$address:2381/metrics")
 holds "health with certificate" curl -sf --cacert $authority --cert "$certificate" --key "$pki/$host.key" "https://$address:2379/health"

@@ -18,7 +18,7 @@ owned "data" /var/lib/etcd 700 etcd:etcd
 owned "configuration" /etc/etcd 755 etcd:etcd
 holds "etcd gets to its certificates" runuser -u etcd -- test -x $pki
 for program in etcd etcdctl; do holds "$program runs" "/usr/local/sbin/$program" "$([[ $program = etcd ]] && echo --version || echo version)"; done
-holds "version" grep -q 'etcd Version: 3\.4\.23' <(/usr/local/sbin/etcd --version)
+holds "version" grep -q 'etcd Version: 3\.7\.5' <(/usr/local/sbin/etcd --version)
 
 same "key" "$(key_of "$certificate")" "rsa 2048"
 same "subject" "$(subject "$certificate")" \
@@ -54,16 +54,12 @@ ctl() {
     /usr/local/sbin/etcdctl --endpoints https://etcd1.vagrant:2379,https://etcd2.vagrant:2379,https://etcd3.vagrant:2379 \
         --cacert $authority --cert "$certificate" --key "$pki/etcd$number-key.pem" "$@"
 }
-export ETCDCTL_API=3
 members 3 ctl
-agree 3 3.4.23 ctl
+agree 3 3.7.5 ctl
 
-# Login shells: of root, and of whom the cluster file names; who may not read the key is not pointed at it.
+# Login shells: only users who can read the key get the variables.
 own() { env -u ETCDCTL_API su - "$1" -c "$2"; }
-for user in root ops; do
-    same "members that $user sees" "$(own $user 'etcdctl member list' | grep -c ', started, ')" 3
-done
-owned "the key of the profile" $pki/etcdctl-key.pem 640 root:etcdctl
+same "members that root sees" "$(own root 'etcdctl member list 2>/dev/null' | grep -c ', started, ')" 3
 fails "others read it" runuser -u guest -- test -r $pki/etcdctl-key.pem
 same "what others are told" "$(own guest 'env | grep ETCDCTL_')" ""
 fails "the user of etcd's group reads a member's key" runuser -u ops -- test -r "$pki/etcd$number-key.pem"

@@ -7,7 +7,7 @@ authority=$pki/ca.pem
 name() { echo "k8s1-etcd$1.k8s.lan"; }
 
 for program in etcd etcdctl etcdutl; do owned "$program" "/usr/local/bin/$program" 755 root:root; done
-holds "version" grep -q 'etcd Version: 3\.5\.16' <(/usr/local/bin/etcd --version)
+holds "version" grep -q 'etcd Version: 3\.7\.5' <(/usr/local/bin/etcd --version)
 same "the authority's key" "$(key_of $authority)" "rsa 4096"
 same "the authority's subject" "$(subject $authority)" "CN=etcd CA,OU=etcd,O=Kubernetes"
 for certificate in etcd-peer etcd-client; do
@@ -27,7 +27,7 @@ keys_only $authority $pki/etcd-peer-key.pem $pki/etcd-client-key.pem
 
 variables=/etc/etcd.conf
 same "variables" "$(cut -d= -f1 $variables | sort | paste -sd' ')" \
-    "CLIENT_PORT CLUSTER_NODES CLUSTER_TOKEN NODE_ADDRESS NODE_NAME PEERS_PORT"
+    "CLIENT_PORT CLUSTER_NODES CLUSTER_TOKEN NODE_ADDRESS NODE_ADVERTISE_CLIENT_URLS NODE_NAME PEERS_PORT"
 settings "variable" $variables = "NODE_NAME=$(name "$number")" "NODE_ADDRESS=https://$(name "$number"):2380" CLIENT_PORT=2379 \
     PEERS_PORT=2380
 # A member that was replaced names itself last, as etcd does.
@@ -45,4 +45,4 @@ members 3 ctl
 for other in 1 2 3; do
     holds "$(name $other)" grep -q ", started, $(name $other), https://$(name $other):2380, https://$(name $other):2379, false" <(ctl member list)
 done
-agree 3 3.5.16 ctl
+agree 3 3.7.5 ctl

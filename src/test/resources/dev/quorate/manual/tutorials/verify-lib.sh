@@ -122,11 +122,12 @@ agree() {
     local count=$1 version=$2 status indexes
     shift 2
     same "healthy endpoints" "$("$@" endpoint health 2>&1 | grep -c ' is healthy: ')" "$count"
-    status=$("$@" endpoint status)
-    same "versions" "$(cut -d, -f3 <<<"$status" | sort -u)" " $version"
-    same "leaders" "$(cut -d, -f5 <<<"$status" | grep -c true)" 1
-    same "terms" "$(cut -d, -f7 <<<"$status" | sort -u | wc -l)" 1
-    mapfile -t indexes < <(cut -d, -f8 <<<"$status" | sort -n)
+    status=$("$@" endpoint status -w fields)
+    field() { sed -n "s/^\"$1\" : //p" <<<"$status"; }
+    same "versions" "$(field Version | sort -u)" "\"$version\""
+    same "leaders" "$(field MemberID | grep -cxF "$(field Leader)")" 1
+    same "terms" "$(field RaftTerm | sort -u | wc -l)" 1
+    mapfile -t indexes < <(field RaftIndex | sort -n)
     holds "indexes within 2: ${indexes[*]}" test "$((indexes[count - 1] - indexes[0]))" -le 2
     same "ids of the cluster" "$("$@" endpoint status -w json | grep -o '"cluster_id":[0-9]*' | sort -u | wc -l)" 1
 }

@@ -28,7 +28,7 @@ keys_only $authority $pki/server-key.pem "$pki/member-$number-key.pem"
 
 same "nothing but data in the data directory" "$(ls /var/lib/etcd)" member
 owned "data" /var/lib/etcd 700 etcd:etcd
-holds "version" grep -q 'etcd Version: 3\.4\.23' <(/usr/bin/etcd --version)
+holds "version" grep -q 'etcd Version: 3\.7\.5' <(/usr/bin/etcd --version)
 unit=$(systemctl show -p FragmentPath --value etcd)
 initial=$(grep -o -- '--initial-cluster=[^ ]*' "$unit" | cut -d= -f2-)
 same "the initial cluster" "$initial" \
@@ -41,13 +41,12 @@ fails "listens everywhere" grep -E '(0\.0\.0\.0|\*|\[::\]):(2379|2380)' <(listen
 ctl() {
     etcdctl --endpoints "https://$address:2379" --cacert $authority --cert $pki/server.pem --key $pki/server-key.pem "$@"
 }
-export ETCDCTL_API=3
 members 3 ctl
 everywhere() {
     etcdctl --endpoints "https://${addresses[0]}:2379,https://${addresses[1]}:2379,https://${addresses[2]}:2379" \
         --cacert $authority --cert $pki/server.pem --key $pki/server-key.pem "$@"
 }
-agree 3 3.4.23 everywhere
+agree 3 3.7.5 everywhere
 ask() { curl -sf --cacert $authority --resolve "domain-name:2379:$address" "$@" https://domain-name:2379/health; }
 holds "health by the server's name" grep -q '"health": *"true"' <(ask --cert $pki/server.pem --key $pki/server-key.pem)
 fails "health without certificate" ask

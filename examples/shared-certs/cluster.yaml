@@ -11,12 +11,12 @@ members:
     address: k8s1-etcd3.k8s.lan
 
 etcd:
-  version: 3.5.13
+  version: 3.7.5
   source: release
   directory: /usr/local/bin
 
 configuration:
-  # The flags in the unit use NODE_ADDRESS, NODE_NAME, CLUSTER_NODES, CLUSTER_TOKEN, CLIENT_PORT and PEERS_PORT from the file.
+  # The flags in the unit use variables such as NODE_NAME, NODE_ADDRESS and CLUSTER_NODES from the file.
   form: variables
   file: /etc/etcd.conf
   data-directory: /var/lib/etcd

@@ -15,6 +15,12 @@ process() { host "etcd$1" systemctl show -p MainPID --value etcd; }
 
 host() { ssh -F "$HOME/.ssh/config" "$1" "${@:2}"; }
 
+# Another user of the hosts can be allowed to use etcdctl.
+sed -i 's/# users: .*/users: [ops]/' "$FILE"
+holds "adding a user to the profile" "$QUORATE" cluster up --file "$FILE" --yes
+same "members that ops sees" "$(host etcd1 "su - ops -c 'etcdctl member list'" | grep -c ', started, ')" 3
+same "the key of the profile" "$(host etcd1 stat -c %a,%U:%G /etc/etcd/pki/etcdctl-key.pem)" 640,root:etcdctl
+
 # Somebody writes all the time, with etcdctl and a certificate of before, and notes what was acknowledged and what was not.
 for each in etcdctl.pem etcdctl-key.pem; do cp "$PKI/$each" "$PKI/../writer-$each"; done
 reached=("${addresses[@]}")

@@ -44,6 +44,23 @@ ctl() {
         --key /etc/etcd/pki/etcd-client-key.pem "$@"
 }
 
+units() { for each in 1 2 3; do host $each sha256sum /etc/systemd/system/etcd3.service; done | sort -u; }
+same "different units" "$(units | wc -l)" 1
+holds "the script has compacted" grep -q 'has been compacted' <(ctl 2 get /example/value --rev 2 2>&1)
+
+# Earlier releases wrote the member's client URL into the unit. Such a unit stays as it is.
+# shellcheck disable=SC2016 # for systemd
+host 3 'cp -p /etc/etcd.conf /etc/systemd/system/etcd3.service /run && sed -i /^NODE_ADVERTISE/d /etc/etcd.conf &&
+    sed -i "s,.{NODE_ADVERTISE_CLIENT_URLS},https://k8s1-etcd3.k8s.lan:\${CLIENT_PORT}," /etc/systemd/system/etcd3.service &&
+    systemctl daemon-reload && systemctl restart etcd3'
+earlier=$(units)
+same "different units with an earlier one" "$(wc -l <<<"$earlier")" 2
+holds "nothing to do for an earlier unit" grep -q 'already up to date' <("$QUORATE" cluster up --file "$FILE" --yes 2>&1)
+mkdir -p "$HOME/other/clusters/etcd-001" && cp -a "$PKI" "$HOME/other/clusters/etcd-001"
+holds "applying the file from another home" env QUORATE_HOME="$HOME/other" "$QUORATE" cluster up --file "$FILE" --yes
+same "units after that" "$(units)" "$earlier"
+host 3 'cp -p /run/etcd.conf /etc && cp -p /run/etcd3.service /etc/systemd/system && systemctl daemon-reload && systemctl restart etcd3'
+
 # Shrinking: after many revisions are given up, each database is about what it holds, and the latest values are there.
 for round in 1 2 3 4 5; do
     for key in {1..200}; do printf 'put shrink/%s %s-%0800d\n' "$key" "$round" 0; done

@@ -31,16 +31,6 @@ holds "the new one is let in" ask "$PKI/client.pem" domain-name
 holds "the old one still is" ask "$PKI/../client-before.pem" domain-name
 same "other files" "$(others)" "$present"
 
-# What this version of etcd lacks is said, not left to the server's refusal.
-for line in "auth status" "downgrade validate 3.4"; do
-    # shellcheck disable=SC2086 # words
-    fails "$line" "$QUORATE" $line
-    # shellcheck disable=SC2086 # words
-    holds "$line says since when" grep -q ' requires etcd 3\.5 or newer; .* runs 3\.4\.23' <("$QUORATE" $line 2>&1)
-    # shellcheck disable=SC2086 # words
-    fails "$line is left to the server" grep -qi 'unimplemented\|unknown service\|unknown method' <("$QUORATE" $line 2>&1)
-done
-
 # A snapshot is restored onto the hosts by hand: what lies beside the data stays as it was, certificates above all.
 host() { ssh -F "$HOME/.ssh/config" "member-$1" "${@:2}"; }
 beside() {
