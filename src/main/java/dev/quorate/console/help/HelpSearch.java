@@ -3,6 +3,7 @@ package dev.quorate.console.help;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.files.BundledFile;
 import dev.quorate.console.line.Binder;
 import dev.quorate.console.line.CommandCatalog;
 import dev.quorate.console.line.CommandNode;
@@ -17,6 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Finds the tasks and commands that match a question in ordinary words.
@@ -38,6 +40,9 @@ final class HelpSearch {
     /** How much more a topic about the program itself counts if the question names Quorate. */
     private static final double NAMED = 3;
 
+    /** How much more a task counts than a command. It shows several commands, so it answers more questions. */
+    private static final double TASK = 1.25;
+
     private static final int MAX_RESULTS = 5;
 
     /** A task or a command. {@code help NAME} shows it. */
@@ -49,6 +54,9 @@ final class HelpSearch {
 
     private final SearchTerms terms = new SearchTerms();
     private final List<Task> aboutQuorate = Task.aboutQuorate();
+    private final Map<String, String> keywords = BundledFile.rows(HelpSearch.class, "keywords.txt")
+            .map(row -> row.split(" \\| ", 2))
+            .collect(Collectors.toMap(cells -> cells[0], cells -> cells[1]));
     private final List<Entry> entries = new ArrayList<>();
 
     HelpSearch(CommandCatalog catalog) {
@@ -103,7 +111,7 @@ final class HelpSearch {
     }
 
     /**
-     * A page fits if it has all words. If it has only some, one of them must be in its title or summary. A single word is not enough if
+     * A page fits if it has all words. If it has only some, one of them must be in its title or summary. A verb such as "make" is not enough if
      * the help does not know the others, which then probably say what the question is about.
      */
     private boolean fits(Entry entry, List<String> asked, Set<String> known) {
@@ -114,7 +122,8 @@ final class HelpSearch {
         if (found.isEmpty() || found.size() == asked.size()) {
             return !found.isEmpty();
         }
-        return Collections.max(found) > TEXT && (found.size() > 1 || known.size() == asked.size());
+        boolean subject = known.stream().anyMatch(term -> weight(entry, term) >= SUMMARY && !terms.isGeneralVerb(term));
+        return Collections.max(found) > TEXT && (subject || found.size() > 1 || known.size() == asked.size());
     }
 
     /** A page gains by having more of the words, and by having few other words in its title. */
@@ -128,7 +137,9 @@ final class HelpSearch {
                 .mapToInt(term -> asked.contains(terms.meaning(term)) ? 1 : 0)
                 .average()
                 .orElse(0);
-        return Arrays.stream(matches).sum() * Math.sqrt(matches.length * (1 + titleShare));
+        return Arrays.stream(matches).sum()
+                * Math.sqrt(matches.length * (1 + titleShare))
+                * (entry.page.task().isPresent() ? TASK : 1);
     }
 
     private double weight(Entry entry, String term) {
@@ -142,7 +153,10 @@ final class HelpSearch {
     private void add(CommandSpec command) {
         StringBuilder text = new StringBuilder(command.group() + " " + command.details());
         command.flags().forEach(flag -> text.append(" " + flag.name() + " " + flag.description()));
-        add(new Page(command.words(), command.summary(), Optional.empty()), command.summary(), text.toString());
+        add(
+                new Page(command.words(), command.summary(), Optional.empty()),
+                command.summary() + " " + keywords.getOrDefault(command.words(), ""),
+                text.toString());
     }
 
     private void add(Page page, String summary, String text) {

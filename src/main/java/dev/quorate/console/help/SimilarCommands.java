@@ -36,7 +36,26 @@ final class SimilarCommands {
             List.of(
                     new Use("space recover", "if the database is full: compacts, defragments and disarms the alarm"),
                     new Use("compaction", "to remove old revisions; the database file does not shrink"),
-                    new Use("defrag", "to shrink the database file after a compaction")));
+                    new Use("defrag", "to shrink the database file after a compaction")),
+            List.of(
+                    new Use("snapshot verify", "to check that the file is complete and undamaged"),
+                    new Use("snapshot drill", "to prove that etcd can restore and serve it"),
+                    new Use("snapshot inspect", "to see its members, users and key prefixes"),
+                    new Use("snapshot status", "to get the same figures as from etcdutl"),
+                    new Use("snapshot hashkv", "to get a hash to compare with endpoint hashkv")),
+            List.of(
+                    new Use("snapshot list", "to list the snapshots that you have saved"),
+                    new Use("snapshot ls", "to list the keys in one snapshot")),
+            List.of(
+                    new Use("cluster lint", "to check the cluster file itself"),
+                    new Use("cluster plan", "to see the steps that cluster up would take"),
+                    new Use(
+                            "cluster drift",
+                            "to find changes that were made on the hosts; fails if they differ from the cluster file")),
+            List.of(
+                    new Use("lock", "to hold a lock in etcd; Ctrl-C releases it"),
+                    new Use("unlock", "to allow changes to a protected context; it does not release a lock in etcd"),
+                    new Use("pki unlock", "to enter the passphrase of the CA key only once")));
 
     private SimilarCommands() {}
 

@@ -50,6 +50,27 @@ public final class LegacySpellings {
             Map.entry("logout", Spelling.of("exit")),
             Map.entry("?", Spelling.of("help")));
 
+    /** Compared with the text as it was typed: a plain q, which was meant for the pager, must not close the console. */
+    private static final Map<String, String> PSQL = Map.of(
+            "\\q",
+            "exit",
+            "\\h",
+            "help",
+            "\\c",
+            "use",
+            "\\l",
+            "context list",
+            "\\conninfo",
+            "context explain",
+            "\\d",
+            "tree",
+            "\\du",
+            "user list",
+            "\\i",
+            "run",
+            "\\s",
+            "history");
+
     private static final String SEARCH =
             "to search keys and values, run get PREFIX --search TEXT; use '' as the prefix for all keys";
 
@@ -99,12 +120,16 @@ public final class LegacySpellings {
     public static Optional<Rewritten> rewrite(SourceText line, CommandCatalog catalog) {
         List<Word> words = withoutProgram(line.words());
         Word first = words.getFirst();
-        Optional<Spelling> today = first.data() ? Optional.empty() : today(first.text(), catalog);
+        String escaped = "\\" + first.text();
+        Optional<Spelling> psql = line.text().startsWith(escaped)
+                ? Optional.ofNullable(PSQL.get(escaped)).map(Spelling::of)
+                : Optional.empty();
+        Optional<Spelling> today = first.data() ? Optional.empty() : psql.or(() -> today(first.text(), catalog));
         if (today.isPresent()) {
             SourceText rewritten = line.saying(replace(words, today.get()));
             return Optional.of(new Rewritten(
                     rewritten,
-                    "in quorate, the command for " + first.text() + " is \""
+                    "in quorate, the command for " + (psql.isPresent() ? escaped : first.text()) + " is \""
                             + today.get().shown() + "\""));
         }
         if (words.size() == line.words().size()) {
