@@ -6,6 +6,9 @@ status=$?
 {
     printf '%s\n' "$connections" | sed -n 's/.*(("\([^"]*\)",pid=\([0-9]*\).*/\2 \1/p' |
         while read -r pid name; do
+            if [ "$name" = java ] && tr '\0' '\n' 2>/dev/null <"/proc/$pid/cmdline" | grep -qxE 'dev[.]quorate[.](QuorateApplication|BackgroundProcessMain)'; then
+                name=quorate
+            fi
             # The backup agent notices a recovery by itself.
             grep -qs quorate-follow- "/proc/$pid/cgroup" || echo "$name"
         done

@@ -21,6 +21,9 @@ printf '%s\n' "$sockets" | awk -v own="pid=$etcd," -v ports=" $3 " '
         }
     }' |
     while read -r address port process program; do
+        if [ "$program" = java ] && tr '\0' '\n' 2>/dev/null <"/proc/$process/cmdline" | grep -qxE 'dev[.]quorate[.](QuorateApplication|BackgroundProcessMain)'; then
+            program=quorate
+        fi
         # The backup agent is Quorate's own, and follows changes by itself.
         if [ -z "$process" ] || ! grep -qs quorate-follow- "/proc/$process/cgroup"; then
             printf 'client %s %s %s\n' "$address" "$port" "$program"
