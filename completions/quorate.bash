@@ -54,10 +54,10 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('1=' '*=')
         ;;
     set)
-        kinds=('1=:endpoints cacert cert key discovery-srv discovery-srv-name insecure-discovery insecure-transport insecure-skip-tls-verify user password-file dial-timeout command-timeout keepalive-time keepalive-timeout max-request-bytes max-recv-bytes write-out compat hex expand debug history-values secret-words pager yes dry-run' '2=')
+        kinds=('1=:endpoints cacert cert key discovery-srv discovery-srv-name insecure-discovery insecure-transport insecure-skip-tls-verify user password-file dial-timeout command-timeout keepalive-time keepalive-timeout max-request-bytes max-recv-bytes write-out compat hex expand debug history-values secret-words pager full yes dry-run' '2=')
         ;;
     unset)
-        kinds=('1=:endpoints cacert cert key discovery-srv discovery-srv-name insecure-discovery insecure-transport insecure-skip-tls-verify user password-file dial-timeout command-timeout keepalive-time keepalive-timeout max-request-bytes max-recv-bytes write-out compat hex expand debug history-values secret-words pager yes dry-run')
+        kinds=('1=:endpoints cacert cert key discovery-srv discovery-srv-name insecure-discovery insecure-transport insecure-skip-tls-verify user password-file dial-timeout command-timeout keepalive-time keepalive-timeout max-request-bytes max-recv-bytes write-out compat hex expand debug history-values secret-words pager full yes dry-run')
         ;;
     get)
         flags=(--prefix --from-key --search --keys-only --count-only --print-value-only --limit --rev --sort-by --order --consistency --fail-missing --min-create-rev --max-create-rev --min-mod-rev --max-mod-rev --stream)
@@ -773,7 +773,7 @@ _quorate_at() { # what may stand at a place among the command words
 }
 
 _quorate_options() { # what may stand in every line
-    flags+=(--endpoints --cacert --cert --key --discovery-srv --discovery-srv-name --insecure-discovery --insecure-transport --insecure-skip-tls-verify --user --password --password-file --auth-jwt-token --dial-timeout --command-timeout --keepalive-time --keepalive-timeout --max-request-bytes --max-recv-bytes --write-out --compat --hex --expand --debug --yes --dry-run --context --cluster --at --help)
+    flags+=(--endpoints --cacert --cert --key --discovery-srv --discovery-srv-name --insecure-discovery --insecure-transport --insecure-skip-tls-verify --user --password --password-file --auth-jwt-token --dial-timeout --command-timeout --keepalive-time --keepalive-timeout --max-request-bytes --max-recv-bytes --write-out --compat --hex --expand --debug --full --yes --dry-run --context --cluster --at --help)
     kinds+=('--endpoints=live' '--cacert=file' '--cert=file' '--key=file' '--discovery-srv=' '-d=' '--discovery-srv-name=' '--user=' '--password=' '--password-file=file' '--auth-jwt-token=' '--dial-timeout=' '--command-timeout=' '--keepalive-time=' '--keepalive-timeout=' '--max-request-bytes=' '--max-recv-bytes=' '--write-out=:auto table simple json yaml fields protobuf csv md jsonl prometheus' '-w=:auto table simple json yaml fields protobuf csv md jsonl prometheus' '--compat=:auto 3.5 3.6 3.7' '--context=live' '--cluster=live' '--at=live')
 }
 

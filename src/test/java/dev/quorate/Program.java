@@ -85,6 +85,12 @@ public final class Program {
         return this;
     }
 
+    /** Writes results as for a terminal of 80 columns and 24 rows. */
+    public Program atSmallTerminal() {
+        surface = Surface.terminal(() -> 80, () -> 24);
+        return this;
+    }
+
     public Program with(String variable, String value) {
         environment.put(variable, value);
         return this;

@@ -44,9 +44,10 @@ public record Session(
             boolean debug,
             boolean pager,
             boolean expand,
+            boolean full,
             SecretRule secrets) {
         public static final Options DEFAULT = new Options(
-                OutputFormat.AUTO, Compat.AUTO, false, false, false, false, true, false, SecretRule.DEFAULT);
+                OutputFormat.AUTO, Compat.AUTO, false, false, false, false, true, false, false, SecretRule.DEFAULT);
     }
 
     /** A session without a record of where its settings came from. */

@@ -141,6 +141,12 @@ public enum SettingName {
             ValueTypes.ON_OR_OFF,
             "true",
             "shows long results one page at a time; set to off to print them directly"),
+    FULL(
+            "full",
+            Part.LINE,
+            ValueTypes.BOOL,
+            null,
+            "shows what is otherwise omitted to fit the screen, and all steps of a plan"),
     YES("yes", Part.LINE, ValueTypes.BOOL, "false", "answers yes to all confirmation prompts"),
     DRY_RUN("dry-run", Part.LINE, ValueTypes.BOOL, "false", "shows what would change, without changing anything"),
     CONTEXT(
@@ -214,7 +220,7 @@ public enum SettingName {
             case DISCOVERY_SRV, DISCOVERY_SRV_NAME, INSECURE_DISCOVERY, INSECURE_TRANSPORT -> Owner.CLUSTER;
             case DIAL_TIMEOUT, COMMAND_TIMEOUT, KEEPALIVE_TIME, KEEPALIVE_TIMEOUT -> Owner.CONSOLE;
             case MAX_REQUEST_BYTES, MAX_RECV_BYTES, WRITE_OUT, COMPAT, HEX, EXPAND, DEBUG -> Owner.CONSOLE;
-            case HISTORY_VALUES, SECRET_WORDS, PAGER, DRY_RUN -> Owner.CONSOLE;
+            case HISTORY_VALUES, SECRET_WORDS, PAGER, FULL, DRY_RUN -> Owner.CONSOLE;
         };
     }
 

@@ -82,7 +82,8 @@ class SandboxProceduresE2E {
         ProcedureReplay replay = ProcedureReplay.onThisMachine("../getting-started.md", home);
         replay.runUntil("quorate recover");
         Waits.await("etcd1 has lost its leader")
-                .until(() -> replay.run("quorate @etcd1 endpoint status").contains("etcdserver: no leader"));
+                .until(() ->
+                        replay.run("quorate @etcd1 endpoint status -w simple").contains("etcdserver: no leader"));
 
         replay.runRestAndCompare();
     }
@@ -98,7 +99,8 @@ class SandboxProceduresE2E {
         assertThat(replay.run("rm -r .quorate/clusters/sandbox/members/etcd[23]/var/lib/etcd/member"))
                 .isEmpty();
         Waits.await("etcd1 has lost its leader")
-                .until(() -> replay.run("quorate @etcd1 endpoint status").contains("etcdserver: no leader"));
+                .until(() ->
+                        replay.run("quorate @etcd1 endpoint status -w simple").contains("etcdserver: no leader"));
 
         replay.runRestAndCompare();
     }

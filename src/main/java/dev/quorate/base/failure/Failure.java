@@ -47,6 +47,7 @@ public record Failure(String what, Hint next, ExitCode exitCode, Refusal refusal
                     IN_DOUBT,
                     NOT_CONFIRMED,
                     PAUSED,
+                    DIAGNOSED,
                     NO_LEADER,
                     MEMBERS_NOT_CONNECTED,
                     NO_MEMBER,

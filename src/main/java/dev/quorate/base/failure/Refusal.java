@@ -22,6 +22,8 @@ public enum Refusal {
     /** Not a refusal by etcd: an operation has stopped at a point where it can wait, as an operator has intended. */
     PAUSED,
 
+    /** Not a refusal: a diagnosis has worked, and has shown a person that the cluster is not healthy. */
+    DIAGNOSED,
     /** Not a refusal by etcd: the operator could not be asked for a confirmation. */
     NOT_ASKED,
     /** Not a refusal by etcd: its process exited after it was started. */

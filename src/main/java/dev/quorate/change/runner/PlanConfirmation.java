@@ -71,6 +71,9 @@ record PlanConfirmation(
     }
 
     private PlanView steps(PlanReport found) {
+        if (invocation.full()) {
+            return new PlanView(found, OwnNames.NONE, PlanDetail.FULL);
+        }
         return new PlanView(found, names, PlanDetail.NORMAL.orDebug(invocation.debug()));
     }
 
@@ -121,7 +124,7 @@ record PlanConfirmation(
                 invocation.note("Quorate will do the following:");
             }
             PlanView steps = steps(found);
-            invocation.preview(canRun(found) ? ShortPlan.toConfirm(steps, invocation) : steps);
+            invocation.preview(canRun(found) ? ShortPlan.toConfirm(steps, risk.apply(found), invocation) : steps);
             requireWay(found);
             beforeQuestion.run();
             new Confirmation(invocation).offering(() -> invocation.preview(steps), risk.apply(found));

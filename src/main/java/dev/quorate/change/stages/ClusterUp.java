@@ -248,10 +248,9 @@ public record ClusterUp(Optional<NodeSpec> added, PlanOptions options, Ending en
 
     /** The risk of an operation whose plan shows everything it does. */
     public static Risk asShown(PlanReport preview) {
-        return new Risk.Disruption(
-                preview.obstacles().none()
-                        ? "the hosts will be changed as shown"
-                        : "the hosts will be changed as shown, except for those with the errors above");
+        return preview.obstacles().none()
+                ? Risk.Disruption.AS_SHOWN
+                : new Risk.Disruption("the hosts will be changed as shown, except for those with the errors above");
     }
 
     /**

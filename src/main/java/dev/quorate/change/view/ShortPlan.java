@@ -1,6 +1,8 @@
 package dev.quorate.change.view;
 
 import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.output.Foldable;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.OutputFormat;
 import dev.quorate.kernel.output.RawText;
@@ -10,9 +12,10 @@ import dev.quorate.kernel.output.Tree;
 import dev.quorate.kernel.output.View;
 import dev.quorate.kernel.output.ViewWriter;
 import dev.quorate.kernel.plan.Change;
+import dev.quorate.kernel.plan.PlanDetail;
 import dev.quorate.kernel.plan.StepDescription;
 import java.io.ByteArrayOutputStream;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -20,34 +23,48 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * A plan in a few lines, for an operator who must confirm it on a small screen: what happens, the votes at the lowest point,
  * what is kept where, and the changed lines of files. Obstacles, questions and warnings are never left out.
  */
-public final class ShortPlan implements View {
+public final class ShortPlan implements Foldable {
 
     private static final int COLUMNS = 80;
 
     /** A plan of at most this many lines is shown whole. */
     private static final int FEW_LINES = 10;
 
-    private static final int MAX_STEPS = 14;
+    private static final int MIN_STEPS = 7;
+
+    /** So many of the steps that do more than install a member are shown even if the screen scrolls. */
+    private static final int MIN_MAIN_STEPS = 13;
+
     private static final int MAX_EDITED_LINES = 6;
 
     private final PlanView plan;
     private final List<PlanRow> open;
+    private final List<AlikeRows> steps;
+    private final Risk risk;
+    private final int maxSteps;
 
-    ShortPlan(PlanView plan) {
+    private ShortPlan(PlanView plan, Risk risk, int maxSteps) {
         this.plan = plan;
+        this.risk = risk;
+        this.maxSteps = maxSteps;
+        this.steps = AlikeRows.of(
+                plan.shownRows().stream().map(PlanRow::withoutDetails).toList(), OwnNames.NONE);
         this.open = plan.rows(PlanRow.State.NEEDED, PlanRow.State.LATER);
     }
 
     /** The short form of a long plan if {@code invocation} can ask at a terminal, otherwise the plan itself. */
-    public static View toConfirm(PlanView plan, Invocation invocation) {
+    public static View toConfirm(PlanView plan, Risk risk, Invocation invocation) {
         boolean atTerminal = invocation.format() == OutputFormat.AUTO || invocation.redirectedAtPrompt();
-        return invocation.interactive() && atTerminal && height(plan) > FEW_LINES ? new ShortPlan(plan) : plan;
+        return invocation.interactive() && atTerminal && !invocation.full() && height(plan) > FEW_LINES
+                ? new ShortPlan(plan, risk, Integer.MAX_VALUE)
+                : plan;
     }
 
     private static long height(PlanView plan) {
@@ -81,29 +98,37 @@ public final class ShortPlan implements View {
         warningsAmongChanges().forEach(out::words);
         plan.questions().forEach(out::words);
         plan.warnings().forEach(warning -> out.words("warning: " + warning));
-        out.words("Type ? to see the details of each step.");
+        String count = maxSteps < steps.size() ? "%d of %d steps are shown. ".formatted(maxSteps, steps.size()) : "";
+        out.words(count + "Type ? to see the details of each step.");
     }
 
-    /** A numbered list. If the steps are too many, the last ones are only counted. */
-    private List<String> steps() {
-        List<String> sentences =
-                AlikeRows.of(
-                                plan.shownRows().stream()
-                                        .map(PlanRow::withoutDetails)
-                                        .toList(),
-                                OwnNames.NONE)
-                        .stream()
-                        .map(step -> step.action(plan.detail()) + ".")
-                        .toList();
-        int shown = sentences.size() > MAX_STEPS ? MAX_STEPS - 1 : sentences.size();
-        List<String> lines = new ArrayList<>();
-        for (int index = 0; index < shown; index++) {
-            lines.add(PlanView.number(index, shown) + sentences.get(index));
-        }
-        if (shown < sentences.size()) {
-            lines.add("%d more steps follow.".formatted(sentences.size() - shown));
-        }
-        return lines;
+    /** Omits one more step each time. */
+    @Override
+    public Stream<View> shorter() {
+        long main = steps.stream().filter(step -> !installs(step)).count();
+        return IntStream.rangeClosed(1, steps.size() - Math.clamp(main, MIN_STEPS, MIN_MAIN_STEPS))
+                .mapToObj(fewer -> new ShortPlan(plan, risk, steps.size() - fewer));
+    }
+
+    /** The risk, the question, and the heading above the plan. */
+    @Override
+    public int rowsAfter(Surface surface) {
+        return surface.rowsOf(risk.consequence()) + 2;
+    }
+
+    /** A numbered list. Steps that only install a member are the first to be omitted, and then the last ones. */
+    private Stream<String> steps() {
+        return IntStream.range(0, steps.size())
+                .boxed()
+                .sorted(Comparator.comparing(index -> installs(steps.get(index))))
+                .limit(maxSteps)
+                .sorted()
+                .map(index ->
+                        PlanView.number(index, steps.size()) + steps.get(index).action(plan.detail()) + ".");
+    }
+
+    private static boolean installs(AlikeRows step) {
+        return !PlanDetail.BRIEF.shows(step.first().step());
     }
 
     /** How many failures the cluster can tolerate when it has the fewest votes. */

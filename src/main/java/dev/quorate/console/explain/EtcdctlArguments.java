@@ -27,6 +27,7 @@ final class EtcdctlArguments extends ExportedCommand {
             SettingName.COMPAT,
             SettingName.DEBUG,
             SettingName.EXPAND,
+            SettingName.FULL,
             SettingName.WRITE_OUT,
             SettingName.ENDPOINTS,
             SettingName.DISCOVERY_SRV,

@@ -25,7 +25,7 @@ public final class GlobalOptions {
     public static final Flag<List<String>> AT = Flag.list(
             "at",
             ValueTypes.TEXT.named("member").completing(CompletionKind.MEMBER),
-            "queries only the named members (cluster means all members); same as @NAME before the command");
+            "queries only the named members (cluster means all members); same as @NAME before the command. Commands that read or restore past data take a time here instead");
 
     private static final Flag<Optional<String>> CLUSTER = Flag.optional(
             "cluster", ValueTypes.TEXT.named("name").completing(CompletionKind.CONTEXT), "same as --context");

@@ -54,11 +54,9 @@ public final class CommandInvocation implements Invocation, ParsedValues {
         this.options = guard.session().options();
         this.streams = streams;
         this.answers = new OperatorInput(parsed, guard, streams);
+        Surface surface = options.full() ? streams.surface().inFull() : streams.surface();
         this.views = new ViewWriter(
-                streams.out(),
-                options.expand() ? streams.surface().expanding() : streams.surface(),
-                options.compat(),
-                options.hex());
+                streams.out(), options.expand() ? surface.expanding() : surface, options.compat(), options.hex());
     }
 
     /** Runs the line's command, which is one of {@code catalog}. */
@@ -248,6 +246,16 @@ public final class CommandInvocation implements Invocation, ParsedValues {
     @Override
     public boolean debug() {
         return options.debug();
+    }
+
+    @Override
+    public boolean full() {
+        return options.full();
+    }
+
+    @Override
+    public boolean mayShorten() {
+        return Invocation.super.mayShorten() && parsed.pipeline().filters().isEmpty();
     }
 
     @Override

@@ -75,7 +75,7 @@ public final class FailureReporter {
 
     /**
      * Prints {@code failure} and its hint on separate lines. An interruption by Ctrl-C is only reported with {@code debug}.
-     * Neither a declined confirmation nor a planned pause is called an error.
+     * A declined confirmation, a planned pause and the result of a diagnosis are not called errors.
      */
     public void report(FailureException failure, Streams.Talk error, boolean debug) {
         if (Interruption.isSilent(failure) && !debug) {
@@ -84,6 +84,8 @@ public final class FailureReporter {
         String what = failure.failure().what();
         if (failure.failure().refusal() == Refusal.PAUSED) {
             error.line("Paused: " + what);
+        } else if (failure.failure().refusal() == Refusal.DIAGNOSED) {
+            error.line("Result: " + what);
         } else {
             error.line(failure.declined() ? "Cancelled: " + what + "." : "Error: " + what);
         }

@@ -37,7 +37,8 @@ public final class StandardStreams {
     public static Streams open(Map<String, String> environment, Descriptors files) {
         InputStream in = new BufferedInputStream(files.input());
         boolean asEtcdctl = EtcdctlMode.isOn(environment);
-        Surface ofTerminal = asEtcdctl ? Surface.PIPE : Surface.terminal(() -> columns(environment, files));
+        Surface ofTerminal =
+                asEtcdctl ? Surface.PIPE : Surface.terminal(() -> columns(environment, files), () -> rows(files));
         Surface surface = files.isTerminal(1) ? ofTerminal : Surface.PIPE;
         OutputStream out = new BufferedOutputStream(new PipeAware(files.output()), BUFFER_BYTES);
         if (surface.terminal()) {
@@ -73,10 +74,17 @@ public final class StandardStreams {
 
     /** The width from the environment, otherwise from the terminal itself; unlimited if neither is known. */
     private static int columns(Map<String, String> environment, Descriptors files) {
-        String said = Optional.ofNullable(environment.get("COLUMNS")).orElseGet(() -> terminalColumns(files));
+        return orUnlimited(Optional.ofNullable(environment.get("COLUMNS")).orElseGet(() -> terminalColumns(files)));
+    }
+
+    private static int rows(Descriptors files) {
+        return orUnlimited(files.terminalSize().split(" ", 2)[0]);
+    }
+
+    private static int orUnlimited(String size) {
         try {
-            int columns = Integer.parseInt(said);
-            return columns > 0 ? columns : Integer.MAX_VALUE;
+            int number = Integer.parseInt(size);
+            return number > 0 ? number : Integer.MAX_VALUE;
         } catch (NumberFormatException e) {
             return Integer.MAX_VALUE;
         }

@@ -136,7 +136,7 @@ final class CommandStreams implements OperatorTerminal {
                 new TerminalInput(questions, style.choose("… ", "> ")),
                 output,
                 new Messages(),
-                Surface.terminal(TerminalText.width(terminal)),
+                Surface.terminal(() -> TerminalText.width(terminal), () -> TerminalText.height(terminal)),
                 asking,
                 this);
     }

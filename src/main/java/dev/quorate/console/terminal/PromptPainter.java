@@ -113,7 +113,7 @@ record PromptPainter(TerminalStyle terminalStyle) {
 
     private static boolean answers(SeenHealth health) {
         return switch (health) {
-            case ClusterHealth known -> known.healthy() > 0;
+            case ClusterHealth known -> known.responding() > 0;
             case SeenHealth.Silent silent -> false;
             case SeenHealth.LogIn logIn -> true;
             case SeenHealth.NotPermitted denied -> true;
@@ -131,7 +131,9 @@ record PromptPainter(TerminalStyle terminalStyle) {
 
     private void state(AttributedStringBuilder prompt, ClusterHealth health) {
         prompt.append(' ');
-        String votes = terminalStyle.choose("●", "*") + health.healthy() + "/" + health.total();
+        // Without a leader no member is healthy, but 0 would suggest that none is left.
+        int left = health.quorum() ? health.healthy() : health.responding();
+        String votes = terminalStyle.choose("●", "*") + left + "/" + health.total();
         styled(prompt, colour(health), votes);
         health.leader().ifPresent(leader -> prompt.append(" L=").append(Visible.line(leader)));
         if (!health.quorum()) {

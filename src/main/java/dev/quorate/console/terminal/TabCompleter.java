@@ -4,16 +4,20 @@ import dev.quorate.console.completion.LineCompletion;
 import dev.quorate.console.completion.Proposal;
 import dev.quorate.console.completion.Proposals;
 import dev.quorate.console.line.EverydayCommand;
+import dev.quorate.kernel.output.DisplayWidth;
 import dev.quorate.kernel.output.Visible;
 import java.util.List;
 import org.jline.reader.Candidate;
 import org.jline.reader.Completer;
 import org.jline.reader.LineReader;
 import org.jline.reader.ParsedLine;
-import org.jspecify.annotations.Nullable;
+import org.jline.utils.AttributedString;
+import org.jline.utils.AttributedStyle;
 
 /** Passes proposals to the line reader. */
 record TabCompleter(LineCompletion completion, Fence fence, TerminalStyle style) implements Completer {
+
+    private static final int MIN_DESCRIPTION = 8;
 
     @Override
     public void complete(LineReader reader, ParsedLine parsed, List<Candidate> candidates) {
@@ -30,9 +34,27 @@ record TabCompleter(LineCompletion completion, Fence fence, TerminalStyle style)
         // Without descriptions, the list is shown in columns.
         boolean described = !commands
                 && proposals.list().size() < reader.getTerminal().getSize().getRows();
+        int column = 2
+                + proposals.list().stream()
+                        .mapToInt(proposal -> DisplayWidth.of(name(proposal, directory)))
+                        .max()
+                        .orElse(0);
         int order = 0;
         for (Proposal proposal : proposals.list()) {
-            candidates.add(candidate(proposal, directory, commands ? heading(proposal) : null, described, order++));
+            String shown = withDescription(
+                    name(proposal, directory),
+                    described ? proposal.description() : "",
+                    column,
+                    TerminalText.width(reader.getTerminal()));
+            candidates.add(new Candidate(
+                    proposal.value(),
+                    shown,
+                    commands ? heading(proposal) : null,
+                    null,
+                    null,
+                    null,
+                    proposal.whole(),
+                    order++));
         }
         if (!proposals.all() && !candidates.isEmpty()) {
             candidates.add(more(line.word(), proposals.stale(), order));
@@ -56,13 +78,22 @@ record TabCompleter(LineCompletion completion, Fence fence, TerminalStyle style)
         return EverydayCommand.anyBeginsWith(command.value()) ? "Everyday" : "Other";
     }
 
-    private static Candidate candidate(
-            Proposal proposal, int directory, @Nullable String heading, boolean described, int order) {
-        String shown = Visible.line(proposal.value().substring(directory));
-        @Nullable
-        String description =
-                !described || proposal.description().isEmpty() ? null : Visible.line(proposal.description());
-        return new Candidate(proposal.value(), shown, heading, description, null, null, proposal.whole(), order);
+    private static String name(Proposal proposal, int directory) {
+        return Visible.line(proposal.value().substring(directory));
+    }
+
+    /** JLine would align descriptions to the right, so they are made a part of the name, and all begin in one column. */
+    private String withDescription(String name, String description, int column, int width) {
+        int room = width - column - "() ".length();
+        if (description.isEmpty() || room < MIN_DESCRIPTION) {
+            return name;
+        }
+        String text = Visible.line(description);
+        String cut = DisplayWidth.of(text) > room ? ConsoleReader.cut(text, room - "...".length()) + "..." : text;
+        AttributedStyle faint = style.colour() ? AttributedStyle.DEFAULT.faint() : AttributedStyle.DEFAULT;
+        return name
+                + " ".repeat(column - DisplayWidth.of(name))
+                + new AttributedString("(" + cut + ")", faint).toAnsi();
     }
 
     /**

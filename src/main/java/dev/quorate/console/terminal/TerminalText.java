@@ -17,6 +17,11 @@ final class TerminalText {
         return terminal.getColumns() > 0 ? terminal.getColumns() : 80;
     }
 
+    /** Unlimited if the terminal does not say. */
+    static int height(Terminal terminal) {
+        return terminal.getRows() > 0 ? terminal.getRows() : Integer.MAX_VALUE;
+    }
+
     /** Writes {@code text}, wrapped between words. */
     static void line(Terminal terminal, String text) {
         String wrapped = Visible.text(text)

@@ -13,6 +13,7 @@ import java.util.Optional;
  *
  * @param cluster name of the context, empty if none is in use
  * @param healthy number of voting members that answered and know a leader
+ * @param responding number of voting members that answered
  * @param total number of voting members
  * @param quorum whether enough voting members are healthy
  * @param leader name of the leader, if one is known
@@ -21,6 +22,7 @@ import java.util.Optional;
 public record ClusterHealth(
         Optional<String> cluster,
         int healthy,
+        int responding,
         int total,
         boolean quorum,
         Optional<String> leader,
@@ -35,11 +37,15 @@ public record ClusterHealth(
     public static ClusterHealth of(Optional<String> cluster, ProbeResult result, Diagnosis diagnosis) {
         return switch (result) {
             case ProbeResult.Nothing nothing ->
-                new ClusterHealth(cluster, 0, 0, false, Optional.empty(), List.of(), diagnosis);
+                new ClusterHealth(cluster, 0, 0, 0, false, Optional.empty(), List.of(), diagnosis);
             case ClusterState state ->
                 new ClusterHealth(
                         cluster,
                         state.votes().healthy(),
+                        (int) state.members().stream()
+                                .filter(member ->
+                                        member.votes() && member.status().isPresent())
+                                .count(),
                         state.votes().voters(),
                         state.quorum(),
                         state.leader().map(MemberState::name),
@@ -57,6 +63,7 @@ public record ClusterHealth(
         ClusterHealth all = of(cluster, state, diagnosis);
         Optional<String> leader =
                 state.leader().filter(member -> member.status().isPresent()).map(MemberState::name);
-        return new ClusterHealth(cluster, all.healthy, all.total, all.quorum, leader, all.alarms, diagnosis);
+        return new ClusterHealth(
+                cluster, all.healthy, all.responding, all.total, all.quorum, leader, all.alarms, diagnosis);
     }
 }

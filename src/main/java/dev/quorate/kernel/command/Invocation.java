@@ -79,4 +79,14 @@ public interface Invocation extends CheckedCommand {
     default boolean debug() {
         return false;
     }
+
+    /** Whether {@code --full} is in effect. */
+    default boolean full() {
+        return false;
+    }
+
+    /** Whether a person reads the result as it is printed, and has not asked for all of it. */
+    default boolean mayShorten() {
+        return format() == OutputFormat.AUTO && !full();
+    }
 }

@@ -2,11 +2,14 @@ package dev.quorate.kernel.finding;
 
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.output.Foldable;
+import dev.quorate.kernel.output.FoldedView;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.Tree;
 import dev.quorate.kernel.output.View;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +28,8 @@ import java.util.stream.Stream;
  * @param textIfEmpty message if there are no findings
  * @param ids the ID of each finding, in the same order; empty if the findings have no IDs
  */
-public record FindingsView(String file, List<Finding> findings, String textIfEmpty, List<String> ids) implements View {
+public record FindingsView(String file, List<Finding> findings, String textIfEmpty, List<String> ids)
+        implements Foldable {
 
     public FindingsView {
         findings = List.copyOf(findings);
@@ -127,6 +131,48 @@ public record FindingsView(String file, List<Finding> findings, String textIfEmp
     /** Two columns, so that sentences have room. Findings that differ only in their location are shown once. */
     @Override
     public Table forPerson(Table table) {
+        List<List<String>> rows = new ArrayList<>();
+        merged().forEach((shared, where) -> {
+            if (!rows.isEmpty()) {
+                rows.add(List.of("", ""));
+            }
+            rows.addAll(shared.rows(where));
+        });
+        return Table.leftAligned(List.of("severity", "finding"), rows).withCaption(table.caption());
+    }
+
+    /** Without the frame, and then with fewer and fewer findings. The most serious one and all blockers stay. */
+    @Override
+    public Stream<View> shorter() {
+        List<Map.Entry<Shared, List<String>>> all = merged().entrySet().stream()
+                .sorted(Map.Entry.comparingByKey(
+                        Comparator.comparing(Shared::severity).reversed()))
+                .toList();
+        long blockers = all.stream()
+                .filter(each -> each.getKey().severity == Severity.BLOCKER)
+                .count();
+        return IntStream.iterate(all.size(), shown -> shown >= Math.max(1, blockers), shown -> shown - 1)
+                .mapToObj(shown -> first(shown, all));
+    }
+
+    private View first(int shown, List<Map.Entry<Shared, List<String>>> all) {
+        List<String> lines = new ArrayList<>();
+        all.stream()
+                .limit(shown)
+                .flatMap(each -> each.getKey().rows(each.getValue()).stream())
+                .forEach(row -> lines.add((row.getFirst().isEmpty() ? "  " : row.getFirst() + ": ") + row.getLast()));
+        lines.add(summary());
+        int omitted = all.stream()
+                .skip(shown)
+                .mapToInt(each -> each.getValue().size())
+                .sum();
+        if (omitted > 0) {
+            lines.add(FoldedView.omits(omitted == 1 ? "1 more finding" : omitted + " more findings"));
+        }
+        return FoldedView.of(lines);
+    }
+
+    private Map<Shared, List<String>> merged() {
         Map<Shared, List<String>> locations = new LinkedHashMap<>();
         for (int index = 0; index < findings.size(); index++) {
             Finding finding = findings.get(index);
@@ -139,14 +185,7 @@ public record FindingsView(String file, List<Finding> findings, String textIfEmp
                                     ? "line " + finding.location()
                                     : finding.location().toString());
         }
-        List<List<String>> rows = new ArrayList<>();
-        locations.forEach((shared, where) -> {
-            if (!rows.isEmpty()) {
-                rows.add(List.of("", ""));
-            }
-            rows.addAll(shared.rows(where));
-        });
-        return Table.leftAligned(List.of("severity", "finding"), rows).withCaption(table.caption());
+        return locations;
     }
 
     private record Shared(Severity severity, String message, String remedy, Optional<String> id) {

@@ -88,7 +88,9 @@ public record Confirmation(Invocation invocation) {
     }
 
     private String answer(Risk risk) {
-        invocation.note(risk.consequence());
+        if (!risk.equals(Risk.Disruption.AS_SHOWN)) {
+            invocation.note(risk.consequence());
+        }
         String question = switch (risk) {
             case Risk.Disruption _ -> "Continue? (yes/no) ";
             case Risk.Loss loss -> "Type the name '" + loss.name() + "' to continue: ";

@@ -7,7 +7,10 @@ public sealed interface Risk {
     String consequence();
 
     /** Service may be interrupted, but no data is lost. The operator answers {@code yes}. */
-    record Disruption(String consequence) implements Risk {}
+    record Disruption(String consequence) implements Risk {
+        /** The plan says it all, so this is not printed below it. */
+        public static final Disruption AS_SHOWN = new Disruption("the hosts will be changed as shown");
+    }
 
     /**
      * Data or members may be lost. The operator must type the name of the cluster or member.

@@ -108,4 +108,13 @@ public record Table(
             out.line("");
         }
     }
+
+    /** The same table without {@code column}. */
+    public Table without(String column) {
+        UnaryOperator<List<String>> others = cells -> IntStream.range(0, cells.size())
+                .filter(index -> !columns.get(index).equals(column))
+                .mapToObj(cells::get)
+                .toList();
+        return new Table(others.apply(columns), new MappedRows<>(rows, others), alignment, caption, expendable);
+    }
 }

@@ -49,6 +49,9 @@ record TableRenderer(LineSink out, Surface surface, TableBorder border) {
         measured.stream().skip(1).forEach(layout::row);
         rows.forEachRemaining(row -> layout.row(cells(row, asEtcdctl)));
         layout.end();
+        if (layout instanceof Grid grid && grid.shown.size() < table.columns().size()) {
+            table.caption().ifNarrow().lines().forEach(line -> caption(line, true));
+        }
     }
 
     private void caption(String line, boolean mayWrap) {
@@ -67,7 +70,7 @@ record TableRenderer(LineSink out, Surface surface, TableBorder border) {
             if (grid.isPresent()) {
                 return grid.get();
             }
-            if (!expendable.hasNext()) {
+            if (!expendable.hasNext() || surface.full()) {
                 return new Records(measured.getFirst());
             }
             shown.removeAll(List.of(table.columns().indexOf(expendable.next())));

@@ -25,6 +25,11 @@ public interface View {
         return table;
     }
 
+    /** What a terminal shows with {@code --full}, for a view whose usual form omits something. */
+    default Table inFull(Table table) {
+        return forPerson(table);
+    }
+
     /** The result as etcdctl's {@code simple} format writes it, byte for byte. */
     void lines(LineSink out);
 

@@ -3,8 +3,10 @@ package dev.quorate.kernel.output;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import java.io.BufferedOutputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.Iterator;
 import java.util.List;
 
 /**
@@ -37,7 +39,9 @@ public final class ViewWriter {
 
     /** @throws OperatorException if the view does not support the format, or the output cannot be written */
     public void write(View result, OutputFormat format) {
-        View view = result.as(compat);
+        View whole = result.as(compat);
+        boolean folds = format == OutputFormat.AUTO && surface.terminal() && !surface.full() && !surface.expands();
+        View view = folds && whole instanceof Foldable foldable ? fitted(foldable) : whole;
         try {
             if (out instanceof VisibleOutput terminal && !view.live()) {
                 terminal.paged(page -> write(view, format, page));
@@ -47,6 +51,25 @@ public final class ViewWriter {
         } catch (IOException e) {
             throw cannotWrite(e);
         }
+    }
+
+    private View fitted(Foldable whole) {
+        int room = surface.height() - whole.rowsAfter(surface);
+        View form = whole;
+        Iterator<View> shorter = whole.shorter().iterator();
+        while (height(form) > room && shorter.hasNext()) {
+            form = shorter.next();
+        }
+        return form;
+    }
+
+    private int height(View view) {
+        var text = new ByteArrayOutputStream();
+        render(view, OutputFormat.AUTO, text::writeBytes);
+        return RawText.of(text.toByteArray())
+                .lines()
+                .mapToInt(surface::rowsOfLine)
+                .sum();
     }
 
     private void write(View view, OutputFormat format, OutputStream target) throws IOException {
@@ -78,8 +101,13 @@ public final class ViewWriter {
             return;
         }
         Table table = view.table();
-        columns = table.columns();
-        new TableRenderer(sink, surface, TableBorder.of(compat)).write(forPerson ? view.forPerson(table) : table);
+        if (!(view instanceof FoldedView)) {
+            columns = table.columns();
+        }
+        if (forPerson) {
+            table = surface.full() ? view.inFull(table) : view.forPerson(table);
+        }
+        new TableRenderer(sink, surface, TableBorder.of(compat)).write(table);
     }
 
     private RowRenderer rows(View view, LineSink sink) {

@@ -88,10 +88,24 @@ class ShortPlanTest {
     @Test
     void staysShortHoweverLongThePlanIs() {
         assertThat(shown(plan(500), line(OutputFormat.AUTO).atTerminal()))
-                .hasSize(15)
-                .startsWith(" 1. Step 0 on etcd1, if necessary.")
+                .hasSize(21)
+                .startsWith("  1. Step 0 on etcd1, if necessary.")
                 .allMatch(line -> line.length() < 80)
-                .anyMatch(line -> line.matches(".*follow\\."));
+                .endsWith("20 of 500 steps are shown. Type ? to see the details of each step.");
+    }
+
+    @Test
+    void omitsInstallationsFirstAndNothingOnAHighScreen() {
+        PlanView plan = plan(20, needed("write unit", "etcd1"));
+        var high = new ByteArrayOutputStream();
+
+        new ViewWriter(high, Surface.terminal(() -> 80, () -> 200))
+                .write(ShortPlan.toConfirm(plan, RISK, line(OutputFormat.AUTO).atTerminal()), OutputFormat.AUTO);
+
+        assertThat(shown(plan, line(OutputFormat.AUTO).atTerminal()))
+                .startsWith(" 2. Step 0 on etcd1, if necessary.")
+                .contains("21. Step 19 on etcd1, if necessary.");
+        assertThat(high.toString(StandardCharsets.UTF_8)).contains(" 1. Write the service file", "21. Step 19");
     }
 
     @Test
@@ -113,11 +127,11 @@ class ShortPlanTest {
         PlanView few = plan(3);
         PlanView many = plan(30);
 
-        assertThat(ShortPlan.toConfirm(few, line(OutputFormat.AUTO).atTerminal()))
+        assertThat(ShortPlan.toConfirm(few, RISK, line(OutputFormat.AUTO).atTerminal()))
                 .isSameAs(few);
-        assertThat(ShortPlan.toConfirm(many, line(OutputFormat.SIMPLE).atTerminal()))
+        assertThat(ShortPlan.toConfirm(many, RISK, line(OutputFormat.SIMPLE).atTerminal()))
                 .isSameAs(many);
-        assertThat(ShortPlan.toConfirm(many, line(OutputFormat.AUTO))).isSameAs(many);
+        assertThat(ShortPlan.toConfirm(many, RISK, line(OutputFormat.AUTO))).isSameAs(many);
     }
 
     @Test
@@ -169,14 +183,14 @@ class ShortPlanTest {
     }
 
     private static List<String> shown(PlanView plan, FakeInvocation invocation) {
-        return written(ShortPlan.toConfirm(plan, invocation), OutputFormat.AUTO)
+        return written(ShortPlan.toConfirm(plan, RISK, invocation), OutputFormat.AUTO)
                 .lines()
                 .toList();
     }
 
     private static String written(View view, OutputFormat format) {
         var screen = new ByteArrayOutputStream();
-        new ViewWriter(screen, Surface.terminal(80)).write(view, format);
+        new ViewWriter(screen, Surface.terminal(() -> 80, () -> 24)).write(view, format);
         return screen.toString(StandardCharsets.UTF_8);
     }
 }

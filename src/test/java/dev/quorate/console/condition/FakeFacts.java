@@ -20,6 +20,7 @@ public final class FakeFacts implements ClusterFacts {
         return new ClusterHealth(
                 Optional.empty(),
                 healthy,
+                healthy,
                 3,
                 healthy > 1,
                 Optional.of("etcd1"),

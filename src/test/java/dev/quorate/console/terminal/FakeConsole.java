@@ -207,6 +207,7 @@ final class FakeConsole {
         return Optional.of(new ClusterHealth(
                 Optional.empty(),
                 2,
+                2,
                 3,
                 true,
                 Optional.of(leader),

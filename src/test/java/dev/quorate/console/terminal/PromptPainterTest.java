@@ -190,7 +190,7 @@ class PromptPainterTest {
     @CsvSource({"SPLIT, SPLIT", "OLDER_DATA, DATA-LOST", "CORRUPT, CORRUPT", "MIXED_VERSIONS, MIXED-VERSIONS"})
     void namesAConditionThatTheVotesDoNotShow(ClusterCondition condition, String word) {
         var health = new ClusterHealth(
-                Optional.empty(), 3, 3, true, Optional.of("etcd1"), List.of(), Diagnosis.of(condition));
+                Optional.empty(), 3, 3, 3, true, Optional.of("etcd1"), List.of(), Diagnosis.of(condition));
 
         assertThat(prompt("prod", health)).isEqualTo("prod ●3/3 L=etcd1 " + word + " › ");
     }
@@ -204,6 +204,7 @@ class PromptPainterTest {
         ClusterCondition condition = quorum ? ClusterCondition.HEALTHY : ClusterCondition.NO_QUORUM;
         return new ClusterHealth(
                 Optional.empty(),
+                healthy,
                 healthy,
                 total,
                 quorum,
@@ -224,5 +225,20 @@ class PromptPainterTest {
 
     private static PromptFacts facts(Session session, Optional<SeenHealth> health, State protection) {
         return new PromptFacts(session, health, protection, Optional.empty(), List.of(), false, Optional.empty());
+    }
+
+    @Test
+    void countsTheMembersThatRespondIfThereIsNoQuorum() {
+        var health = new ClusterHealth(
+                Optional.empty(),
+                0,
+                1,
+                3,
+                false,
+                Optional.empty(),
+                List.of(),
+                health(0, 3, false, null).diagnosis());
+
+        assertThat(prompt("prod", health)).isEqualTo("prod ●1/3 NO-QUORUM › ");
     }
 }

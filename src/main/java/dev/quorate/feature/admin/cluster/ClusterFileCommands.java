@@ -2,6 +2,7 @@ package dev.quorate.feature.admin.cluster;
 
 import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.feature.admin.cluster.lint.ClusterLint;
+import dev.quorate.feature.admin.cluster.lint.KnownIssues;
 import dev.quorate.feature.admin.cluster.lint.NameResolver;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
@@ -69,7 +70,7 @@ public record ClusterFileCommands(ClusterChoice choice, NewCluster newCluster, N
         InitRequest request = InitRequest.of(invocation, newCluster);
         ClusterSpec spec = newCluster.design(invocation, request.name(), request.members());
         ClusterDocument document = newCluster.write(invocation, spec, request.heading());
-        FindingsView report = new FindingsView(findings(document, NameResolver.OFF), "no problems found");
+        FindingsView report = new FindingsView(findings(invocation, document, NameResolver.OFF), "no problems found");
         invocation.note("lint: " + report.summary());
         if (!invocation.get(ClusterFlags.PRINT)) {
             invocation.note("next: run 'cluster lint " + spec.name() + "', then 'cluster plan " + spec.name() + "'");
@@ -91,18 +92,26 @@ public record ClusterFileCommands(ClusterChoice choice, NewCluster newCluster, N
     }
 
     private void lint(Invocation invocation) throws InterruptedException {
-        FindingsView report = report(choice.read(invocation), invocation.get(OFFLINE) ? NameResolver.OFF : resolver);
+        FindingsView report =
+                report(invocation, choice.read(invocation), invocation.get(OFFLINE) ? NameResolver.OFF : resolver);
         invocation.print(report);
         report.requireNoBlocker();
     }
 
-    private FindingsView report(ClusterDocument document, NameResolver names) throws InterruptedException {
+    private FindingsView report(Invocation invocation, ClusterDocument document, NameResolver names)
+            throws InterruptedException {
         return new FindingsView(
-                document.file().toString(), findings(document, names), "no problems found in " + document.file());
+                document.file().toString(),
+                findings(invocation, document, names),
+                "no problems found in " + document.file());
     }
 
-    private List<Finding> findings(ClusterDocument document, NameResolver names) throws InterruptedException {
+    private List<Finding> findings(Invocation invocation, ClusterDocument document, NameResolver names)
+            throws InterruptedException {
         ClusterLint lint = new ClusterLint(names, ClusterList.tokens(choice.files(), document.file()));
-        return lint.check(document);
+        List<Finding> all = lint.check(document);
+        return invocation.mayShorten()
+                ? new KnownIssues(document.faulty().etcd().version()).mergedIn(all)
+                : all;
     }
 }

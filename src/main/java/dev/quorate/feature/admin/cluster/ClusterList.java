@@ -35,7 +35,8 @@ final class ClusterList {
         return new RowsView(
                 COLUMNS,
                 rows,
-                rows.isEmpty() ? "no clusters yet; to create a cluster file, run: cluster init NAME" : "");
+                rows.isEmpty() ? "no clusters yet; to create a cluster file, run: cluster init NAME" : "",
+                Map.of("faults", "errors in file"));
     }
 
     /** The token of each cluster, by name, except the one whose file is {@code except}. */

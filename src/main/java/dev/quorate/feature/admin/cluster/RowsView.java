@@ -4,18 +4,25 @@ import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.TableView;
 import dev.quorate.kernel.output.Tree;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A table of plain text.
  *
  * @param columns the headings, which are also used as field names
  * @param caption text below the table; may be empty
+ * @param headings clearer headings for people, by column
  */
-record RowsView(List<String> columns, List<List<String>> rows, String caption) implements TableView {
+record RowsView(List<String> columns, List<List<String>> rows, String caption, Map<String, String> headings)
+        implements TableView {
 
     RowsView {
         columns = List.copyOf(columns);
         rows = List.copyOf(rows);
+    }
+
+    RowsView(List<String> columns, List<List<String>> rows, String caption) {
+        this(columns, rows, caption, Map.of());
     }
 
     @Override
@@ -37,5 +44,15 @@ record RowsView(List<String> columns, List<List<String>> rows, String caption) i
     @Override
     public Table table() {
         return Table.leftAligned(columns, rows).withCaption(caption);
+    }
+
+    @Override
+    public Table forPerson(Table table) {
+        return Table.leftAligned(
+                        columns.stream()
+                                .map(name -> headings.getOrDefault(name, name))
+                                .toList(),
+                        rows)
+                .withCaption(caption);
     }
 }

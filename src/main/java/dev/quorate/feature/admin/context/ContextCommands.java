@@ -159,11 +159,7 @@ public record ContextCommands(Sessions sessions, SessionResolver resolver, Conte
 
     private void explain(Invocation invocation) {
         Session session = sessions.current();
-        List<List<String>> rows = resolver.explain(session).stream()
-                .map(value -> List.of(
-                        value.name().word(), value.shown(), value.source().toString()))
-                .toList();
-        invocation.print(new Listing(List.of("setting", "value", "source"), rows));
+        invocation.print(new SettingsInEffect(resolver.explain(session)));
         session.warning().ifPresent(invocation::note);
         List<String> ignored = resolver.ignoredVariables(session);
         if (!ignored.isEmpty()) {

@@ -5,7 +5,9 @@ import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.EndpointStatus.DowngradeInfo;
 import dev.quorate.adapter.etcd.EndpointStatus.Storage;
 import dev.quorate.kernel.output.ByteSize;
+import dev.quorate.kernel.output.Caption;
 import dev.quorate.kernel.output.Compat;
+import dev.quorate.kernel.output.FoldedView;
 import dev.quorate.kernel.output.GoText;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.Table;
@@ -15,7 +17,9 @@ import dev.quorate.session.Reply;
 import dev.quorate.session.view.HeaderView;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /**
  * Shows the status of each endpoint as etcdctl does. etcdctl 3.6 added columns. If no release is requested, they are shown
@@ -126,7 +130,27 @@ record EndpointStatusView(List<Reply<EndpointStatus>> replies, Compat compat) im
 
     @Override
     public Table table() {
-        return new Table(columns().stream().map(column -> column.title).toList(), answered(this::row));
+        return new Table(columns().stream().map(column -> column.title).toList(), answered(this::row))
+                .withExpendable(expendable())
+                .withCaption(new Caption("", "", List.of(), FoldedView.omits("all columns")));
+    }
+
+    /** Errors, learners and a downgrade are omitted only if there are none. */
+    private List<String> expendable() {
+        Stream<Column> unused = Stream.of(
+                        Column.DOWNGRADE_TARGET, Column.DOWNGRADE_ENABLED, Column.ERRORS, Column.LEARNER)
+                .filter(column -> Set.of("", "false").containsAll(answered(column.cell)));
+        Stream<Column> routine = Stream.of(
+                Column.STORAGE_VERSION,
+                Column.NOT_IN_USE,
+                Column.QUOTA,
+                Column.APPLIED,
+                Column.IN_USE,
+                Column.TERM,
+                Column.ID,
+                Column.INDEX,
+                Column.VERSION);
+        return Stream.concat(unused, routine).map(column -> column.title).toList();
     }
 
     private List<Column> columns() {

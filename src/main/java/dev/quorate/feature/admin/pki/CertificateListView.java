@@ -3,17 +3,21 @@ package dev.quorate.feature.admin.pki;
 import dev.quorate.adapter.x509.AlternativeName;
 import dev.quorate.adapter.x509.Certificate;
 import dev.quorate.adapter.x509.IssuedCertificate;
+import dev.quorate.kernel.output.Foldable;
+import dev.quorate.kernel.output.FoldedView;
 import dev.quorate.kernel.output.RowLayout;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.TableView;
 import dev.quorate.kernel.output.Tree;
+import dev.quorate.kernel.output.View;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Certificates, one row each. */
-record CertificateListView(List<Row> rows, Instant now) implements TableView {
+record CertificateListView(List<Row> rows, Instant now) implements TableView, Foldable {
 
     /**
      * @param name in the store, or that of the member that serves it
@@ -112,5 +116,10 @@ record CertificateListView(List<Row> rows, Instant now) implements TableView {
                         ? layout.table(rows).withCaption("issued by " + issuers.getFirst())
                         : layout.text("issued by", Row::authority).table(rows))
                 .withExpendable(List.of("installed", "profile"));
+    }
+
+    @Override
+    public Stream<View> shorter() {
+        return Stream.of(FoldedView.of(forPerson(table()).without("hosts (sans)"), "the hosts of each certificate"));
     }
 }

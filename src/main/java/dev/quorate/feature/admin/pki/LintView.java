@@ -3,6 +3,8 @@ package dev.quorate.feature.admin.pki;
 import dev.quorate.feature.admin.pki.LintTarget.Need;
 import dev.quorate.kernel.finding.Finding;
 import dev.quorate.kernel.finding.FindingsView;
+import dev.quorate.kernel.output.Foldable;
+import dev.quorate.kernel.output.FoldedView;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.RowLayout;
 import dev.quorate.kernel.output.Table;
@@ -11,9 +13,10 @@ import dev.quorate.kernel.output.View;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The matrix of hosts and certificates, followed by the findings. */
-record LintView(List<Row> rows, FindingsView findings) implements View {
+record LintView(List<Row> rows, FindingsView findings) implements Foldable {
 
     private static final RowLayout<Row> COLUMNS = new RowLayout<Row>()
             .text("member", Row::member)
@@ -128,5 +131,19 @@ record LintView(List<Row> rows, FindingsView findings) implements View {
                 .text("in the peer certificate", row -> row.peer().summary())
                 .table(rows)
                 .withCaption(table.caption());
+    }
+
+    /** A name that a certificate lacks is also a finding. */
+    @Override
+    public Stream<View> shorter() {
+        Stream<String> texts = Stream.concat(
+                Stream.of(caption()),
+                findings.shorter().map(form -> form.table().caption().text()));
+        return texts.map(text -> FoldedView.of(List.of(text, FoldedView.omits("the names that were checked"))));
+    }
+
+    @Override
+    public Table inFull(Table table) {
+        return table;
     }
 }

@@ -12,6 +12,7 @@ import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.ValueTypes;
 import dev.quorate.kernel.command.Values;
+import dev.quorate.kernel.output.OutputFormat;
 import dev.quorate.session.Connections;
 import dev.quorate.session.view.RangeView;
 import java.util.List;
@@ -81,7 +82,7 @@ public record LockCommands(Connections connections, boolean asEtcdctl) implement
             RangeResponse held = place.awaitTurn(invocation);
             if (command.isEmpty()) {
                 invocation.print(RangeView.of(held, invocation.hex()));
-                session.holdUntilInterrupted();
+                hold(session, invocation, "You hold the lock. Press Ctrl-C to release it.");
                 return;
             }
             new GuardedCommand(command, invocation, asEtcdctl).run(place, held, session);
@@ -99,8 +100,16 @@ public record LockCommands(Connections connections, boolean asEtcdctl) implement
         try (LeaseSession session = LeaseSession.open(client.leases(), DEFAULT_TTL);
                 QueuePosition place = QueuePosition.take(queue, client, session, proposal.get())) {
             invocation.print(RangeView.of(place.awaitTurn(invocation), invocation.hex()));
-            session.holdUntilInterrupted();
+            hold(session, invocation, "You are the leader. Press Ctrl-C to resign.");
         }
+    }
+
+    private static void hold(LeaseSession session, Invocation invocation, String forPerson)
+            throws InterruptedException {
+        if (invocation.format() == OutputFormat.AUTO) {
+            invocation.note(forPerson);
+        }
+        session.holdUntilInterrupted();
     }
 
     private static Optional<String> proposal(Values values) {

@@ -6,17 +6,24 @@ import dev.quorate.cluster.clients.ClientCertificate;
 import dev.quorate.cluster.clients.ClientConnection;
 import dev.quorate.cluster.clients.ClientSurvey;
 import dev.quorate.cluster.clients.RefusedClient;
+import dev.quorate.kernel.output.Foldable;
+import dev.quorate.kernel.output.FoldedView;
 import dev.quorate.kernel.output.Quoting;
 import dev.quorate.kernel.output.RowLayout;
+import dev.quorate.kernel.output.Surface;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.TableView;
 import dev.quorate.kernel.output.Tree;
+import dev.quorate.kernel.output.View;
+import dev.quorate.kernel.output.Visible;
 import dev.quorate.session.clients.SeenApplication;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Everything that was seen of the clients of a cluster.
@@ -30,7 +37,7 @@ record ClientsView(
         List<MemberCounters> counters,
         List<String> unseen,
         Instant now)
-        implements TableView {
+        implements TableView, Foldable {
 
     @Override
     public Tree tree() {
@@ -99,6 +106,37 @@ record ClientsView(
         certificates.forEach(each -> rows.add(List.of("certificate", each.name(), "", state(each))));
         counters.forEach(each -> rows.add(List.of("counted", "", each.member(), state(each))));
         return Table.leftAligned(List.of("kind", "client", "where", "details"), rows);
+    }
+
+    /** Without the frame, and then without the counters that show no problem. */
+    @Override
+    public Stream<View> shorter() {
+        List<MemberCounters> failing = counters.stream()
+                .filter(member -> member.failedLogins() + member.deniedRequests() > 0)
+                .toList();
+        List<String> fewer = new ClientsView(applications, hosts, certificates, failing, unseen, now).sentences();
+        fewer.add(FoldedView.omits("the counters of all members"));
+        return Stream.of(FoldedView.of(sentences()), FoldedView.of(fewer));
+    }
+
+    private List<String> sentences() {
+        List<String> lines = new ArrayList<>();
+        for (List<String> row : table().rows()) {
+            lines.add(row.stream()
+                    .skip(1)
+                    .filter(cell -> !cell.isEmpty())
+                    .map(Visible::line)
+                    .collect(Collectors.joining(", ", row.getFirst() + ": ", "")));
+        }
+        return lines;
+    }
+
+    @Override
+    public int rowsAfter(Surface surface) {
+        return 1
+                + unseen.stream()
+                        .mapToInt(text -> surface.rowsOf("Not seen: " + text + "."))
+                        .sum();
     }
 
     private static String state(SeenApplication seen) {

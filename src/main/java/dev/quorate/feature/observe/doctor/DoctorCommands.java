@@ -54,7 +54,7 @@ public record DoctorCommands(SharedServices shared, AssessmentSource assessments
                     It tries a login, a read, a watch and the JSON gateway. If the cluster is slow, it reports who loads it.
                     Members measure their network latency only every 30 s. To detect a recent slowdown, specify a longer period.
 
-                    The most serious findings are listed first. During an incident, standing warnings are listed only with -w. The exit status is 1 if something must be fixed.
+                    The most serious findings are listed first. During an incident, standing warnings are listed only with --full or -w. The exit status is 1 if something must be fixed.
                     Each finding has an ID that you can pass to --mute. With -w prometheus, doctor writes metrics for the textfile collector of node_exporter, and its exit status is 0 regardless of the findings.
 
                       doctor
@@ -108,7 +108,7 @@ public record DoctorCommands(SharedServices shared, AssessmentSource assessments
     }
 
     private static void show(Invocation invocation, DoctorView full, Assessment diagnosed) {
-        boolean shortened = invocation.format() == OutputFormat.AUTO;
+        boolean shortened = invocation.mayShorten();
         var shorter = new ShortReport(full.report());
         DoctorView view = shortened ? new DoctorView(full.report(), full.metrics(), shorter.entries()) : full;
         invocation.print(view);

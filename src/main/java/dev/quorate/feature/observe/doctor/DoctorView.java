@@ -4,14 +4,17 @@ import dev.quorate.diagnosis.check.CheckGap;
 import dev.quorate.diagnosis.check.CheckOutcome;
 import dev.quorate.kernel.finding.Finding;
 import dev.quorate.kernel.finding.FindingsView;
+import dev.quorate.kernel.output.Foldable;
 import dev.quorate.kernel.output.LineSink;
+import dev.quorate.kernel.output.Surface;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.Tree;
 import dev.quorate.kernel.output.View;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The findings of {@code doctor}, each with its ID. */
-record DoctorView(DoctorReport report, DoctorMetrics metrics, List<DoctorReport.Entry> entries) implements View {
+record DoctorView(DoctorReport report, DoctorMetrics metrics, List<DoctorReport.Entry> entries) implements Foldable {
 
     DoctorView(DoctorReport report, DoctorMetrics metrics) {
         this(report, metrics, report.shown());
@@ -65,6 +68,19 @@ record DoctorView(DoctorReport report, DoctorMetrics metrics, List<DoctorReport.
     @Override
     public Table forPerson(Table table) {
         return findings().forPerson(table);
+    }
+
+    @Override
+    public Stream<View> shorter() {
+        return findings().shorter();
+    }
+
+    @Override
+    public int rowsAfter(Surface surface) {
+        return Foldable.super.rowsAfter(surface)
+                + Stream.concat(new ShortReport(report).omitted().stream(), CheckSummary.of(report).stream())
+                        .mapToInt(surface::rowsOf)
+                        .sum();
     }
 
     @Override

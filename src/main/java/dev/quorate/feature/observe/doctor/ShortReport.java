@@ -66,7 +66,7 @@ record ShortReport(DoctorReport report) {
         String text = Stream.of(ids("consequences", this::isConsequence), ids("standing warnings", this::canWait))
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining(" and "));
-        return text.isEmpty() ? Optional.empty() : Optional.of("Not shown: " + text + ". To see them, add -w simple.");
+        return text.isEmpty() ? Optional.empty() : Optional.of("Not shown: " + text + ". To see them, add --full.");
     }
 
     private String ids(String what, Predicate<Entry> wanted) {

@@ -34,12 +34,23 @@ public final class AdviceLines {
             }
             if (procedure && spaced && isFallback(each, options)) {
                 lines.add(lead + new AdviceText(each.first()).condition() + ":");
-                lines.add("    a procedure of %d manual steps; to see them, run this command with -w simple"
+                lines.add("    a procedure of %d manual steps; to see them, run this command with --full"
                         .formatted(option.size()));
                 continue;
             }
             lines.addAll(procedure ? numbered(lead, option) : plain(lead, option, adoption, spaced));
         }
+        return lines;
+    }
+
+    /** The first step again, with its condition and its loss, for the end of a long screen. */
+    static List<String> reminder(RepairOptions options) {
+        Option first = options.all().getFirst();
+        if (first.isProcedure()) {
+            return List.of("Follow the numbered steps above.");
+        }
+        List<String> lines = plain("do: ", List.of(first.first()), Optional.of(first.first()), true);
+        lines.add("Read the causes and the complete advice above first.");
         return lines;
     }
 

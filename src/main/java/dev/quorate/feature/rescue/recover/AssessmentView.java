@@ -1,5 +1,6 @@
 package dev.quorate.feature.rescue.recover;
 
+import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.cluster.shared.RecordedChange;
@@ -15,19 +16,25 @@ import dev.quorate.diagnosis.rules.Assessment;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.kernel.output.ByteSize;
 import dev.quorate.kernel.output.Caption;
+import dev.quorate.kernel.output.Foldable;
+import dev.quorate.kernel.output.FoldedView;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.TableView;
 import dev.quorate.kernel.output.Tree;
+import dev.quorate.kernel.output.View;
 import dev.quorate.session.health.MemberState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** What is wrong with a cluster and what to do, then its members in a table, then what was checked. */
-public record AssessmentView(Assessment assessment) implements TableView {
+public record AssessmentView(Assessment assessment) implements TableView, Foldable {
 
     private static final List<String> COLUMNS =
             List.of("member", "condition", "process", "revision", "log term", "log index", "free disk", "version");
@@ -111,6 +118,34 @@ public record AssessmentView(Assessment assessment) implements TableView {
                 .withCaption(caption(true));
     }
 
+    @Override
+    public Table inFull(Table table) {
+        return forPerson(table).withCaption(caption(false));
+    }
+
+    /** No cause and no advice is omitted. If they alone are too long, all is shown, and the verdict is repeated at the end. */
+    @Override
+    public Stream<View> shorter() {
+        Table whole = forPerson(table());
+        List<String> again = new ArrayList<>(List.of("", verdict()));
+        if (!diagnosis().steps().isEmpty()) {
+            again.addAll(AdviceLines.reminder(diagnosis().options()));
+        }
+        return Stream.of(
+                FoldedView.of(ending(details(false, true), List.of(FoldedView.omits("the table of members")))),
+                FoldedView.of(ending(
+                        details(false, false), List.of(FoldedView.omits("the table of members and more details")))),
+                new FoldedView(whole.withCaption(ending(details(), again))));
+    }
+
+    private Caption ending(List<String> details, List<String> last) {
+        Caption usual = caption(true);
+        return new Caption(
+                usual.above(),
+                Stream.concat(details.stream(), last.stream()).collect(Collectors.joining("\n")),
+                usual.commands());
+    }
+
     private Caption caption(boolean spaced) {
         return new Caption(
                 String.join("\n", summary(spaced)) + (spaced ? "\n\n" : ""),
@@ -133,16 +168,42 @@ public record AssessmentView(Assessment assessment) implements TableView {
                 member.version().orElse(""));
     }
 
-    private static String revision(MemberEvidence member) {
+    /** The revision that the member reports, or else that of a running member which has applied exactly the same log. */
+    private Optional<Long> reportedRevision(MemberEvidence member) {
         return member.state()
                 .flatMap(MemberState::status)
-                .map(status -> Long.toString(status.header().revision()))
-                .or(() -> member.data().map(AssessmentView::revision))
+                .or(() -> member.data()
+                        .filter(DataDirectory::startable)
+                        .flatMap(data -> evidence().members().stream()
+                                .flatMap(other -> statusAtEndOf(data, other).stream())
+                                .findFirst()))
+                .map(status -> status.header().revision());
+    }
+
+    private static Optional<EndpointStatus> statusAtEndOf(DataDirectory data, MemberEvidence other) {
+        boolean sameLog = other.data()
+                .filter(its -> its.clusterId() == data.clusterId()
+                        && its.log().last().equals(data.log().last()))
+                .isPresent();
+        if (!sameLog) {
+            return Optional.empty();
+        }
+        return other.state()
+                .flatMap(MemberState::status)
+                .filter(status -> status.raftAppliedIndex() == data.lastIndex()
+                        && status.header().revision() >= data.revision()
+                        && status.header().revision() <= data.highestRevision());
+    }
+
+    private String revision(MemberEvidence member) {
+        return reportedRevision(member)
+                .map(String::valueOf)
+                .or(() -> member.data().map(data -> revision(data)))
                 .orElse("");
     }
 
-    private static boolean hasRevisionRange(MemberEvidence member) {
-        return member.state().flatMap(MemberState::status).isEmpty()
+    private boolean hasRevisionRange(MemberEvidence member) {
+        return reportedRevision(member).isEmpty()
                 && member.data()
                         .filter(data -> data.highestRevision() > data.revision())
                         .isPresent();
@@ -158,9 +219,13 @@ public record AssessmentView(Assessment assessment) implements TableView {
                 : data.revision() + "–" + data.highestRevision();
     }
 
+    private String verdict() {
+        return evidence().cluster() + ": " + diagnosis().verdict();
+    }
+
     private List<String> summary(boolean spaced) {
         List<String> lines = new ArrayList<>();
-        lines.add(evidence().cluster() + ": " + diagnosis().verdict());
+        lines.add(verdict());
         new CauseLines(assessment).first().forEach(reason -> lines.add("  " + reason));
         if (assessment.isEmpty()) {
             lines.add("  " + Assessment.EMPTY);
@@ -170,8 +235,14 @@ public record AssessmentView(Assessment assessment) implements TableView {
     }
 
     private List<String> details() {
+        return details(true, true);
+    }
+
+    private List<String> details(boolean belowTable, boolean background) {
         List<String> lines = new ArrayList<>();
-        new CauseLines(assessment).background().forEach(reason -> lines.add("  " + reason));
+        if (background) {
+            new CauseLines(assessment).background().forEach(reason -> lines.add("  " + reason));
+        }
         if (diagnosis().healthy()) {
             lines.add("  checked, without writing a key: " + String.join(", ", assessment.passed()));
             if (!diagnosis().concernsClients()) {
@@ -179,10 +250,10 @@ public record AssessmentView(Assessment assessment) implements TableView {
             }
         }
         Observation.notChecked(worthMentioning(diagnosis().unchecked())).forEach(text -> lines.add("  " + text));
-        if (evidence().members().stream().anyMatch(AssessmentView::hasRevisionRange)) {
+        if (belowTable && evidence().members().stream().anyMatch(this::hasRevisionRange)) {
             lines.add("  (a revision is shown as a range if the exact one is known only after etcd has started)");
         }
-        List<RecordedChange> changes = evidence().records().changes();
+        List<RecordedChange> changes = background ? evidence().records().changes() : List.of();
         changes.stream()
                 .skip(Math.max(0, changes.size() - CHANGES_SHOWN))
                 .forEach(change -> lines.add("  recent change: " + change.text()));

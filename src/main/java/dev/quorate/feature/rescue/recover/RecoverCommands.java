@@ -4,6 +4,7 @@ import dev.quorate.adoption.StatefulSetChoice;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Refusal;
 import dev.quorate.base.time.PointInTime;
 import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.diagnosis.collect.AssessedCluster;
@@ -21,6 +22,7 @@ import dev.quorate.kernel.command.OnProtected;
 import dev.quorate.kernel.command.ValueType;
 import dev.quorate.kernel.command.ValueTypes;
 import dev.quorate.kernel.command.Values;
+import dev.quorate.kernel.output.OutputFormat;
 import dev.quorate.session.passphrase.SudoFlags;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -119,7 +121,9 @@ record RecoverCommands(
             boolean possible = !invocation.given(SNAPSHOT)
                     && new NextStep(assessment.diagnosis().options()).exists();
             throw RepairLoop.notHealthy(
-                    assessment, possible ? Hint.fix("to carry out the repair step by step, add --repair") : Hint.NONE);
+                    assessment,
+                    possible ? Hint.fix("to carry out the repair step by step, add --repair") : Hint.NONE,
+                    invocation.format() == OutputFormat.AUTO ? Refusal.DIAGNOSED : Refusal.NONE);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.quorate.feature.rescue.recover;
 
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
@@ -72,12 +73,13 @@ final class RepairLoop {
             throw loop.failure.get();
         }
         if (end != RepairEnd.HEALTHY && end != RepairEnd.DRY_RUN) {
-            throw notHealthy(loop.latest, end.hint());
+            throw notHealthy(loop.latest, end.hint(), Refusal.NONE);
         }
     }
 
-    static OperatorException notHealthy(Assessment assessment, Hint hint) {
-        return OperatorException.of(ExitCode.ERROR, assessment.evidence().cluster() + " is not healthy", hint);
+    static OperatorException notHealthy(Assessment assessment, Hint hint, Refusal kind) {
+        return new OperatorException(
+                new Failure(assessment.evidence().cluster() + " is not healthy", hint, ExitCode.ERROR, kind));
     }
 
     private RepairEnd repair() throws Exception {

@@ -16,6 +16,7 @@ import dev.quorate.kernel.output.TableView;
 import dev.quorate.kernel.output.Tree;
 import dev.quorate.session.view.PermissionText;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -96,7 +97,7 @@ record SnapshotContentsView(SnapshotContents contents, Optional<SalvageReport> l
         List<List<String>> rows = new ArrayList<>();
         addFigures(rows);
         addCluster(rows);
-        for (KeyGroups.Group group : contents.groups()) {
+        for (KeyGroups.Group group : forPerson ? subgroupsFirst() : contents.groups()) {
             String prefix = group.prefix().isEmpty()
                     ? "keys without /"
                     : (forPerson && hasSubgroups(group) ? "other keys in " : "keys in ") + shown(group);
@@ -109,6 +110,14 @@ record SnapshotContentsView(SnapshotContents contents, Optional<SalvageReport> l
                             ByteSize.text(group.size()))));
         }
         return Table.leftAligned(List.of("what", "value"), rows);
+    }
+
+    /** A row of "other keys" follows the rows that it excludes. */
+    private List<KeyGroups.Group> subgroupsFirst() {
+        return contents.groups().stream()
+                .sorted(Comparator.comparingInt(
+                        group -> hasSubgroups(group) ? -group.prefix().length() : Integer.MIN_VALUE))
+                .toList();
     }
 
     /** The keys of a longer prefix are counted only in its own row. */

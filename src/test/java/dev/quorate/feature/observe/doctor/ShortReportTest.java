@@ -26,7 +26,7 @@ class ShortReportTest {
         assertThat(report.entries()).extracting(DoctorReport.Entry::id).containsExactly("no-space");
         assertThat(report.omitted())
                 .contains("Not shown: consequences (almost-full, quota) and standing warnings (empty-start)."
-                        + " To see them, add -w simple.");
+                        + " To see them, add --full.");
     }
 
     @Test

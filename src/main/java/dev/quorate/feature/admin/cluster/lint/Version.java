@@ -1,12 +1,10 @@
 package dev.quorate.feature.admin.cluster.lint;
 
 import dev.quorate.adapter.etcd.Advisories;
-import dev.quorate.adapter.etcd.Advisory;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.kernel.finding.Check;
 import dev.quorate.kernel.finding.Findings;
 import dev.quorate.model.spec.ClusterSpec;
-import java.util.List;
 
 /** Checks the version of etcd: its known problems, and whether it supports what quorate needs. */
 final class Version implements Check<ClusterSpec> {
@@ -31,18 +29,10 @@ final class Version implements Check<ClusterSpec> {
             findings.warning(
                     PATH, "etcd " + version + " is not a version that Quorate knows", "check that this version exists");
         }
-        Advisories.known().concerning(List.of(version)).forEach(advisory -> known(version, advisory, findings));
+        new KnownIssues(version)
+                .findings()
+                .forEach(issue -> findings.add(issue.severity(), PATH, issue.message(), issue.remedy()));
         programs(spec, findings);
-    }
-
-    private static void known(EtcdVersion version, Advisory advisory, Findings findings) {
-        String message = "known issue in etcd " + version + " (" + advisory.severity() + "): " + advisory.what() + " ("
-                + advisory.source() + ")";
-        String remedy = "fixed in " + advisory.fixed();
-        switch (advisory.severity()) {
-            case NEVER_RUN, CRITICAL, HIGH, SECURITY -> findings.warning(PATH, message, remedy);
-            case UPGRADE, MEDIUM, LOW -> findings.note(PATH, message, remedy);
-        }
     }
 
     private static void programs(ClusterSpec spec, Findings findings) {
