@@ -218,7 +218,7 @@ class ClusterSwitchTest {
         set(SettingName.STATEFULSET, "route");
         EnumSet.complementOf(EnumSet.of(
                         SettingName.ENDPOINTS, SettingName.DISCOVERY_SRV, SettingName.STATEFULSET, SettingName.CONTEXT))
-                .forEach(name -> set(name, name.fallback().orElse("value")));
+                .forEach(name -> set(name, name.fallback().orElse(name == SettingName.FULL ? "true" : "value")));
     }
 
     private void set(SettingName name, String word) {

@@ -68,6 +68,11 @@ class AssistanceIT extends SharedConsole {
         Screen screen = console.await("get keys by their prefix");
 
         assertThat(screen.text()).contains("--limit", "the most results");
+        assertThat(screen.lines().stream()
+                        .filter(line -> line.startsWith("--"))
+                        .map(line -> line.indexOf('('))
+                        .distinct())
+                .hasSize(1);
     }
 
     @Test
