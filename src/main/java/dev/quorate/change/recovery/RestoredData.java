@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * Compares what members serve with the snapshot that they were restored from. It reads at the first revision of the new cluster, because
@@ -92,9 +93,8 @@ record RestoredData(RecoveryData snapshot, RevisionBump bump) {
         }
         Iterator<RangeResponse> served = read(member, reads, revision).iterator();
         sample.keys().forEach((name, state) -> {
-            if (!served.next().keyValues().stream()
-                    .findFirst()
-                    .equals(isLarge(state) ? state.map(RestoredData::withoutValue) : state)) {
+            UnaryOperator<KeyValue> compared = isLarge(state) ? RestoredData::keyOnly : UnaryOperator.identity();
+            if (!served.next().keyValues().stream().findFirst().map(compared).equals(state.map(compared))) {
                 throw mismatch("the key %s on %s differs from the snapshot".formatted(name, endpoint.text()));
             }
         });
@@ -119,9 +119,9 @@ record RestoredData(RecoveryData snapshot, RevisionBump bump) {
         return state.filter(key -> key.value().length() > MAX_VALUE_SIZE).isPresent();
     }
 
-    private static KeyValue withoutValue(KeyValue key) {
-        return new KeyValue(
-                key.key(), Bytes.EMPTY, key.createRevision(), key.modRevision(), key.version(), key.lease());
+    /** etcd 3.7 also omits the lease if only keys are requested. */
+    private static KeyValue keyOnly(KeyValue key) {
+        return new KeyValue(key.key(), Bytes.EMPTY, key.createRevision(), key.modRevision(), key.version(), 0);
     }
 
     private static OperatorException mismatch(String difference) {

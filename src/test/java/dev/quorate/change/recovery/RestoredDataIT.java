@@ -11,6 +11,7 @@ import dev.quorate.cluster.node.Node;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.testing.LocalCluster;
 import dev.quorate.testing.TestNode;
+import dev.quorate.testing.etcd.EtcdBinaries;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -23,7 +24,7 @@ class RestoredDataIT {
 
     @Test
     void tellsTheDataOfASnapshotFromOtherData() throws Exception {
-        try (LocalCluster first = LocalCluster.of(directory.resolve("first"), 1);
+        try (LocalCluster first = LocalCluster.of(directory.resolve("first"), 1).running(EtcdBinaries.V3_7);
                 LocalCluster second = LocalCluster.of(directory.resolve("second"), 1)) {
             RestoredData ofFirst = written(first, "one");
             RestoredData ofSecond = written(second, "two");
@@ -49,7 +50,9 @@ class RestoredDataIT {
         cluster.up();
         Path file = directory.resolve(value + ".db");
         try (EtcdClient client = cluster.connect()) {
-            client.keys().put(PutRequest.of(Bytes.of("large"), Bytes.of("x".repeat(20_000))));
+            client.keys()
+                    .put(PutRequest.of(Bytes.of("large"), Bytes.of("x".repeat(20_000)))
+                            .withLease(client.leases().grant(900, 0).id()));
             client.keys().put(PutRequest.of(Bytes.of("small"), Bytes.of(value)));
             LocalCluster.save(client, file);
         }
