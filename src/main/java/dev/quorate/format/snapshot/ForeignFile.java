@@ -23,6 +23,7 @@ record ForeignFile(String what, String advice) {
     private static final List<Magic> KNOWN = List.of(
             compressed("gzip", "gzip -dk FILE", 0x1f, 0x8b),
             compressed("zstd", "zstd -dk FILE", 0x28, 0xb5, 0x2f, 0xfd),
+            compressed("pzstd", "zstd -dk FILE", 0x50, 0x2a, 0x4d, 0x18),
             compressed("xz", "xz -dk FILE", 0xfd, '7', 'z', 'X', 'Z', 0),
             compressed("bzip2", "bzip2 -dk FILE", 'B', 'Z', 'h'),
             compressed("lz4", "lz4 -dk FILE", 0x04, 0x22, 0x4d, 0x18),

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -142,6 +143,13 @@ class SnapshotFileTest {
         assertThat(pack.waitFor()).as(program).isZero();
 
         assertIs(packed, kind, hint + packed);
+    }
+
+    @Test
+    void recognizesTheSkippableFrameWithWhichPzstdBegins() throws Exception {
+        Files.write(file, HexFormat.of().parseHex("502a4d18040000000900000028b52ffd2000010000"));
+
+        assertIs(file, "is compressed with pzstd", "decompress it first: zstd -dk " + file);
     }
 
     @ParameterizedTest
