@@ -65,7 +65,10 @@ public final class ClientStages {
     /** Needs only etcd's API. */
     public static ApplicationSurvey applications(OperationContext cluster) {
         try (EtcdClient client = cluster.etcd().connect()) {
-            return ApplicationSurvey.of(client);
+            boolean v2 = cluster.all().stream()
+                    .flatMap(member -> member.node().settings().get(Setting.ENABLE_V2).stream())
+                    .anyMatch(Boolean::parseBoolean);
+            return ApplicationSurvey.of(client).withV2(client, v2 ? client.endpoints() : List.of());
         } catch (OperatorException e) {
             return ApplicationSurvey.unknown(e.failure().what());
         }

@@ -152,10 +152,7 @@ public record AddressChange(List<String> before, List<String> after, Set<String>
             return Optional.empty();
         }
 
-        return Optional.of("Before the last old address goes away, set %s. Then %s. Without etcd, it %s."
-                .formatted(
-                        application.settings().endpointsAs(planned),
-                        application.toRestart(),
-                        application.withoutEtcd()));
+        return Optional.of("Before the last old address goes away, %s. Then %s. Without etcd, it %s."
+                .formatted(application.toUse(planned), application.toRestart(), application.withoutEtcd()));
     }
 }

@@ -19,6 +19,11 @@ public record ClientNotice(ClientChange change, ApplicationSurvey survey) {
     /** Patroni reads the member list in its next cycle after the interval. */
     private static final Duration MARGIN = Duration.ofSeconds(15);
 
+    private static final String SECOND_CLUSTER =
+            " There are no namespaces, so this is probably a separate cluster for events or other resources."
+                    + " Leave --etcd-servers unchanged. The API servers use one CA file and one certificate for all their"
+                    + " etcd clusters, so these files must also work for the main cluster.";
+
     /** Empty if the change is harmless, as far as is known. */
     public List<String> lines() {
         if (change.effect().isEmpty()
@@ -49,7 +54,12 @@ public record ClientNotice(ClientChange change, ApplicationSurvey survey) {
                         ? " While it runs, it also learns new members by itself, which takes up to %s."
                                 .formatted(GoDuration.brief(survey.discovery()))
                         : "";
-        return found + change.advice(kind).map(advice -> " " + advice).orElse("") + discovery;
+        String role = kind == Application.KUBERNETES_OVERRIDE ? SECOND_CLUSTER : "";
+        return found
+                + change.advice(kind)
+                        .map(advice -> role + " " + advice + kind.caveat())
+                        .orElse("")
+                + discovery;
     }
 
     private Duration discovery() {

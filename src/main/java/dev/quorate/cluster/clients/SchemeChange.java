@@ -42,21 +42,25 @@ public record SchemeChange(List<String> endpoints, Optional<Path> authority, boo
     @Override
     public Optional<String> advice(Application application) {
         ConnectionSettings settings = application.settings();
+        boolean certificate = mutual || (authority.isPresent() && application.has(Application.Trait.NEEDS_CERTIFICATE));
         String files = Stream.concat(
                         authority.stream().map(_ -> settings.authority()),
-                        mutual ? Stream.of(settings.certificate(), settings.key()) : Stream.empty())
+                        certificate ? Stream.of(settings.certificate(), settings.key()) : Stream.empty())
                 .filter(name -> !name.isEmpty())
                 .distinct()
                 .collect(Collectors.joining(", "));
         String gateway = mutual && application.has(Application.Trait.USES_GATEWAY)
                 ? " With authentication, its certificate must have no common name, so create it with 'pki issue NAME --gateway'."
                 : "";
-        return Optional.of("At the stop, set %s%s. Then %s.%s Without etcd, it %s."
+        String alone = certificate && !mutual
+                ? " It cannot use a CA file without a certificate, so create one with 'pki issue NAME --profile client'."
+                : "";
+        return Optional.of("At the stop, %s%s. Then %s.%s Without etcd, it %s."
                 .formatted(
-                        settings.endpointsAs(endpoints),
+                        application.toUse(endpoints),
                         files.isEmpty() ? "" : ", and name the files in " + files,
                         application.toRestart(),
-                        gateway,
+                        gateway + alone,
                         application.withoutEtcd()));
     }
 }

@@ -1,13 +1,14 @@
 package dev.quorate.model.application;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
 /** The applications that Quorate recognizes, and how each behaves as a client of etcd. */
 public enum Application {
     PATRONI(
-            "Patroni",
+            Release.tried("Patroni", "4.1.6", "https://patroni.readthedocs.io"),
             KeyShape.of("/service/", "initialize", "config", "leader", "members/", "status")
                     .withSessions("members/"),
             new ConnectionSettings("hosts", "protocol", "cacert", "cert", "key", "username", "password"),
@@ -17,16 +18,29 @@ public enum Application {
                     "run 'patronictl pause --wait', restart Patroni on each node, and run 'patronictl resume --wait'",
                     "check with 'patronictl list' that it has one leader")),
     KUBERNETES(
-            "Kubernetes",
-            KeyShape.of("/registry/").withSessions("masterleases/"),
+            Release.tried("Kubernetes", "1.34.3", "https://kubernetes.io/docs"),
+            KeyShape.of("/registry/", "ranges/servicenodeports", "namespaces/kube-system", "masterleases/")
+                    .orUsualPrefix()
+                    .withSessions("masterleases/"),
             ConnectionSettings.of("--etcd-servers", "--etcd-cafile", "--etcd-certfile", "--etcd-keyfile"),
             Set.of(Trait.REREADS_CERTIFICATE),
             new Texts(
                     "stops serving its API",
                     "restart the API servers, one at a time",
                     "restart every kube-apiserver, then kube-controller-manager, kube-scheduler and the kubelets")),
+    /** A second cluster of Kubernetes for single resources, usually events. It is told from the first by the keys that it lacks. */
+    KUBERNETES_OVERRIDE(
+            Release.read("Kubernetes", "1.38.0", "https://kubernetes.io/docs"),
+            KUBERNETES.keys,
+            ConnectionSettings.of(
+                    "the URLs of this cluster in --etcd-servers-overrides",
+                    "--etcd-cafile",
+                    "--etcd-certfile",
+                    "--etcd-keyfile"),
+            Set.of(Trait.REREADS_CERTIFICATE),
+            new Texts("cannot read or write these resources", KUBERNETES.toRestart(), "restart every kube-apiserver")),
     VAULT(
-            "Vault",
+            Release.read("Vault", "1.21.4", "https://developer.hashicorp.com/vault/docs"),
             KeyShape.of("/vault/", "core/keyring", "core/seal-config", "core/mounts", "core/lock/")
                     .withSessions("core/lock/"),
             ConnectionSettings.of("address", "tls_ca_file", "tls_cert_file", "tls_key_file")
@@ -37,7 +51,7 @@ public enum Application {
                     "restart and unseal each Vault server, the active one last",
                     "restart and unseal every Vault server, because it caches the old data")),
     APISIX(
-            "APISIX",
+            Release.read("APISIX", "3.18", "https://apisix.apache.org/docs"),
             KeyShape.of("/apisix/").withSessions("data_plane/server_info/"),
             ConnectionSettings.of("deployment.etcd.host", "apisix.ssl.ssl_trusted_certificate", "tls.cert", "tls.key")
                     .withLogin("user", "password"),
@@ -47,16 +61,16 @@ public enum Application {
                     "restart each APISIX instance",
                     "restart each APISIX instance, so that it reads its configuration again")),
     MILVUS(
-            "Milvus",
+            Release.read("Milvus", "2.6", "https://milvus.io/docs"),
             KeyShape.of("by-dev/", "meta/session/").withSessions("meta/session/"),
-            ConnectionSettings.of("etcd.endpoints", "", "", ""),
-            Set.of(),
+            ConnectionSettings.of("etcd.endpoints", "etcd.ssl.tlsCACert", "etcd.ssl.tlsCert", "etcd.ssl.tlsKey"),
+            Set.of(Trait.NEEDS_CERTIFICATE),
             new Texts(
                     "exits when its leases expire",
                     "restart the components of Milvus",
                     "restart the components of Milvus")),
     COREDNS(
-            "CoreDNS",
+            Release.read("CoreDNS", "1.15.0", "https://coredns.io/plugins/etcd"),
             KeyShape.of("/skydns/"),
             ConnectionSettings.of("endpoint", "tls", "tls", "tls"),
             Set.of(),
@@ -65,16 +79,17 @@ public enum Application {
                     "restart each CoreDNS server",
                     "check that the DNS records are still current")),
     CALICO(
-            "Calico",
+            Release.read("Calico", "3.32.1", "https://docs.tigera.io"),
             KeyShape.of("/calico/"),
             ConnectionSettings.of("etcd_endpoints", "etcd_ca", "etcd_cert", "etcd_key"),
-            Set.of(Trait.REREADS_CERTIFICATE),
+            // Its CNI plugin uses a copy of the certificate that is made when calico-node starts.
+            Set.of(),
             new Texts(
                     "cannot set up the network of new pods",
                     "restart calico-node and calico-kube-controllers",
                     "restart calico-node and calico-kube-controllers")),
     CILIUM(
-            "Cilium",
+            Release.read("Cilium", "1.20.6", "https://docs.cilium.io"),
             KeyShape.of("cilium/"),
             ConnectionSettings.of("endpoints", "trusted-ca-file", "cert-file", "key-file"),
             Set.of(Trait.REREADS_CERTIFICATE),
@@ -83,23 +98,24 @@ public enum Application {
                     "restart the agents and the operator of Cilium",
                     "restart the agents and the operator of Cilium")),
     VITESS(
-            "Vitess",
+            Release.read("Vitess", "24.0.5", "https://vitess.io/docs"),
             KeyShape.of("/vitess/", "keyspaces/", "cells/"),
             ConnectionSettings.of(
-                    "--topo_global_server_address",
-                    "--topo_etcd_tls_ca",
-                    "--topo_etcd_tls_cert",
-                    "--topo_etcd_tls_key"),
-            Set.of(),
+                    "--topo-global-server-address",
+                    "--topo-etcd-tls-ca",
+                    "--topo-etcd-tls-cert",
+                    "--topo-etcd-tls-key"),
+            Set.of(Trait.NEEDS_CERTIFICATE),
             new Texts(
                     "cannot change its topology",
                     "restart the components of Vitess",
-                    "check that each shard still names its present primary")),
+                    "check that each shard still names its present primary, and that 'vtctldclient GetCellInfo CELL'"
+                            + " shows the present addresses of etcd")),
     FLANNEL(
-            "flannel",
+            Release.read("flannel", "0.29.0", "https://github.com/flannel-io/flannel"),
             KeyShape.of("/coreos.com/network/"),
             ConnectionSettings.of("--etcd-endpoints", "--etcd-cafile", "--etcd-certfile", "--etcd-keyfile"),
-            Set.of(),
+            Set.of(Trait.NEEDS_CERTIFICATE),
             new Texts("stops updating its routes", "restart flanneld", "restart flanneld"));
 
     /** How an application differs from a plain gRPC client that reads its settings and files once. */
@@ -108,10 +124,27 @@ public enum Application {
         USES_GATEWAY,
         /** It reads the member list again while it runs, see {@link #discoveryInterval}. */
         DISCOVERS_MEMBERS,
+        /** It loads its CA file only together with a certificate and a key. */
+        NEEDS_CERTIFICATE,
         /** It reads its certificate and key for each new connection. */
         REREADS_CERTIFICATE,
         /** It reads its CA file for each new connection. */
         REREADS_AUTHORITY
+    }
+
+    /**
+     * The release that a row was checked against.
+     *
+     * @param tried whether the advice was followed with the running application; otherwise only its source code was read
+     */
+    private record Release(String title, String version, String manual, boolean tried) {
+        static Release tried(String title, String version, String manual) {
+            return new Release(title, version, manual, true);
+        }
+
+        static Release read(String title, String version, String manual) {
+            return new Release(title, version, manual, false);
+        }
     }
 
     /** What messages say about an application; see the methods with these names. */
@@ -120,14 +153,14 @@ public enum Application {
     /** Patroni's {@code ttl} unless its configuration sets one. */
     public static final Duration DEFAULT_TTL = Duration.ofSeconds(30);
 
-    private final String title;
+    private final Release release;
     private final KeyShape keys;
     private final ConnectionSettings settings;
     private final Set<Trait> traits;
     private final Texts texts;
 
-    Application(String title, KeyShape keys, ConnectionSettings settings, Set<Trait> traits, Texts texts) {
-        this.title = title;
+    Application(Release release, KeyShape keys, ConnectionSettings settings, Set<Trait> traits, Texts texts) {
+        this.release = release;
         this.keys = keys;
         this.settings = settings;
         this.traits = traits;
@@ -136,11 +169,11 @@ public enum Application {
 
     /** Its name in JSON and in options. */
     public String id() {
-        return name().toLowerCase(Locale.ROOT);
+        return title().toLowerCase(Locale.ROOT);
     }
 
     public String title() {
-        return title;
+        return release.title();
     }
 
     public KeyShape keys() {
@@ -149,6 +182,25 @@ public enum Application {
 
     public ConnectionSettings settings() {
         return settings;
+    }
+
+    /** How to give it the endpoints {@code urls}, as an imperative. */
+    public String toUse(List<String> urls) {
+        String set = "set " + settings.endpointsAs(urls, this == KUBERNETES_OVERRIDE ? ";" : ",");
+        if (this == VITESS) {
+            return "run 'vtctldclient UpdateCellInfo --server-address %s CELL' for each cell that uses this cluster, and %s"
+                    .formatted(String.join(",", urls), set);
+        }
+        boolean secure = urls.stream().anyMatch(url -> url.startsWith("https:"));
+        return this == MILVUS && secure ? set + " and etcd.ssl.enabled to true" : set;
+    }
+
+    /** A sentence to append to advice for it, with a space in front; empty if the advice has been tried. */
+    public String caveat() {
+        return release.tried()
+                ? ""
+                : " This advice is for %s %s and has not been tried; check its manual (%s)."
+                        .formatted(title(), release.version(), release.manual());
     }
 
     public boolean has(Trait trait) {

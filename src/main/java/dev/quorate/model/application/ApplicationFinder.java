@@ -9,7 +9,11 @@ import java.util.stream.Stream;
 /** Recognizes applications from keys, which may be added in any order. */
 public final class ApplicationFinder {
 
-    private static final List<Application> APPLICATIONS = List.of(Application.values());
+    private static final List<Application> APPLICATIONS = Stream.of(Application.values())
+            .filter(application -> application != Application.KUBERNETES_OVERRIDE)
+            .toList();
+
+    private static final int ALL_MARKERS = Integer.MAX_VALUE;
 
     /** For each candidate, a bit for each of its markers that was seen. */
     private final Map<FoundApplication, Integer> seen = new HashMap<>();
@@ -17,8 +21,8 @@ public final class ApplicationFinder {
     public void add(String key) {
         for (Application application : APPLICATIONS) {
             KeyShape shape = application.keys();
-            if (shape.markers().isEmpty() && key.startsWith(shape.usualPrefix())) {
-                see(new FoundApplication(application, shape.usualPrefix()), 0);
+            if (shape.prefixSuffices() && key.startsWith(shape.usualPrefix())) {
+                seen.put(new FoundApplication(application, shape.usualPrefix()), ALL_MARKERS);
             }
             for (int index = 0; index < shape.markers().size(); index++) {
                 int marker = index;

@@ -27,12 +27,12 @@ public record ConnectionSettings(
     }
 
     /** The settings that name {@code urls}, as a part of a sentence: {@code address to https://10.0.0.1:2379}. */
-    public String endpointsAs(List<String> urls) {
+    String endpointsAs(List<String> urls, String separator) {
         if (scheme.isEmpty() || urls.isEmpty()) {
-            return endpoints + " to " + String.join(",", urls);
+            return endpoints + " to " + String.join(separator, urls);
         }
         String hosts =
-                urls.stream().map(url -> url.replaceFirst("^\\w+://", "")).collect(Collectors.joining(","));
+                urls.stream().map(url -> url.replaceFirst("^\\w+://", "")).collect(Collectors.joining(separator));
         return "%s to %s and %s to %s"
                 .formatted(endpoints, hosts, scheme, urls.getFirst().replaceFirst("://.*", ""));
     }

@@ -63,6 +63,7 @@ public final class Setting implements Comparable<Setting> {
     public static final Setting AUTO_COMPACTION_RETENTION = known("auto-compaction-retention");
     public static final Setting GRPC_KEEPALIVE_INTERVAL = known("grpc-keepalive-interval");
     public static final Setting ENABLE_GRPC_GATEWAY = known("enable-grpc-gateway");
+    public static final Setting ENABLE_V2 = known("enable-v2");
     public static final Setting AUTH_TOKEN = known("auth-token");
     public static final Setting LOGGER = known("logger");
     public static final Setting LOG_LEVEL = known("log-level");

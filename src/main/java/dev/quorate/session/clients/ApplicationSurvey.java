@@ -1,12 +1,15 @@
 package dev.quorate.session.clients;
 
+import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.model.application.Application;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The applications that were recognized in a running cluster. An empty list does not mean that nothing uses the cluster.
@@ -31,6 +34,26 @@ public record ApplicationSurvey(List<SeenApplication> applications, Optional<Str
         }
     }
 
+    /** With the Patroni clusters that use the v2 API, which can be enabled on only some members. Never fails. */
+    public ApplicationSurvey withV2(EtcdClient client, List<Endpoint> members) {
+        List<String> failures = new ArrayList<>();
+        for (Endpoint member : members) {
+            try {
+                List<SeenApplication> found = V2Search.at(client, member);
+                if (!found.isEmpty()) {
+                    return new ApplicationSurvey(
+                            Stream.concat(applications.stream(), found.stream()).toList(), failure, complete);
+                }
+            } catch (OperatorException e) {
+                failures.add("keys of the v2 API: " + e.failure().what());
+            }
+        }
+        return failures.size() < members.size()
+                ? this
+                : new ApplicationSurvey(
+                        applications, failure.or(() -> failures.stream().findFirst()), complete);
+    }
+
     public static ApplicationSurvey unknown(String why) {
         return new ApplicationSurvey(List.of(), Optional.of(why), false);
     }
@@ -53,7 +76,7 @@ public record ApplicationSurvey(List<SeenApplication> applications, Optional<Str
 
     /** What it could not see, as a statement. */
     public Optional<String> gap() {
-        return failure.map(why -> "the keys could not be read, so no application was recognized: " + why)
+        return failure.map(why -> "the keys could not be read, so an application may be missing: " + why)
                 .or(
                         () -> complete
                                 ? Optional.empty()

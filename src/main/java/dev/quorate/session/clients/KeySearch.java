@@ -12,6 +12,7 @@ import dev.quorate.model.application.FoundApplication;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Searches a running cluster for the keys of known applications, with a number of requests that does not grow with the number of keys.
@@ -45,9 +46,10 @@ final class KeySearch {
         if (complete) {
             return;
         }
-        for (Application application : Application.values()) {
-            readFirst(application.keys().usualPrefix());
-        }
+        Stream.of(Application.values())
+                .map(application -> application.keys().usualPrefix())
+                .distinct()
+                .forEach(this::readFirst);
         readLeases();
         finder.undecided().stream().limit(MAX_CANDIDATES).forEach(this::readMarkers);
     }
@@ -102,17 +104,28 @@ final class KeySearch {
         List<FoundApplication> found = finder.found();
         List<SeenApplication> applications = new ArrayList<>();
         for (FoundApplication each : found) {
-            applications.add(SeenApplication.of(each, leasedKeys(each), configuration(each)));
+            applications.add(SeenApplication.of(withRole(each, found), leasedKeys(each), configuration(each)));
         }
         return applications;
     }
 
+    /** The main cluster of Kubernetes always has namespaces. They can be below a longer prefix, which is then found too. */
+    private FoundApplication withRole(FoundApplication one, List<FoundApplication> all) {
+        boolean second = one.application() == Application.KUBERNETES
+                && all.stream()
+                        .filter(each -> each.application() == Application.KUBERNETES
+                                && each.prefix().startsWith(one.prefix()))
+                        .map(each -> KeyRange.prefix(Bytes.of(each.prefix() + "namespaces/")))
+                        .allMatch(namespaces ->
+                                client.keys().first(namespaces, 1).keys().isEmpty());
+        return second ? new FoundApplication(Application.KUBERNETES_OVERRIDE, one.prefix()) : one;
+    }
+
+    /** Reads the values too, because etcd 3.7 omits the leases if only keys are requested. */
     private long leasedKeys(FoundApplication found) {
         Bytes prefix = Bytes.of(found.prefix() + found.application().keys().sessions());
         RangeRequest request = RangeRequest.of(KeyRange.prefix(prefix)).withLimit(KEYS_OF_AN_APPLICATION);
-        return read(request.withKeysOnly(true)).stream()
-                .filter(key -> key.lease() != 0)
-                .count();
+        return read(request).stream().filter(key -> key.lease() != 0).count();
     }
 
     private String configuration(FoundApplication found) {

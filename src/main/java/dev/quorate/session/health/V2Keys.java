@@ -69,14 +69,17 @@ public record V2Keys(List<String> topLevel, Optional<Failure> failure) {
     }
 
     static V2Keys parse(String listing) {
+        return new V2Keys(nodes(listing).stream().map(node -> node.text("key")).toList(), Optional.empty());
+    }
+
+    /** The entries of the directory that the v2 API has answered with. */
+    public static List<PlainValue> nodes(String listing) {
         List<PlainValue> answers = JsonReader.values(
                 listing,
                 fault -> OperatorException.of(ExitCode.ERROR, "the response is not JSON: " + fault.description()));
-        List<String> keys = answers.stream()
+        return answers.stream()
                 .flatMap(answer -> answer.get("node").get("nodes").items().stream())
-                .map(node -> node.text("key"))
                 .toList();
-        return new V2Keys(keys, Optional.empty());
     }
 
     /** Describes the keys; empty if none were found. */

@@ -40,4 +40,13 @@ class ApplicationFinderTest {
                         new FoundApplication(Application.KUBERNETES, "/registry/"),
                         new FoundApplication(Application.VAULT, "/secrets/"));
     }
+
+    @Test
+    void findsKubernetesBelowAnotherPrefix() {
+        assertThat(found(
+                        "/kubernetes.io/ranges/servicenodeports",
+                        "/kubernetes.io/namespaces/kube-system",
+                        "/backup/namespaces/kube-system"))
+                .containsExactly(new FoundApplication(Application.KUBERNETES, "/kubernetes.io/"));
+    }
 }

@@ -33,8 +33,13 @@ record ClientInventory(SharedServices shared) {
                 onHosts.isPresent() ? ClientSurvey.of(shared.clusterHosts(), onHosts.get(), now) : ClientSurvey.NONE;
         EtcdClient client = shared.connections().client();
         List<MemberState> members = members(client, onHosts.isPresent(), unseen);
-        ApplicationSurvey survey =
-                members.isEmpty() ? ApplicationSurvey.unknown("no member responds") : ApplicationSurvey.of(client);
+        List<Endpoint> responding = members.stream()
+                .filter(member -> member.status().isPresent())
+                .flatMap(member -> member.endpoint().stream())
+                .toList();
+        ApplicationSurvey survey = members.isEmpty()
+                ? ApplicationSurvey.unknown("no member responds")
+                : ApplicationSurvey.of(client).withV2(client, responding);
         survey.gap().ifPresent(unseen::add);
         List<MemberCounters> counters = counters(client, members, unseen);
         unseen.addAll(hosts.gaps());

@@ -22,11 +22,13 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One cluster with a real client, which keeps the files that it was started with. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ClientsIT {
 
     private static final String ROTATE = "pki rotate-ca lab --soak 0s --yes";
@@ -37,10 +39,14 @@ class ClientsIT {
     private static LocalCluster cluster;
     private static Process watcher;
 
+    String version() {
+        return EtcdBinaries.V3_5;
+    }
+
     @BeforeAll
-    static void start() {
+    void start() {
         Tools.require("ss");
-        cluster = LocalCluster.of(home, 3);
+        cluster = LocalCluster.of(home, 3).running(version());
         cluster.up();
         program().commandSucceeds("cluster up lab --yes");
         program().scriptSucceeds("""
