@@ -176,7 +176,9 @@ public final class ForceNewCluster implements RecoveryOperation {
         List<Node> others = OperationContext.nodes(context.reached()).stream()
                 .filter(node -> from.isPresent() && !from.get().equals(node.name()) && !recovery.continues())
                 .toList();
-        PresentState present = others.isEmpty() ? PresentState.UNKNOWN : PresentState.of(others, context::etcd, keys);
+        PresentState present = others.isEmpty()
+                ? PresentState.UNKNOWN
+                : recovery.clients().present(context, others, keys, recovery.record());
         return new ClientWarnings(keys, users, present, recovery.record().pauses())
                 .forNewCluster(recovery.apiServers().names());
     }

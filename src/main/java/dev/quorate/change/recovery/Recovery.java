@@ -9,6 +9,7 @@ import dev.quorate.change.kubernetes.ApiServers;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.recovery.clients.ApplicationData;
+import dev.quorate.change.recovery.clients.SavedSettings;
 import dev.quorate.cluster.advice.Loss;
 import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.cluster.home.KnownCluster;
@@ -189,7 +190,8 @@ public final class Recovery {
 
     /** What else the recovery of the last {@link #survey} costs. */
     List<String> warnings() {
-        return Stream.of(revision.flatMap(RevisionBump::warning), splitWarning, firstRefused, aboutKeys())
+        Optional<String> v2Patroni = v2 == Loss.V2.UNAFFECTED ? Optional.empty() : Optional.of(V2Loss.PATRONI);
+        return Stream.of(revision.flatMap(RevisionBump::warning), splitWarning, firstRefused, aboutKeys(), v2Patroni)
                 .flatMap(Optional::stream)
                 .toList();
     }
@@ -302,6 +304,7 @@ public final class Recovery {
         revision.flatMap(RevisionBump::warning).ifPresent(invocation::note);
         if (v2 != Loss.V2.UNAFFECTED) {
             invocation.note(Loss.NONE.with(v2).text(""));
+            invocation.note(V2Loss.PATRONI);
         }
         UsableHints hints = UsableHints.of(cluster.spec());
         Optional<ApplicationData> contents = clients.contents(data.file(), cluster.clusterDirectory(), record());
@@ -309,7 +312,9 @@ public final class Recovery {
                 .lines()
                 .forEach(line -> invocation.note(hints.in(line)));
         noteExcluded(invocation, cluster);
-        contents.ifPresent(known -> known.aboutPatroniAfter(record().pauses()).forEach(invocation::note));
+        var saved = new SavedSettings(cluster.clusterDirectory(), record().token());
+        contents.ifPresent(
+                known -> known.aboutPatroniAfter(record().pauses(), saved).forEach(invocation::note));
         RecoveryRecord.delete(cluster.clusterDirectory());
     }
 

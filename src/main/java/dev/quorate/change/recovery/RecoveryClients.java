@@ -2,9 +2,12 @@ package dev.quorate.change.recovery;
 
 import dev.quorate.backup.snapshot.RestoreInput;
 import dev.quorate.base.concurrent.Pending;
+import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.recovery.clients.ApplicationData;
 import dev.quorate.change.recovery.clients.PauseFiles;
 import dev.quorate.change.recovery.clients.PausedInput;
+import dev.quorate.change.recovery.clients.PresentState;
+import dev.quorate.change.recovery.clients.SavedSettings;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.format.snapshot.SnapshotFile;
@@ -27,6 +30,8 @@ final class RecoveryClients {
     private Optional<ApplicationData> inPlace = Optional.empty();
     private @Nullable List<String> warnings;
     private boolean confirmed;
+    private boolean begun;
+    private Runnable saveSettings = () -> {};
 
     synchronized ApplicationData contents(SnapshotFile file) {
         return read.computeIfAbsent(file.path(), _ -> ApplicationData.of(file));
@@ -72,9 +77,24 @@ final class RecoveryClients {
         }
     }
 
+    /** What the cluster has on {@code nodes}. Patroni's settings are saved from it, but not before the operator has agreed. */
+    PresentState present(
+            OperationContext context, List<Node> nodes, Optional<ApplicationData> restored, RecoveryRecord record)
+            throws InterruptedException {
+        PresentState present = PresentState.of(nodes, context::etcd, restored);
+        var saved = new SavedSettings(context.clusterDirectory(), record.token());
+        saveSettings = () -> restored.ifPresent(data -> saved.save(data, present));
+        if (begun) {
+            saveSettings.run();
+        }
+        return present;
+    }
+
     /** From now on, warnings that a plan has shown are not repeated. */
     void confirmed() {
         confirmed = warnings != null;
+        begun = true;
+        saveSettings.run();
     }
 
     /** The stage that warns. Warnings are no part of a plan's hash, so a lock may change hands between a dry run and its approval. */

@@ -147,7 +147,8 @@ public final class RestoreCluster implements RecoveryOperation, AutoCloseable {
                 .or(() -> source.remote().map(remote -> remote.snapshot().cluster()));
         PresentState present = recovery.continues()
                 ? PresentState.UNKNOWN
-                : PresentState.of(OperationContext.nodes(context.reached()), context::etcd, data);
+                : recovery.clients()
+                        .present(context, OperationContext.nodes(context.reached()), data, recovery.record());
         return new ClientWarnings(data, users, present, recovery.record().pauses())
                 .forNewCluster(recovery.apiServers().names());
     }

@@ -10,14 +10,18 @@ import java.util.List;
 
 /** Finds out what a recovery from a snapshot, or from a copy of a member's data, does to the keys of the v2 API. */
 public final class V2Loss {
-    private static final Setting ENABLED = Setting.ofFlag("enable-v2").orElseThrow();
+    /** Its keys cannot be paused, because no snapshot has them. */
+    static final String PATRONI =
+            "a Patroni that uses the v2 API (section etcd) loses its leader key, and a node that lags can win it; stop"
+                    + " Patroni on every node before the recovery, then start it on the last primary, and on the others only"
+                    + " when that node leads (not tried; check Patroni's manual)";
 
     private V2Loss() {}
 
     /** @param answering those of {@code all} members whose hosts answer */
     public static Loss.V2 of(List<NodeLayout> all, List<NodeLayout> answering) throws InterruptedException {
         if (all.stream()
-                .flatMap(member -> member.node().settings().get(ENABLED).stream())
+                .flatMap(member -> member.node().settings().get(Setting.ENABLE_V2).stream())
                 .noneMatch(Boolean::parseBoolean)) {
             return Loss.V2.UNAFFECTED;
         }

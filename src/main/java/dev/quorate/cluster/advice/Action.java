@@ -209,7 +209,8 @@ public enum Action {
             "if Patroni uses this data, first stop it on every node, because it may promote a former leader and lose"
                     + " transactions. Start etcd on {members} with the usual settings, then restart the clients that watch keys, hold"
                     + " locks or log in with a password. Before you start Patroni, pause it with 'patronictl edit-config SCOPE --set"
-                    + " pause=true --force' and delete its key failover; resume it only when the most advanced node is the primary"),
+                    + " pause=true --force' and delete its key failover. Correct its outdated settings, above all"
+                    + " standby_cluster and slots; resume it only when the most advanced node is the primary"),
     VERIFY_REPAIR(onEither("recover"), "checks that the cluster is healthy"),
     DELETE_K3S_NODE(
             "delete the node, which removes {members} from etcd; if 'member list' still shows it, or a join fails with 'duplicate node name found', run 'member remove' for it; {loss}",

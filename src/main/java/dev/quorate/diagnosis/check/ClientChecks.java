@@ -111,7 +111,8 @@ public final class ClientChecks {
                 .forEach(
                         patroni -> findings.warning(
                                 patroni.described() + " is paused, so it does not fail over",
-                                "check with 'patronictl list' that the right node runs as the primary, then run 'patronictl resume --wait'"));
+                                "check with 'patronictl list' that the right node runs as the primary, and with"
+                                        + " 'patronictl show-config' that standby_cluster and slots are right; then run 'patronictl resume --wait'"));
     }
 
     /** Finds client ports that serve other machines without TLS. */

@@ -1,6 +1,7 @@
 package dev.quorate.model.application;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -9,6 +10,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The value of Patroni's key {@code config}, which has the settings of all nodes of one Patroni cluster. */
 public final class PatroniConfig {
@@ -46,6 +48,26 @@ public final class PatroniConfig {
     /** Whether automatic failover is turned off. Patroni accepts several spellings of true. */
     public boolean paused() {
         return settings.path(PAUSE).asText().toLowerCase(Locale.ROOT).matches("true|on|yes|1");
+    }
+
+    /** Whether its leader follows another site, and is no primary. */
+    public boolean isStandby() {
+        return Stream.of("host", "port", "restore_command")
+                .map(name -> settings.path("standby_cluster").path(name).asText(""))
+                .anyMatch(value -> !value.matches("|0|false"));
+    }
+
+    /** The permanent replication slots. Patroni also accepts two older names of the setting. */
+    JsonNode slots() {
+        return Stream.of("permanent_replication_slots", "permanent_slots", "slots")
+                .map(settings::path)
+                .filter(slots -> !slots.isEmpty())
+                .findFirst()
+                .orElseGet(JSON::missingNode);
+    }
+
+    JsonNode withoutPause() {
+        return settings.deepCopy().without(PAUSE);
     }
 
     /** The same settings as JSON, with automatic failover turned off. */

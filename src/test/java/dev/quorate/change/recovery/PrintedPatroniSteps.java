@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.testing.patroni.PatroniCluster;
 import dev.quorate.testing.patroni.PatroniNode;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -18,7 +19,15 @@ import java.util.regex.Pattern;
  */
 record PrintedPatroniSteps(PatroniCluster patroni, String printed) {
 
-    /** The first step for one node. Its Patroni must not run. */
+    /** The first step. {@code copy} is the copy of patroni.dynamic.json, if the plan has asked for one. */
+    void correctSettings(Path copy) {
+        patroni.patronictl(find(printed, "patronictl (edit-config \\S+ --replace .*)")
+                .replace("FILE", copy.toString())
+                .split(" "));
+        assertThat(run("show-config", "")).contains("pause: true");
+    }
+
+    /** The second step for one node. Its Patroni must not run. */
     void start(PatroniNode node) {
         node.start();
         node.awaitConnected();
@@ -28,8 +37,7 @@ record PrintedPatroniSteps(PatroniCluster patroni, String printed) {
     void resume() {
         Instant end = Instant.now().plus(Duration.ofSeconds(Long.parseLong(find(printed, "Wait (\\d+) seconds"))));
         patroni.await("the printed time", () -> Instant.now().isAfter(end));
-        run("list", "");
-        if (patroni.primaries().isEmpty()) {
+        if (!run("list", "").contains("Standby Leader") && patroni.primaries().isEmpty()) {
             PatroniNode best = mostAdvanced();
             if (!best.isRunning()) {
                 run("restart", best.name());
@@ -38,8 +46,9 @@ record PrintedPatroniSteps(PatroniCluster patroni, String printed) {
                 run("failover", best.name());
             }
         }
-        patroni.await("a leader", () -> run("list", "").matches("(?s).*\\| Leader +\\| running.*"));
-        assertThat(patroni.primaries()).hasSize(1);
+        patroni.await("a leader", () -> run("list", "").matches("(?s).* Leader +\\| (running|streaming).*"));
+        assertThat(patroni.primaries())
+                .hasSize(patroni.patronictl("show-config").contains("standby_cluster") ? 0 : 1);
         run("resume", "");
     }
 

@@ -63,6 +63,7 @@ class RestoredApplicationsIT {
         byte[] saved = Files.readAllBytes(snapshot);
         String restore = "recover restore " + snapshot + " lab" + root;
         run("put %sleader pg2 --ignore-lease%s; del /locks/job%2$s".formatted(SHOP, root));
+        run("put %sconfig '{\"ttl\":20,\"slots\":{\"cdc\":{}}}'%s".formatted(SHOP, root));
         program().runWith("new\n", ("user passwd patroni --interactive=false" + root).split(" "));
         run("user delete former --yes%s; user add recent:n%1$s".formatted(root));
 
@@ -71,17 +72,22 @@ class RestoredApplicationsIT {
                         "This data has keys of Patroni, Calico.",
                         "/service/shop/leader (held by pg1; now held by pg2)",
                         "/locks/job (released since)",
+                        "ttl (now 20, restored 45)",
+                        "drops these permanent slots: cdc.",
                         "Patroni (/db/eu/sales/0/, /db/eu/sales/1/, /service/shop/) is paused in the restored data",
                         "an earlier password back, which their clients must then use: patroni.",
                         "their clients will be refused: recent.",
                         "were deleted, and come back: former.",
                         "restart all clients that log in with a password",
                         "restart calico-node")
-                .doesNotContain("/service/gone/", "sales/0/leader", "secret");
+                .doesNotContain("/service/gone/", "sales/0/leader", "secret", "could not compare them");
+        Path settings = cluster.known().clusterDirectory().directory().resolve("patroni");
+        assertThat(settings).doesNotExist();
         assertThat(run(restore + " --yes"))
                 .contains(
                         "'sales --group 0', 'sales --group 1', 'shop'",
                         "Wait 45 seconds",
+                        "patronictl edit-config shop --replace " + settings,
                         "patronictl resume SCOPE --wait")
                 .contains("Never run 'patronictl restart' for all nodes", "Never resume without a primary")
                 .doesNotContain("no key was compared");
@@ -125,11 +131,12 @@ class RestoredApplicationsIT {
         run("put last 1; del last; compact 8 --physical --yes");
         Path snapshot = home.resolve("old.db");
         run("snapshot save " + snapshot);
+        run("put %sconfig {}".formatted(SHOP));
         interruptAfter(
                 RestoreData.TITLE, new RestoreCluster(cluster.known(), VerifiedSnapshot.of(snapshot), recovery()));
 
         assertThat(run("recover restore " + snapshot + " lab --keys-unchanged --yes"))
-                .contains("patronictl resume shop --wait")
+                .contains("patronictl resume shop --wait", "--replace " + home)
                 .doesNotContain("has not paused");
 
         assertPaused();

@@ -34,7 +34,7 @@ class V2LossIT {
                             .output())
                     .contains(LOST);
             assertThat(program.commandFails("recover force-new-cluster lab").errorText())
-                    .contains(LOST);
+                    .contains(LOST, "a Patroni that uses the v2 API");
         } finally {
             cluster.close();
         }

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -65,6 +66,25 @@ public final class PatroniCluster implements AutoCloseable {
 
         /** Returns when pg1 leads and the others follow it. */
         public PatroniCluster start(EtcdAccess etcd) {
+            return start("", cluster -> cluster.bootstrap(etcd));
+        }
+
+        /** A standby cluster, whose pg1 follows {@code site}. Returns when all nodes stream. */
+        public PatroniCluster startAsStandbyOf(PatroniNode site, EtcdAccess etcd) {
+            String standby = "standby_cluster: {host: 127.0.0.1, port: %d}".formatted(site.port());
+            return start(standby, cluster -> {
+                for (PatroniNode node : cluster.nodes()) {
+                    if (!node.name().equals(site.name())) {
+                        site.sql("create role %s login replication".formatted(node.name()));
+                    }
+                    node.configure(etcd);
+                    node.start();
+                    cluster.await("the stream of " + node.name(), node::isStreaming);
+                }
+            });
+        }
+
+        private PatroniCluster start(String setting, Consumer<PatroniCluster> bootstrap) {
             String shared = """
                     scope: %s
                     namespace: %s
@@ -75,8 +95,9 @@ public final class PatroniCluster implements AutoCloseable {
                         loop_wait: 2
                         retry_timeout: %d
                         failsafe_mode: %b
-                        postgresql: {use_pg_rewind: true, parameters: {wal_keep_size: 64MB}}
-                    """.formatted(SCOPE, namespace, ttl, (ttl - 2) / 2, failsafe);
+                        postgresql: {use_pg_rewind: true, parameters: {wal_keep_size: 64MB, wal_level: logical}}
+                        %s
+                    """.formatted(SCOPE, namespace, ttl, (ttl - 2) / 2, failsafe, setting);
             var cluster = new PatroniCluster(
                     directory,
                     IntStream.rangeClosed(1, nodes)
@@ -84,7 +105,7 @@ public final class PatroniCluster implements AutoCloseable {
                                     number -> new PatroniNode("pg" + number, directory.resolve("pg" + number), shared))
                             .toList());
             try {
-                cluster.bootstrap(etcd);
+                bootstrap.accept(cluster);
                 return cluster;
             } catch (RuntimeException | AssertionError e) {
                 cluster.close();

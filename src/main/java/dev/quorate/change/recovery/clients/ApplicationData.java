@@ -56,6 +56,10 @@ public final class ApplicationData {
         return cluster;
     }
 
+    List<PatroniScope> patroni() {
+        return patroni;
+    }
+
     LeasedKeys leased() {
         return leased;
     }
@@ -86,6 +90,11 @@ public final class ApplicationData {
 
     /** @param pauses whether the recovery has paused Patroni */
     public List<String> aboutPatroniAfter(boolean pauses) {
-        return new PatroniAdvice(patroni, pauses).after();
+        return new PatroniAdvice(patroni, pauses).after(_ -> Optional.empty());
+    }
+
+    /** For a recovery that may have saved the settings that Patroni had before it. */
+    public List<String> aboutPatroniAfter(boolean pauses, SavedSettings saved) {
+        return new PatroniAdvice(patroni, pauses).after(saved::find);
     }
 }

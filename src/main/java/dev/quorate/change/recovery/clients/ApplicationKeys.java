@@ -61,8 +61,8 @@ final class ApplicationKeys extends KeyChangeVisitor {
         return new ApplicationData(applications, patroni, keys.leased(), cluster.cluster(), revisions.current());
     }
 
-    /** Those of {@code names} that {@code database} has with a lease. */
-    static List<KeyValue> leased(BoltDatabase database, List<Bytes> names) throws IOException, DamagedException {
+    /** Those of {@code names} that {@code database} has, if they have a lease or belong to Patroni. */
+    static List<KeyValue> find(BoltDatabase database, List<Bytes> names) throws IOException, DamagedException {
         var keys = new ApplicationKeys(database);
         database.walk(keys);
         return keys.values(names);
@@ -106,7 +106,8 @@ final class ApplicationKeys extends KeyChangeVisitor {
                 scopes.add(new PatroniScope(
                         prefix,
                         value(Bytes.of(prefix + PatroniScope.CONFIG)),
-                        value(Bytes.of(prefix + PatroniScope.FAILOVER))));
+                        value(Bytes.of(prefix + PatroniScope.FAILOVER)),
+                        value(Bytes.of(prefix + PatroniScope.LEADER))));
             }
         }
         return scopes;

@@ -38,13 +38,15 @@ public record ClientWarnings(
     public static List<String> forLocalRestore(ApplicationData data) {
         List<String> lines = new ArrayList<>(data.leased().aboutLocks(Optional.empty()));
         lines.addAll(data.aboutPatroniBefore(false));
+        lines.addAll(PatroniSettingsWarnings.of(data.patroni(), PresentState.UNKNOWN));
         return lines;
     }
 
     /** What to do for each of {@code applications}, except those that have steps of their own. */
     public static List<String> advice(List<Application> applications, List<String> apiServers) {
         return toRestart(applications, apiServers)
-                .map(application -> "%s uses this data: %s".formatted(application.title(), application.afterRecovery()))
+                .map(application -> "%s uses this data: %s.%s"
+                        .formatted(application.title(), application.afterRecovery(), application.caveat()))
                 .toList();
     }
 
@@ -60,14 +62,16 @@ public record ClientWarnings(
         if (data.isPresent()) {
             lines.addAll(data.get().describe(present));
             lines.addAll(data.get().aboutPatroniBefore(pauses));
+            lines.addAll(PatroniSettingsWarnings.of(data.get().patroni(), present));
         } else {
             lines.add("Quorate has not read the keys of this data yet, so it cannot name the applications, or the locks"
-                    + " and leader keys that come back. " + PatroniAdvice.ifFound(pauses));
+                    + " and leader keys that come back. " + PatroniAdvice.ifFound(pauses)
+                    + " Its settings go back in time too, so first copy its file patroni.dynamic.json.");
         }
         users.ifPresent(restored -> lines.addAll(UserChanges.lines(restored, present.cluster())));
         toRestart(data.map(ApplicationData::applications).orElse(List.of()), apiServers)
-                .forEach(application -> lines.add(
-                        "Afterwards, for %s, %s.".formatted(application.title(), application.afterRecovery())));
+                .forEach(application -> lines.add("Afterwards, for %s, %s.%s"
+                        .formatted(application.title(), application.afterRecovery(), application.caveat())));
         return lines;
     }
 }

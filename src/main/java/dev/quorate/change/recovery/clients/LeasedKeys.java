@@ -104,7 +104,7 @@ record LeasedKeys(List<KeyValue> sample, int count) {
         return Quoting.of(key.key().unsafeArray());
     }
 
-    private static String list(List<String> all, int limit) {
+    static String list(List<String> all, int limit) {
         return all.size() > limit
                 ? String.join(", ", all.subList(0, limit)) + " and " + (all.size() - limit) + " more"
                 : String.join(", ", all);

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  *
  * @param prefix {@code /NAMESPACE/SCOPE/} or {@code /NAMESPACE/SCOPE/GROUP/}
  */
-record PatroniScope(String prefix, Optional<KeyValue> config, Optional<KeyValue> failover) {
+record PatroniScope(String prefix, Optional<KeyValue> config, Optional<KeyValue> failover, Optional<KeyValue> leader) {
 
     static final String CONFIG = "config";
     static final String FAILOVER = "failover";
@@ -36,7 +36,14 @@ record PatroniScope(String prefix, Optional<KeyValue> config, Optional<KeyValue>
         return settings().isPresent();
     }
 
-    /** The changes that pause it, as a transaction with this revision would make them. */
+    boolean isStandby() {
+        return settings().filter(PatroniConfig::isStandby).isPresent();
+    }
+
+    /**
+     * The changes that pause it, as a transaction with this revision would make them. A standby cluster also loses its leader, which would follow
+     * the other site during the pause, and be rewound to it if it has been promoted since.
+     */
     List<WatchEvent> pause(long revision) {
         List<WatchEvent> changes = new ArrayList<>();
         Optional<PatroniConfig> settings = settings();
@@ -50,8 +57,11 @@ record PatroniScope(String prefix, Optional<KeyValue> config, Optional<KeyValue>
                     new KeyValue(old.key(), paused, old.createRevision(), revision, old.version() + 1, old.lease());
             changes.add(new WatchEvent(WatchEvent.Type.PUT, changed, Optional.empty()));
         }
-        failover.ifPresent(key -> changes.add(new WatchEvent(
-                WatchEvent.Type.DELETE, new KeyValue(key.key(), Bytes.EMPTY, 0, revision, 0, 0), Optional.empty())));
+        Stream.concat(failover.stream(), isStandby() ? leader.stream() : Stream.empty())
+                .forEach(key -> changes.add(new WatchEvent(
+                        WatchEvent.Type.DELETE,
+                        new KeyValue(key.key(), Bytes.EMPTY, 0, revision, 0, 0),
+                        Optional.empty())));
         return changes;
     }
 
@@ -63,7 +73,7 @@ record PatroniScope(String prefix, Optional<KeyValue> config, Optional<KeyValue>
                 .toSeconds();
     }
 
-    private Optional<PatroniConfig> settings() {
+    Optional<PatroniConfig> settings() {
         return config.flatMap(key -> PatroniConfig.parse(key.value().unsafeArray()));
     }
 
@@ -75,14 +85,18 @@ record PatroniScope(String prefix, Optional<KeyValue> config, Optional<KeyValue>
         return Quoting.of(prefix + FAILOVER);
     }
 
-    /** The arguments by which {@code patronictl} finds it: {@code shop}, or {@code shop --group 1}. */
-    String arguments() {
+    /** The arguments by which {@code patronictl} finds it: {@code shop}, or {@code shop --group 1}. Citus always has a group 0. */
+    String arguments(List<PatroniScope> all) {
         List<String> parts =
                 Stream.of(prefix.split("/", -1)).filter(part -> !part.isEmpty()).toList();
         if (parts.isEmpty()) {
             return "SCOPE";
         }
-        boolean citus = parts.size() > 2 && parts.getLast().matches("\\d+");
+        String parent = prefix.replaceFirst("[^/]*/$", "");
+        boolean citus = parts.size() > 1
+                && parts.getLast().matches("\\d+")
+                && !parent.equals(Application.PATRONI.keys().usualPrefix())
+                && all.stream().anyMatch(other -> other.prefix().equals(parent + "0/"));
         return citus
                 ? Quoting.of(parts.get(parts.size() - 2)) + " --group " + parts.getLast()
                 : Quoting.of(parts.getLast());

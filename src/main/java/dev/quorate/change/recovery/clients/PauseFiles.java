@@ -1,5 +1,7 @@
 package dev.quorate.change.recovery.clients;
 
+import dev.quorate.adapter.etcd.Bytes;
+import dev.quorate.adapter.etcd.WatchEvent;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.backup.snapshot.DownloadedSnapshot;
@@ -17,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -62,7 +65,21 @@ public final class PauseFiles {
         }
     }
 
-    ApplicationData contents(SnapshotFile file) {
+    /** What {@link #paused} changes. An earlier release, whose recovery may be continued, has left the leader of a standby cluster in its copy. */
+    List<WatchEvent> changes(SnapshotFile source) {
+        ApplicationData data = contents(source);
+        if (data.patroni().stream().noneMatch(PatroniScope::isStandby) || !Files.exists(file("paused"))) {
+            return data.pause();
+        }
+        List<Bytes> left = contents(new SnapshotFile(file("paused"))).pause().stream()
+                .map(change -> change.keyValue().key())
+                .toList();
+        return data.pause().stream()
+                .filter(change -> !left.contains(change.keyValue().key()))
+                .toList();
+    }
+
+    private ApplicationData contents(SnapshotFile file) {
         return contents.apply(file);
     }
 

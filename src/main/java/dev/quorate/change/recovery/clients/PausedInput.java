@@ -25,7 +25,7 @@ public record PausedInput(RestoreInput source, PauseFiles files) implements Rest
     }
 
     private List<WatchEvent> changes() {
-        return local().map(file -> files.contents(file).pause()).orElse(List.of());
+        return local().map(files::changes).orElse(List.of());
     }
 
     @Override

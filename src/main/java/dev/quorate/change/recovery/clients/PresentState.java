@@ -15,6 +15,8 @@ import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.format.datadir.DataDirectories;
 import dev.quorate.format.datadir.MemberDatabase;
 import dev.quorate.format.store.StoredCluster;
+import dev.quorate.model.application.PatroniChanges;
+import dev.quorate.model.application.PatroniConfig;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -22,16 +24,19 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 
 /**
  * What a cluster has before a recovery replaces its data. Each part is empty if it is not known.
  *
  * @param keys those of the keys in question that exist
+ * @param ofMajority whether the databases of a majority were examined; otherwise the newest of them may lag
  */
-public record PresentState(Optional<StoredCluster> cluster, Optional<Map<Bytes, KeyValue>> keys) {
+public record PresentState(Optional<StoredCluster> cluster, Optional<Map<Bytes, KeyValue>> keys, boolean ofMajority) {
 
     /** After a loss of quorum, no member that is left knows it. */
-    public static final PresentState UNKNOWN = new PresentState(Optional.empty(), Optional.empty());
+    public static final PresentState UNKNOWN = new PresentState(Optional.empty(), Optional.empty(), false);
 
     private record Member(Node node, MemberDatabase database) {}
 
@@ -43,22 +48,42 @@ public record PresentState(Optional<StoredCluster> cluster, Optional<Map<Bytes, 
      */
     public static PresentState of(List<Node> nodes, Supplier<RunningCluster> etcd, Optional<ApplicationData> restored)
             throws InterruptedException {
-        Optional<Member> newest = ParallelWork.onHosts(nodes, PresentState::member).stream()
+        List<Member> members = ParallelWork.onHosts(nodes, PresentState::member).stream()
                 .flatMap(Optional::stream)
+                .toList();
+        Optional<Member> newest = members.stream()
                 .max(Comparator.<Member>comparingLong(each -> each.database().revision())
                         .thenComparingLong(each -> each.database().cluster().consistentIndex()));
         List<Bytes> names = restored.stream()
-                .flatMap(data -> data.leased().sample().stream())
+                .flatMap(data -> Stream.concat(
+                        data.leased().sample().stream(),
+                        data.patroni().stream().flatMap(scope -> scope.config().stream())))
                 .map(KeyValue::key)
+                .distinct()
                 .toList();
         Optional<List<KeyValue>> keys = Optional.empty();
         if (newest.isPresent() && !names.isEmpty()) {
-            keys = HostDatabase.read(newest.get().node(), database -> ApplicationKeys.leased(database, names))
+            keys = HostDatabase.read(newest.get().node(), database -> ApplicationKeys.find(database, names))
                     .or(() -> served(etcd, names));
         }
         return new PresentState(
                 newest.map(member -> member.database().cluster()),
-                keys.map(all -> all.stream().collect(Collectors.toMap(KeyValue::key, Function.identity()))));
+                keys.map(all -> all.stream().collect(Collectors.toMap(KeyValue::key, Function.identity()))),
+                newest.filter(member -> 2 * members.size()
+                                > member.database().cluster().members().size())
+                        .isPresent());
+    }
+
+    /** Empty if either settings are not known. A key that is older than the restored one does not count as the present one. */
+    Optional<PatroniChanges> changes(PatroniScope scope) {
+        if (!ofMajority || scope.settings().isEmpty()) {
+            return Optional.empty();
+        }
+        KeyValue restored = scope.config().orElseThrow();
+        return keys.map(all -> all.get(restored.key()))
+                .filter(now -> now.modRevision() >= restored.modRevision())
+                .flatMap(now -> PatroniConfig.parse(now.value().unsafeArray()))
+                .map(now -> new PatroniChanges(now, scope.settings().orElseThrow()));
     }
 
     private static Optional<Member> member(Node node) throws InterruptedException {
@@ -74,7 +99,10 @@ public record PresentState(Optional<StoredCluster> cluster, Optional<Map<Bytes, 
                 .<Operation>map(name -> new Operation.Range(RangeRequest.of(KeyRange.single(name))))
                 .toList();
         try (EtcdClient client = etcd.get().connect()) {
-            return Optional.of(client.keys().transact(new TxnRequest(List.of(), reads, List.of())).responses().stream()
+            return Optional.of(reads.stream()
+                    .gather(Gatherers.windowFixed(LeasedKeys.MAX_SAMPLE))
+                    .flatMap(some ->
+                            client.keys().transact(new TxnRequest(List.of(), some, List.of())).responses().stream())
                     .flatMap(response -> ((OperationResponse.Range) response).response().keyValues().stream())
                     .toList());
         } catch (OperatorException _) {

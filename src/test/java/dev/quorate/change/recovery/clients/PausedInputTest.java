@@ -31,6 +31,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PausedInputTest {
@@ -126,6 +127,42 @@ class PausedInputTest {
         assertThat(String.join("\n", data.aboutPatroniAfter(true)))
                 .contains("patronictl resume $'b;")
                 .doesNotContain("\u001b");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/db/eu/15/, /db/eu/16/, 15", "/shop/1/, /shop/0/, shop --group 1", "/service/1/, /service/0/, 1"})
+    void tellsAGroupOfCitusFromAScopeThatIsANumber(String prefix, String sibling, String arguments) throws Exception {
+        ApplicationData data = contents(snapshot(
+                prefix + "initialize=7", prefix + "config={}", sibling + "initialize=8", sibling + "config={}"));
+
+        assertThat(String.join("\n", data.aboutPatroniAfter(true))).contains("'" + arguments + "'");
+    }
+
+    @Test
+    void deletesTheLeaderKeyOnlyOfAStandbyCluster() throws Exception {
+        Path file = snapshot(
+                "/a/b/initialize=7",
+                "/a/b/leader=pg1",
+                "/a/b/config={\"pause\":true,\"standby_cluster\":{\"port\":5432}}",
+                "/a/c/initialize=7",
+                "/a/c/leader=pg1",
+                "/a/c/config={\"pause\":true,\"standby_cluster\":{\"host\":\"\"}}");
+
+        assertThat(contents(file).pause())
+                .extracting(change -> change.keyValue().key())
+                .containsExactly(Bytes.of("/a/b/leader"));
+    }
+
+    @Test
+    void continuesWithTheCopyInWhichAnEarlierReleaseHasLeftTheStandbyLeader() throws Exception {
+        Path file =
+                snapshot("/a/b/initialize=7", "/a/b/leader=pg1", "/a/b/config={\"standby_cluster\":{\"port\":5432}}");
+        Path copy = Files.createDirectory(directory.resolve("restore-paused")).resolve("paused-token.db");
+        try (BoltDatabase database = new SnapshotFile(file).open()) {
+            AmendedSnapshot.write(database, contents(file).pause().subList(0, 1), copy);
+        }
+
+        assertThat(paused(new RestoreInput.Local(file)).sample().count()).hasValue(3);
     }
 
     private static ApplicationData contents(Path file) {
