@@ -24,11 +24,6 @@ public record SnapshotStatus(
         long totalSize,
         Optional<EtcdVersion> storageVersion) {
 
-    /** The number of keys since etcd 3.6, and of entries before that, as with etcdutl. */
-    public long totalKeys() {
-        return storageVersion.isPresent() ? liveKeys : entries;
-    }
-
     /** The number of keys, as etcdutl counts them since 3.6. It takes the marker of a raised revision for a key. */
     public long countedKeys() {
         return raised ? liveKeys + 1 : liveKeys;

@@ -32,7 +32,7 @@ record VerifiedView(String file, String sha256, SnapshotFile.Inspection inspecti
                 .put("sha256", sha256)
                 .put("hash", Integer.toUnsignedLong(status.hash()))
                 .put("revision", status.revision())
-                .put("totalKey", status.totalKeys())
+                .put("totalKey", status.liveKeys())
                 .put("totalSize", status.totalSize())
                 .put("pages", inspection.pages())
                 .put("clusterVersion", version())
@@ -56,7 +56,7 @@ record VerifiedView(String file, String sha256, SnapshotFile.Inspection inspecti
                 List.of(List.of(
                         file,
                         Long.toString(status.revision()),
-                        Long.toString(status.totalKeys()),
+                        Long.toString(status.liveKeys()),
                         ByteSize.text(status.totalSize()),
                         version(),
                         storageVersion(),
@@ -67,7 +67,7 @@ record VerifiedView(String file, String sha256, SnapshotFile.Inspection inspecti
     public void lines(LineSink out) {
         SnapshotStatus status = inspection.status();
         out.line(file + (loss.isPresent() ? " is unchanged since its salvage" : " is intact") + ": revision "
-                + status.revision() + ", " + status.totalKeys() + " keys, " + ByteSize.text(status.totalSize())
+                + status.revision() + ", " + status.liveKeys() + " keys, " + ByteSize.text(status.totalSize())
                 + ", SHA-256 " + sha256);
     }
 
@@ -78,7 +78,7 @@ record VerifiedView(String file, String sha256, SnapshotFile.Inspection inspecti
         out.line("\"SHA256\" : " + GoText.quote(sha256));
         out.line("\"Hash\" : " + Integer.toUnsignedString(status.hash()));
         out.line("\"Revision\" : " + status.revision());
-        out.line("\"Keys\" : " + status.totalKeys());
+        out.line("\"Keys\" : " + status.liveKeys());
         out.line("\"Size\" : " + status.totalSize());
         out.line("\"Pages\" : " + inspection.pages());
         out.line("\"ClusterVersion\" : " + GoText.quote(version()));

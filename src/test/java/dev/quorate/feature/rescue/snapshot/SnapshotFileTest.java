@@ -41,7 +41,7 @@ class SnapshotFileTest {
         SnapshotFile.Inspection inspection = of(TinyDatabase.snapshot()).inspect();
 
         assertThat(inspection.status().revision()).isEqualTo(2);
-        assertThat(inspection.status().totalKeys()).isEqualTo(2);
+        assertThat(inspection.status().entries()).isEqualTo(2);
         assertThat(inspection.status().totalSize()).isEqualTo(2048);
         assertThat(inspection.pages()).isEqualTo(4);
         assertThat(inspection.clusterVersion()).isEmpty();

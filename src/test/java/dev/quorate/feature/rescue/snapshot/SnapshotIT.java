@@ -60,7 +60,7 @@ class SnapshotIT {
             assertThat(borderless(status.output())).isEqualTo(borderless(theirs));
         }
         assertThat(connected().run("snapshot", "verify", file.toString()).output())
-                .startsWith(file + " is intact: revision 5, ");
+                .startsWith(file + " is intact: revision 5, 2 keys, ");
         assertThat(connected().run("snapshot", "ls", file.toString(), "some/").output())
                 .isEqualTo("some/key\nsome/other\n");
         assertThat(connected().run("snapshot", "inspect", file.toString()).output())
