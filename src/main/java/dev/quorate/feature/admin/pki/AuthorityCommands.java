@@ -5,6 +5,7 @@ import dev.quorate.adapter.x509.AuthorityRequest;
 import dev.quorate.adapter.x509.CertificateAuthority;
 import dev.quorate.adapter.x509.KeyType;
 import dev.quorate.adapter.x509.Passphrase;
+import dev.quorate.adapter.x509.PemFiles;
 import dev.quorate.adapter.x509.RevocationReason;
 import dev.quorate.adapter.x509.Subject;
 import dev.quorate.kernel.command.Argument;
@@ -18,9 +19,11 @@ import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.pki.StoreRevocations;
 import dev.quorate.session.passphrase.PassphraseFlags;
 import dev.quorate.session.passphrase.Passphrases;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -117,12 +120,27 @@ record AuthorityCommands(Stores stores, Passphrases passphrases) implements Comm
 
     private void unlock(Invocation invocation) {
         PkiStore store = stores.withAuthority(invocation);
+        if (!isProtected(invocation, store)) {
+            return;
+        }
         Path key = store.authorityKeyFile();
         try (Passphrase passphrase = passphrases.of(invocation).passphraseFor(key.toString())) {
             store.authority(what -> passphrase.copy());
             Instant until = passphrases.keyring().unlock(key, passphrase, invocation.get(FOR));
-            invocation.note("the CA key is unlocked in this console until " + until);
+            invocation.note("the CA key is unlocked in this console until " + until.truncatedTo(ChronoUnit.SECONDS));
         }
+    }
+
+    /** Warns if the key has no passphrase. That is no error, because a script may unlock every key before it uses it. */
+    private static boolean isProtected(Invocation invocation, PkiStore store) {
+        Path key = store.authorityKeyFile();
+        if (!Files.exists(key) || PemFiles.isEncryptedKey(key)) {
+            return true;
+        }
+        invocation.note(
+                "warning: the CA key has no passphrase, so it cannot be locked or unlocked; anyone who can read " + key
+                        + " can use it");
+        return false;
     }
 
     private CommandSpec lock() {
@@ -134,9 +152,11 @@ record AuthorityCommands(Stores stores, Passphrases passphrases) implements Comm
     }
 
     private void lock(Invocation invocation) {
-        boolean was =
-                passphrases.keyring().lock(stores.withAuthority(invocation).authorityKeyFile());
-        invocation.note(was ? "the CA key is locked" : "the CA key was not unlocked");
+        PkiStore store = stores.withAuthority(invocation);
+        boolean was = passphrases.keyring().lock(store.authorityKeyFile());
+        if (isProtected(invocation, store)) {
+            invocation.note(was ? "the CA key is locked" : "the CA key was not unlocked");
+        }
     }
 
     private CommandSpec revoke() {

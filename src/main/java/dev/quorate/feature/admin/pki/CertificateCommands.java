@@ -77,6 +77,7 @@ record CertificateCommands(
                 new PkiExchangeCommands(stores, passphrases));
         Stream<CommandSpec> own = Stream.of(list(), expiring(), show(), verify(), lint());
         return Stream.concat(parts.flatMap(part -> part.commands().stream()), own)
+                .map(command -> PendingInstallations.reportedBy(command, stores))
                 .toList();
     }
 
@@ -95,8 +96,19 @@ record CertificateCommands(
         } else if (isOfOwner(invocation)) {
             printOfOwner(invocation, _ -> true);
         } else {
-            invocation.print(stored(invocation).all());
+            invocation.print(stored(invocation)
+                    .all()
+                    .awaiting(PendingInstallations.of(stores, invocation)
+                            .map(PendingInstallations::outdated)
+                            .orElse(Set.of())));
+            notePending(invocation);
         }
+    }
+
+    private void notePending(Invocation invocation) {
+        PendingInstallations.of(stores, invocation)
+                .flatMap(pending -> pending.note(pending.outdated()))
+                .ifPresent(invocation::note);
     }
 
     private CertificateListView served(Invocation invocation) throws InterruptedException {
@@ -133,6 +145,7 @@ record CertificateCommands(
             StoredCertificates stored = stored(invocation);
             stored.remark().ifPresent(invocation::note);
             printEnding(invocation, stored.all(), time);
+            notePending(invocation);
         } else if (!printOfOwner(invocation, each -> !each.validity().notAfter().isAfter(limit))) {
             noteNone(invocation, time);
         }

@@ -13,11 +13,16 @@ import dev.quorate.kernel.output.View;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Certificates, one row each. */
-record CertificateListView(List<Row> rows, Instant now) implements TableView, Foldable {
+/**
+ * Certificates, one row each.
+ *
+ * @param pending the names of those that hosts have yet to get
+ */
+record CertificateListView(List<Row> rows, Instant now, Set<String> pending) implements TableView, Foldable {
 
     /**
      * @param name in the store, or that of the member that serves it
@@ -45,6 +50,14 @@ record CertificateListView(List<Row> rows, Instant now) implements TableView, Fo
 
     CertificateListView {
         rows = List.copyOf(rows);
+    }
+
+    CertificateListView(List<Row> rows, Instant now) {
+        this(rows, now, Set.of());
+    }
+
+    CertificateListView awaiting(Set<String> names) {
+        return new CertificateListView(rows, now, names);
     }
 
     CertificateListView endingWithin(Duration time) {
@@ -103,19 +116,21 @@ record CertificateListView(List<Row> rows, Instant now) implements TableView, Fo
         }
         layout = layout.number("days left", row -> row.certificate().validity().daysLeft(now))
                 .text("state", Row::state);
-        if (rows.stream().anyMatch(row -> !row.installed().isEmpty())) {
+        if (!pending.isEmpty() || rows.stream().anyMatch(row -> !row.installed().isEmpty())) {
             layout = layout.texts(
                     "installed",
                     " ",
-                    row -> row.installed().stream()
-                            .map(where -> where.replaceFirst(":/.*", ""))
-                            .distinct()
-                            .toList());
+                    row -> pending.contains(row.name())
+                            ? List.of("not yet")
+                            : row.installed().stream()
+                                    .map(where -> where.replaceFirst(":/.*", ""))
+                                    .distinct()
+                                    .toList());
         }
         return (issuers.size() == 1
                         ? layout.table(rows).withCaption("issued by " + issuers.getFirst())
                         : layout.text("issued by", Row::authority).table(rows))
-                .withExpendable(List.of("installed", "profile"));
+                .withExpendable(pending.isEmpty() ? List.of("installed", "profile") : List.of("profile"));
     }
 
     @Override

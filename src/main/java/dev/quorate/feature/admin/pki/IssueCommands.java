@@ -14,6 +14,7 @@ import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.Effect;
 import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.command.Values;
 import dev.quorate.model.pki.BundleUpdate;
 import dev.quorate.model.pki.ClientBundle;
 import dev.quorate.model.pki.PkiStore;
@@ -197,6 +198,14 @@ record IssueCommands(
         } else {
             renewHere(invocation);
         }
+    }
+
+    static boolean renews(Values values) {
+        return values.command().flags().contains(INSTALL);
+    }
+
+    static boolean installs(Values values) {
+        return renews(values) && values.get(INSTALL);
     }
 
     private void renewHere(Invocation invocation) {

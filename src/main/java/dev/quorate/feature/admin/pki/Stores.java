@@ -4,6 +4,7 @@ import dev.quorate.adapter.x509.Certificate;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.kernel.command.Values;
 import dev.quorate.model.pki.PkiStore;
@@ -155,6 +156,15 @@ record Stores(Sessions sessions, StateDirectory stateDirectory, Clock clock) {
                 .map(ClusterFile::read)
                 .filter(file -> file.faults().isEmpty())
                 .map(ClusterDocument::spec);
+    }
+
+    /** The current cluster, if it has members, and a file without errors. */
+    Optional<KnownCluster> builtCluster(Values values) {
+        return keptFile(values)
+                .map(ClusterFile::read)
+                .filter(file -> file.faults().isEmpty())
+                .map(file -> KnownCluster.of(file, stateDirectory))
+                .filter(cluster -> !cluster.isNew());
     }
 
     private Optional<Path> keptFile(Values values) {

@@ -66,6 +66,18 @@ class PkiCommandsTest {
     }
 
     @Test
+    void aKeyWithoutAPassphraseIsNeitherLockedNorUnlocked() {
+        console.run("pki", "init");
+
+        for (String word : List.of("unlock", "lock")) {
+            assertThat(console.run("pki", word).notes())
+                    .singleElement()
+                    .asString()
+                    .contains("has no passphrase");
+        }
+    }
+
+    @Test
     void aDryRunWritesNothing() {
         console.run(console.line("pki", "init").asDryRun());
 
