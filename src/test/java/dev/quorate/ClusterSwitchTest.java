@@ -70,6 +70,31 @@ class ClusterSwitchTest {
         program.close();
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "use other",
+                "use other; exit 1",
+                "use other; use missing",
+                "use --none",
+                "connect " + OTHER,
+                "set endpoints " + OTHER
+            })
+    void aScriptThatSwitchesSaysWhereTheConsoleIs(String commands) throws IOException {
+        Path script = Files.writeString(home.resolve("switch.quorate"), commands);
+
+        assertThat(type("run " + script).error())
+                .anyMatch(line -> line.matches(".*this console is still on (http://)?prod.*"));
+        assertThat(sessions().standing().endpointList()).isEqualTo(PROD);
+    }
+
+    @Test
+    void aScriptThatSwitchesBackSaysNothingAboutTheConsole() throws IOException {
+        Path script = Files.writeString(home.resolve("switch.quorate"), "use other; use prod");
+
+        assertThat(type("run " + script).error()).hasSize(2).allMatch(line -> line.startsWith("using "));
+    }
+
     @Test
     void everySettingHasTheOwnerThatIsListedHere() {
         assertThat(SettingName.values())

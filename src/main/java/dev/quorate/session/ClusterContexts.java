@@ -37,8 +37,12 @@ public record ClusterContexts(
                         .only(SettingName.Part.CONNECTION)
                         .words()
                         .isEmpty()) {
-            notes.accept("switched from %s to %s; to switch back, run: use %s"
-                    .formatted(before.shownName(), name, before.cluster().orElse("-")));
+            notes.accept("switched from %s to %s%s; to switch back, run: use %s"
+                    .formatted(
+                            before.shownName(),
+                            name,
+                            sessions.inScript() ? " in this script, and saved it as the default" : "",
+                            before.cluster().orElse("-")));
         }
         if (before.login().isPresent() && next.login().isEmpty()) {
             notes.accept("the login as %s does not apply to %s; to log in, run: set user NAME"

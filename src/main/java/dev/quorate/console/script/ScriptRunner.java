@@ -8,9 +8,11 @@ import dev.quorate.console.run.CommandExecutor;
 import dev.quorate.console.run.LeaveException;
 import dev.quorate.console.run.Streams;
 import dev.quorate.kernel.command.Values;
+import dev.quorate.session.Session;
 import dev.quorate.session.SessionResolver;
 import dev.quorate.session.Sessions;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Runs scripts. The first failure ends the script and is reported with its line, unless {@code --keep-going} or
@@ -50,14 +52,38 @@ public record ScriptRunner(
      * @throws OperatorException if a line fails, with the name of the script and the number of the line
      */
     public int run(Script script, Options options, Streams streams) throws Exception {
+        Session console = sessions.standing();
+        boolean atPrompt = sessions.atPrompt();
         return sessions.script(() -> {
             sessions.change(resolver.forScript(sessions.standing()));
+            Session first = sessions.standing();
             try {
                 new ScriptRun(this, options, streams).run(script);
                 return 0;
             } catch (LeaveException e) {
                 return e.status();
+            } finally {
+                if (atPrompt && !sameCluster(first, sessions.standing())) {
+                    remainingSwitch(console, sessions.standing()).ifPresent(streams.error()::line);
+                }
             }
         });
+    }
+
+    private static boolean sameCluster(Session one, Session other) {
+        return one.cluster().equals(other.cluster()) && one.endpointList().equals(other.endpointList());
+    }
+
+    /** The commands of a script have reported a switch that ends with the script. */
+    private static Optional<String> remainingSwitch(Session console, Session script) {
+        if (sameCluster(console, script)) {
+            return Optional.empty();
+        }
+        String kept = console.cluster().equals(script.cluster()) ? console.endpointList() : console.shownName();
+        return Optional.of(
+                "this console is still on " + kept + ", because it does not follow a script to other endpoints"
+                        + script.cluster()
+                                .map(name -> "; to continue where the script was, run: use " + name)
+                                .orElse(""));
     }
 }
