@@ -2,20 +2,27 @@ package dev.quorate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.etcd.KnownLogLine;
 import dev.quorate.base.failure.Hint;
 import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
 import dev.quorate.cluster.advice.RepairOptions;
+import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.cluster.node.UsableHints;
+import dev.quorate.diagnosis.check.SampleReadings;
+import dev.quorate.diagnosis.detect.Detectors;
+import dev.quorate.diagnosis.evidence.ClusterEvidence;
+import dev.quorate.diagnosis.reading.Readings;
 import dev.quorate.diagnosis.repair.Repair;
 import dev.quorate.diagnosis.repair.Repairs;
 import dev.quorate.diagnosis.result.Diagnosis;
 import dev.quorate.diagnosis.rules.DiagnosisRules;
 import dev.quorate.diagnosis.rules.RandomClusters;
 import dev.quorate.diagnosis.vet.RuntimeCheck;
+import dev.quorate.kernel.finding.Finding;
 import dev.quorate.kernel.plan.CheckStep;
 import dev.quorate.kernel.plan.Plan;
 import dev.quorate.kernel.plan.PlanListener;
@@ -31,9 +38,13 @@ import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.ServiceSpec;
 import dev.quorate.model.spec.ServiceSpec.Manager;
 import dev.quorate.model.spec.StatefulSetSpec;
+import dev.quorate.session.health.ClusterProbe;
+import dev.quorate.session.health.MemberHashes;
+import dev.quorate.testing.FakeCluster;
 import dev.quorate.testing.SourceText;
 import java.io.IOException;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
@@ -190,6 +201,31 @@ class AdviceForEveryRuntimeTest {
                     .as("seed %d has advice", seed)
                     .isTrue();
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aKnownBugLeadsToAnUpgradeOnlyWhereQuorateCanUpgrade(Manager manager) throws InterruptedException {
+        FakeCluster old = new FakeCluster("a:2379")
+                .member(1, "a", "a:2379")
+                .running("3.5.1")
+                .answering("a:2379", 1, 1, 9);
+        ClusterEvidence evidence = SampleReadings.evidence(
+                        ClusterProbe.require(old, EtcdSettings.Timeouts.DEFAULT),
+                        MemberHashes.NONE,
+                        Readings.NONE,
+                        Instant.EPOCH)
+                .with(RandomClusters.evidence(0, cluster(manager)).site());
+        boolean upgrades = runtime(manager).owner().allows(OwnerTask.CHANGE_VERSION);
+
+        assertThat(Detectors.run(evidence).outcomes())
+                .filteredOn(outcome -> outcome.id().equals("known-bug"))
+                .flatMap(outcome -> outcome.with(hints(manager)).findings())
+                .singleElement()
+                .extracting(Finding::remedy)
+                .asString()
+                .contains(
+                        upgrades ? "upgrade to 3." : MemberOwner.procedure(OwnerTask.CHANGE_VERSION, cluster(manager)));
     }
 
     /** A step may say that a command is refused. */

@@ -55,7 +55,7 @@ public final class ClientChecks {
     private static void report(String member, String certificate, Duration left, Findings findings) {
         String remedy = left.isNegative()
                 ? "run recover certificates"
-                : "run 'pki renew' (for a CA, 'pki rotate-ca'), then 'cluster up'";
+                : "run 'pki renew --all' (for a CA, 'pki rotate-ca'), then 'cluster up'";
         if (left.toDays() < VERY_SOON) {
             findings.blocker(member, certificate + expires(left), remedy);
         } else if (left.toDays() < SOON) {

@@ -3,9 +3,12 @@ package dev.quorate.diagnosis.check;
 import dev.quorate.adapter.etcd.Advisories;
 import dev.quorate.adapter.etcd.Advisory;
 import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.cluster.node.MemberOwner;
+import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.kernel.finding.Findings;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Checks of the versions of etcd that the members run. */
@@ -28,14 +31,31 @@ public final class ReleaseChecks {
         String message = bugs.size() == 1
                 ? "etcd %s has a known bug: %s".formatted(versions, worst.what())
                 : "etcd %s has %d known bugs; the most serious: %s".formatted(versions, bugs.size(), worst.what());
-        String remedy =
-                upgrade(known, bugs, Collections.max(cluster.state().versions().keySet()))
-                        + "; for details, run version --cluster";
+        String remedy = byOwner(cluster, worst)
+                        .orElseGet(() -> upgrade(
+                                known,
+                                bugs,
+                                Collections.max(cluster.state().versions().keySet())))
+                + "; for details, run version --cluster";
         if (worst.severity().warns()) {
             findings.warning(message, remedy);
         } else {
             findings.note(message, remedy);
         }
+    }
+
+    /** The system that owns the members decides which versions they can run, so no release is recommended. */
+    private static Optional<String> byOwner(ExaminedCluster cluster, Advisory bug) {
+        return cluster.evidence()
+                .site()
+                .runs()
+                .cluster()
+                .filter(spec -> !MemberOwner.of(spec).allows(OwnerTask.CHANGE_VERSION))
+                .map(spec -> "it is fixed in %s; to change the version of a %s, %s"
+                        .formatted(
+                                bug.fixed(),
+                                MemberOwner.of(spec).noun(),
+                                MemberOwner.procedure(OwnerTask.CHANGE_VERSION, spec)));
     }
 
     /** The recommended release, and what a cluster gains that must keep its minor version. */
