@@ -53,6 +53,10 @@ public record SshSpec(
         return new SshSpec(Optional.of(newUser), port, identities, jump, sudo, knownHosts, acceptNew);
     }
 
+    public SshSpec withIdentities(List<Path> keys) {
+        return new SshSpec(user, port, keys, jump, sudo, knownHosts, acceptNew);
+    }
+
     /** These settings, but with unknown host keys accepted and remembered. */
     public SshSpec acceptingNew() {
         return new SshSpec(user, port, identities, jump, sudo, knownHosts, Optional.of(true));

@@ -109,6 +109,7 @@ public record AdoptCommands(
                         COPY,
                         UNIT,
                         ClusterFlags.SSH_USER,
+                        ClusterFlags.IDENTITY,
                         ACCEPT_NEW,
                         ClusterChoice.FILE,
                         ClusterFlags.FORCE,
@@ -202,7 +203,8 @@ public record AdoptCommands(
     }
 
     private Optional<StatefulSetChoice.Chosen> statefulSet(Invocation invocation) throws InterruptedException {
-        Optional<Flag<?>> forSsh = Stream.<Flag<?>>of(HOSTS, ADDRESSES, UNIT, ClusterFlags.SSH_USER)
+        Optional<Flag<?>> forSsh = Stream.<Flag<?>>of(
+                        HOSTS, ADDRESSES, UNIT, ClusterFlags.SSH_USER, ClusterFlags.IDENTITY)
                 .filter(invocation::given)
                 .findFirst();
         if (forSsh.isPresent() && invocation.given(StatefulSetChoice.NAMESPACE)) {

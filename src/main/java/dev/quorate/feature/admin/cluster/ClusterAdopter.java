@@ -34,8 +34,7 @@ record ClusterAdopter(Connections connections, ClusterHosts hosts) {
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(10);
 
     Adoption adopt(Values values) throws InterruptedException {
-        SshSpec ssh =
-                values.get(ClusterFlags.SSH_USER).map(SshSpec.UNSET::withUser).orElse(SshSpec.UNSET);
+        SshSpec ssh = ClusterFlags.ssh(values);
         SshSpec once = values.get(AdoptCommands.ACCEPT_NEW) ? ssh.acceptingNew() : ssh;
         String name = values.get(AdoptCommands.NAME).orElse("etcd");
         List<String> addresses = values.get(AdoptCommands.ADDRESSES);

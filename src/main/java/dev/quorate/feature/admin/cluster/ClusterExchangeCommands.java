@@ -75,6 +75,7 @@ public record ClusterExchangeCommands(
                                 ClusterFlags.LIKE,
                                 ClusterFlags.ETCD_VERSION,
                                 ClusterFlags.SSH_USER,
+                                ClusterFlags.IDENTITY,
                                 ClusterChoice.FILE,
                                 ClusterFlags.FORCE,
                                 ClusterFlags.PRINT)

@@ -38,6 +38,7 @@ public record ClusterFileCommands(ClusterChoice choice, NewCluster newCluster, N
                                 ClusterFlags.LIKE,
                                 ClusterFlags.ETCD_VERSION,
                                 ClusterFlags.SSH_USER,
+                                ClusterFlags.IDENTITY,
                                 ClusterChoice.FILE,
                                 ClusterFlags.FORCE,
                                 ClusterFlags.PRINT)

@@ -99,10 +99,7 @@ record ClusterImport(Host local) {
                             + ", because the members' files already contain their settings",
                     "run the command without --like");
         }
-        SshSpec ssh = invocation
-                .get(ClusterFlags.SSH_USER)
-                .map(SshSpec.UNSET::withUser)
-                .orElse(SshSpec.UNSET);
+        SshSpec ssh = ClusterFlags.ssh(invocation);
         String name = invocation.get(ClusterExchangeCommands.NEW_NAME);
         Adoption adoption = source.adopt(name, invocation.get(ClusterFlags.ETCD_VERSION), ssh);
         return new Result(newCluster.distinct(adoption.spec()), adoption.remarks());

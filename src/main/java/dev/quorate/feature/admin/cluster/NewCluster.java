@@ -37,10 +37,7 @@ record NewCluster(ClusterFiles files, Supplier<String> tokens) {
         ClusterSpec spec = members.isEmpty() ? named : named.withMembers(members);
         ClusterSpec versioned = spec.withEtcd(spec.etcd()
                 .withVersion(invocation.get(ClusterFlags.ETCD_VERSION).orElseGet(() -> best(spec))));
-        return invocation
-                .get(ClusterFlags.SSH_USER)
-                .map(user -> versioned.withSsh(versioned.ssh().withUser(user)))
-                .orElse(versioned);
+        return versioned.withSsh(versioned.ssh().overlaidBy(ClusterFlags.ssh(invocation)));
     }
 
     /** The recommended release, unless etcd comes from another source, which decides the version. */

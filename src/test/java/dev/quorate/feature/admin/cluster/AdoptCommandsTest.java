@@ -22,6 +22,7 @@ import dev.quorate.testing.FakeCluster;
 import dev.quorate.testing.FakeHost;
 import dev.quorate.testing.FakeInvocation;
 import dev.quorate.testing.Lines;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,6 +55,22 @@ class AdoptCommandsTest {
         assertThat(home.resolve("clusters/old/journal/applied.yaml"))
                 .hasSameTextualContentAs(home.resolve("clusters/old/cluster.yaml"));
         assertThat(invocation.notes()).contains("next: run 'cluster lint old', then 'cluster drift old'");
+    }
+
+    @Test
+    void logsInWithTheGivenKeyAndSavesItsPath() throws Exception {
+        cluster.answering(URL, 1, 1, 7);
+        Path key = Files.createFile(home.resolve("key"));
+
+        run("cluster", "adopt", "old", "--identity", key.toString());
+
+        assertThat(opened)
+                .isNotEmpty()
+                .allSatisfy(spec -> assertThat(spec.ssh().identities()).containsExactly(key));
+        assertThat(ClusterFile.load(home.resolve("clusters/old/cluster.yaml"))
+                        .ssh()
+                        .identities())
+                .containsExactly(key);
     }
 
     @Test

@@ -67,6 +67,27 @@ class ClusterFileCommandsTest {
     }
 
     @Test
+    void initSavesTheAbsolutePathOfAnSshKeyThatExists() throws Exception {
+        Path key = home.resolve("key");
+        String[] words = {
+            "cluster",
+            "init",
+            "prod",
+            "--member",
+            "a=10.0.0.1",
+            "--identity",
+            Path.of("").toAbsolutePath().relativize(key).toString()
+        };
+        assertThatThrownBy(() -> console.run(words)).hasMessage("cannot read the SSH key " + key);
+        assertThat(console.file("prod")).doesNotExist();
+
+        Files.createFile(key);
+        console.run(words);
+
+        assertThat(ClusterFile.load(console.file("prod")).ssh().identities()).containsExactly(key);
+    }
+
+    @Test
     void initAsksAPersonForNameAndMembers() throws Exception {
         FakeInvocation invocation = console.prepare("cluster", "init")
                 .atTerminal()
