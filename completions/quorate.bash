@@ -266,8 +266,8 @@ _quorate_at() { # what may stand at a place among the command words
         also=(quorum-table)
         ;;
     'cluster init')
-        flags=(--member --like --etcd-version --ssh-user --file --force --print)
-        kinds=('--member=' '--like=:distro-package shared-certs yaml-config six-members unit-flags 000 001 002 003 004' '--etcd-version=' '--ssh-user=' '--file=file' '1=')
+        flags=(--member --like --etcd-version --ssh-user --identity --file --force --print)
+        kinds=('--member=' '--like=:distro-package shared-certs yaml-config six-members unit-flags 000 001 002 003 004' '--etcd-version=' '--ssh-user=' '--identity=file' '--file=file' '1=')
         ;;
     'cluster list')
         ;;
@@ -280,16 +280,16 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--file=file' '1=live')
         ;;
     'cluster import')
-        flags=(--as --group --hcloud --selector --like --etcd-version --ssh-user --file --force --print)
-        kinds=('--as=:hcloud ansible table' '--group=' '--selector=' '--like=:distro-package shared-certs yaml-config six-members unit-flags 000 001 002 003 004' '--etcd-version=' '--ssh-user=' '--file=file' '1=' '2=file')
+        flags=(--as --group --hcloud --selector --like --etcd-version --ssh-user --identity --file --force --print)
+        kinds=('--as=:hcloud ansible table' '--group=' '--selector=' '--like=:distro-package shared-certs yaml-config six-members unit-flags 000 001 002 003 004' '--etcd-version=' '--ssh-user=' '--identity=file' '--file=file' '1=' '2=file')
         ;;
     'cluster export')
         flags=(--file --certificate)
         kinds=('--file=file' '--certificate=live' '1=:kubeadm environment aliases ansible ssh-config patroni vault' '2=live')
         ;;
     'cluster adopt')
-        flags=(--host --hosts --copy-certificate --unit --ssh-user --accept-new --file --force --print --namespace --kube-context --kubeconfig --statefulset --helper-image --sudo-password-file --sudo-password-env --update --from --keep-file)
-        kinds=('--host=live' '--hosts=' '--unit=' '--ssh-user=' '--file=file' '--namespace=' '--kube-context=' '--kubeconfig=file' '--statefulset=' '--helper-image=' '--sudo-password-file=file' '--sudo-password-env=' '--from=live' '1=')
+        flags=(--host --hosts --copy-certificate --unit --ssh-user --identity --accept-new --file --force --print --namespace --kube-context --kubeconfig --statefulset --helper-image --sudo-password-file --sudo-password-env --update --from --keep-file)
+        kinds=('--host=live' '--hosts=' '--unit=' '--ssh-user=' '--identity=file' '--file=file' '--namespace=' '--kube-context=' '--kubeconfig=file' '--statefulset=' '--helper-image=' '--sudo-password-file=file' '--sudo-password-env=' '--from=live' '1=')
         ;;
     'cluster plan')
         flags=(--file --sudo-password-file --sudo-password-env --park --allow-outage --full --offline)
@@ -329,7 +329,7 @@ _quorate_at() { # what may stand at a place among the command words
         ;;
     'cluster grow')
         flags=(--file --sudo-password-file --sudo-password-env --approve --park --passphrase-file --passphrase-env)
-        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '--passphrase-file=file' '--passphrase-env=' '1=' '2=live')
+        kinds=('--file=file' '--sudo-password-file=file' '--sudo-password-env=' '--approve=' '--passphrase-file=file' '--passphrase-env=' '*=')
         ;;
     'cluster shrink')
         flags=(--file --sudo-password-file --sudo-password-env --approve --passphrase-file --passphrase-env)

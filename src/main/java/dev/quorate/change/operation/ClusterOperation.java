@@ -87,6 +87,11 @@ public interface ClusterOperation {
         return Optional.empty();
     }
 
+    /** Its {@link #record}, or one for each member if it is about several. */
+    default List<UnfinishedOperation> records(KnownCluster cluster) {
+        return record(cluster).stream().toList();
+    }
+
     /** Whether nothing is left of {@code other} when this operation is complete. */
     default boolean ends(UnfinishedOperation other, KnownCluster cluster) {
         return record(cluster)
@@ -194,12 +199,17 @@ public interface ClusterOperation {
         return failure;
     }
 
-    /** Steps of the plan that are inspected before {@link #begin}, so that a refusal leaves even the cluster file as it was. */
+    /** Steps of the plan that are inspected before {@link #begin} and before the hosts are checked. */
     default Stage prerequisites(OperationContext cluster) {
         return Stage.NONE;
     }
 
-    /** Called when the operator has agreed, before the first change. */
+    /** Whether the file that it is run with becomes the saved cluster file at its first change, without a step of the plan. */
+    default boolean savesFile() {
+        return false;
+    }
+
+    /** Called when the operator has agreed. The checks follow, so it must not write the cluster file. */
     default void begin(KnownCluster cluster) {}
 
     /** Called when the plan is complete; {@code report} shows which hosts were left out. */

@@ -50,8 +50,12 @@ interface RecoveryOperation extends ClusterOperation {
     }
 
     @Override
+    default boolean savesFile() {
+        return true;
+    }
+
+    @Override
     default void begin(KnownCluster cluster) {
-        cluster.keep();
         recovery().begin();
     }
 

@@ -21,6 +21,7 @@ import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepGate;
 import dev.quorate.kernel.plan.StepOutcome;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -33,7 +34,7 @@ final class OperationRecorder implements StepGate, PlanListener {
 
     private final OperationContext cluster;
     private final OperationJournal journal;
-    private final Optional<UnfinishedOperation> operation;
+    private final List<UnfinishedOperation> records;
     private boolean begun;
 
     /** Whether a failure leaves something to continue. */
@@ -42,7 +43,7 @@ final class OperationRecorder implements StepGate, PlanListener {
     OperationRecorder(ClusterOperation operation, OperationContext cluster) {
         this.cluster = cluster;
         this.journal = new OperationJournal(cluster.clusterDirectory());
-        this.operation = operation.record(cluster.cluster());
+        this.records = operation.records(cluster.cluster());
     }
 
     /** Records that the operation that was running has been paused. */
@@ -55,23 +56,25 @@ final class OperationRecorder implements StepGate, PlanListener {
 
     @Override
     public synchronized void before(Step step) throws InterruptedException {
-        if (operation.isEmpty() || !step.changes()) {
+        if (records.isEmpty() || !step.changes()) {
             return;
         }
-        UnfinishedOperation own = operation.get();
+
         if (!begun) {
             begun = true;
-            begin(own);
+            for (UnfinishedOperation own : records) {
+                begin(own);
+            }
         }
         leftTraces |= step.isPausePoint()
                 || step.unwrapped() instanceof UpdateClusterFile
-                || step.target().equals(own.member());
+                || records.stream().anyMatch(own -> step.target().equals(own.member()));
     }
 
     /** A run that continues keeps what the earlier one has recorded. */
     private void begin(UnfinishedOperation own) throws InterruptedException {
         Optional<UnfinishedOperation> earlier = journal.find(own);
-        leftTraces = earlier.isPresent();
+        leftTraces |= earlier.isPresent();
         UnfinishedOperation entry = earlier.filter(found -> !own.progress().exclusive()
                         && (found.progress().exclusive() || found.title().equals(own.title())))
                 .orElse(own);
@@ -115,7 +118,7 @@ final class OperationRecorder implements StepGate, PlanListener {
             return failure;
         }
         return UnfinishedOperations.of(cluster.clusterDirectory()).stream()
-                .filter(operation.orElseThrow()::isSameAs)
+                .filter(this::isOwn)
                 .findFirst()
                 .map(paused -> failure.describedAs(new Failure(
                         paused.statement(),
@@ -125,8 +128,12 @@ final class OperationRecorder implements StepGate, PlanListener {
                 .orElse(failure);
     }
 
+    private boolean isOwn(UnfinishedOperation entry) {
+        return records.stream().anyMatch(entry::isSameAs);
+    }
+
     private void updateOwn(Function<UnfinishedOperation, Optional<UnfinishedOperation>> change) {
-        update(journal, operation.orElseThrow()::isSameAs, change);
+        update(journal, this::isOwn, change);
     }
 
     private static void update(

@@ -68,6 +68,7 @@ public final class OperationRunner {
      * What decides whether a plan may start and go on.
      *
      * @param begin runs when the lock is held
+     * @param file saves the cluster file
      * @param down inspects the members if the plan fails
      */
     private record Control(
@@ -75,6 +76,7 @@ public final class OperationRunner {
             Optional<CopyCheck> copy,
             HeldHosts held,
             Runnable begin,
+            Optional<ClusterFileSaver> file,
             Function<OperationContext, StepGate> gate,
             Optional<DownMembers> down) {
         void take(ClusterOperation operation, Predicate<NodeSpec> members) {
@@ -84,7 +86,13 @@ public final class OperationRunner {
         /** For a plan that takes no lock, and that nothing holds back. */
         static Control none(HeldHosts held) {
             return new Control(
-                    Optional.empty(), Optional.empty(), held, () -> {}, _ -> StepGate.OPEN, Optional.empty());
+                    Optional.empty(),
+                    Optional.empty(),
+                    held,
+                    () -> {},
+                    Optional.empty(),
+                    _ -> StepGate.OPEN,
+                    Optional.empty());
         }
     }
 
@@ -127,6 +135,7 @@ public final class OperationRunner {
                     copyCheck(invocation, cluster, operation),
                     held,
                     () -> operation.begin(cluster),
+                    Optional.of(new ClusterFileSaver(cluster, operation)),
                     _ -> StepGate.OPEN,
                     Optional.empty());
             ClusterLock.during(
@@ -198,6 +207,7 @@ public final class OperationRunner {
                             copyCheck(invocation, cluster, operation),
                             held,
                             () -> operation.begin(cluster),
+                            Optional.of(new ClusterFileSaver(cluster, operation)),
                             gate,
                             Optional.of(down)));
         } catch (FailureException e) {
@@ -275,6 +285,7 @@ public final class OperationRunner {
             if (agreement.isNeeded()) {
                 PlanReport agreed = agreement.on(() -> preview(cluster, operation, timestamp, control), clients::show);
                 if (agreed.settled()) {
+                    control.file().ifPresent(ClusterFileSaver::save);
                     operation.begin(cluster);
                     new UnfinishedCheck(operation, cluster).end();
                     progress.nothingToDo(agreed);
@@ -386,6 +397,7 @@ public final class OperationRunner {
                     operation,
                     new OperationContext(
                             cluster, cluster.layouts(audited), reached.fit(), audited, tools, saved, timestamp));
+            control.file().ifPresent(ClusterFileSaver::saveIfFirst);
             control.begin().run();
             List<NodeLayout> members = cluster.layouts(audited);
             HostSurvey survey = reached.check(runner, operation, members, operator.listener())
@@ -400,6 +412,7 @@ public final class OperationRunner {
                     timestamp);
             PlanReport report = survey.before(
                     () -> runPlan(operation, context, audit.and(operator.listener()), operator.questions(), control));
+            control.file().ifPresent(file -> file.after(report));
             return new UnfinishedCheck(operation, cluster).endAfter(report);
         }
     }
@@ -424,6 +437,7 @@ public final class OperationRunner {
                                     .lock()
                                     .and(control.gate().apply(context))
                                     .then(clients)
+                                    .then(step -> control.file().ifPresent(file -> file.before(step)))
                                     .then(recorder)
                                     .then(control.held().recording()));
             clients.finish();

@@ -124,9 +124,9 @@ record UnfinishedCheck(ClusterOperation operation, KnownCluster cluster) {
     }
 
     private Stream<UnfinishedOperation> others() {
-        Optional<UnfinishedOperation> own = operation.record(cluster);
+        List<UnfinishedOperation> own = operation.records(cluster);
         return UnfinishedOperations.of(cluster.clusterDirectory()).stream()
-                .filter(other -> own.filter(other::isSameAs).isEmpty());
+                .filter(other -> own.stream().noneMatch(other::isSameAs));
     }
 
     /** A plan that has left a host out is not complete. */

@@ -15,6 +15,7 @@ import dev.quorate.cluster.node.HostNeeds;
 import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.OwnerTask;
+import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.cluster.records.RevisionRecord;
 import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.cluster.records.UnfinishedOperations;
@@ -24,7 +25,9 @@ import dev.quorate.kernel.plan.CheckPreconditions;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.model.spec.file.ClusterFile;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -34,11 +37,11 @@ import java.util.stream.Stream;
  * Makes the hosts and the cluster match the cluster file. To create a cluster, all hosts are needed; later, hosts that
  * cannot be worked on are left out.
  *
- * @param added the member that {@code cluster grow} has added to the file
+ * @param added the members that {@code cluster grow} has added to the file
  * @param ending runs when the cluster is up
  * @param editsFile whether the file was changed in memory, and is to be written only when the checks have passed
  */
-public record ClusterUp(Optional<NodeSpec> added, PlanOptions options, Ending ending, boolean editsFile)
+public record ClusterUp(List<NodeSpec> added, PlanOptions options, Ending ending, boolean editsFile)
         implements ClusterOperation {
 
     /** An action that follows an operation. */
@@ -53,11 +56,11 @@ public record ClusterUp(Optional<NodeSpec> added, PlanOptions options, Ending en
     }
 
     public ClusterUp(PlanOptions options, Ending ending) {
-        this(Optional.empty(), options, ending);
+        this(List.of(), options, ending, false);
     }
 
-    public ClusterUp(Optional<NodeSpec> added, PlanOptions options, Ending ending) {
-        this(added, options, ending, false);
+    public static ClusterUp growing(List<NodeSpec> added, PlanOptions options) {
+        return new ClusterUp(added, options, (_, _) -> {}, true);
     }
 
     public ClusterUp editingFile() {
@@ -66,7 +69,7 @@ public record ClusterUp(Optional<NodeSpec> added, PlanOptions options, Ending en
 
     @Override
     public String name() {
-        return added.isPresent() ? "cluster grow" : "cluster up";
+        return added.isEmpty() ? "cluster up" : "cluster grow";
     }
 
     @Override
@@ -77,6 +80,9 @@ public record ClusterUp(Optional<NodeSpec> added, PlanOptions options, Ending en
     @Override
     public List<Stage> plan(OperationContext cluster) {
         cluster.cluster().requireSameTls();
+        if (!cluster.reached().stream().map(NodeLayout::member).toList().containsAll(added)) {
+            return List.of(); // the host is reported
+        }
         Optional<UnfinishedOperation> first = UnfinishedOperations.of(cluster.clusterDirectory()).stream()
                 .filter(this::onlyStartsBeside)
                 .findFirst();
@@ -101,6 +107,7 @@ public record ClusterUp(Optional<NodeSpec> added, PlanOptions options, Ending en
                                 CheckPreconditions.of(
                                         cluster.name(),
                                         Stage.sequence(preparation.prerequisites(), JoinStages.edits(cluster))),
+                                checkJoin(cluster),
                                 FenceMember.reached(cluster),
                                 stages.parkLeftovers(),
                                 stages.parkFormerData()),
@@ -133,12 +140,29 @@ public record ClusterUp(Optional<NodeSpec> added, PlanOptions options, Ending en
                         .noneMatch(this::onlyStartsBeside));
     }
 
+    /** Finds what would keep a member from joining before it is in the file. Once it is, the plan may have to repair the cluster first. */
+    private Stage checkJoin(OperationContext cluster) {
+        if (added.isEmpty() || cluster.cluster().isNew()) {
+            return Stage.NONE;
+        }
+        ClusterSpec saved = ClusterFile.load(cluster.cluster().document().file());
+        RunningCluster running = cluster.etcd(OperationContext.current(cluster.all()));
+        return CheckPreconditions.of(
+                cluster.name(),
+                cluster.joining().stream()
+                        .filter(member -> saved.member(member.name()).isEmpty())
+                        .map(member -> Stage.of(new JoinStages(member, running, cluster, true).addMember()))
+                        .toList());
+    }
+
     private List<Stage> writeFile(OperationContext cluster, ClusterStages stages) {
         if (!editsFile) {
             return List.of();
         }
         return List.of(
-                CheckPreconditions.of(cluster.name(), List.of(stages.restartOutdated())), cluster.updateFileToApply());
+                CheckPreconditions.of(cluster.name(), List.of(stages.restartOutdated()))
+                        .onlyIf(added.isEmpty()),
+                cluster.updateFileToApply());
     }
 
     private Stage moveMembers(OperationContext cluster, ClusterStages stages) {
@@ -155,14 +179,20 @@ public record ClusterUp(Optional<NodeSpec> added, PlanOptions options, Ending en
                 .toList();
     }
 
-    /** A run that only repairs hosts leaves nothing to continue. */
     @Override
     public Optional<UnfinishedOperation> record(KnownCluster cluster) {
+        return records(cluster).stream().findFirst();
+    }
+
+    /** A run that only repairs hosts leaves nothing to continue. */
+    @Override
+    public List<UnfinishedOperation> records(KnownCluster cluster) {
         if (cluster.isNew() || options.recovering() || (!editsFile && AppliedFile.isCurrent(cluster))) {
-            return Optional.empty();
+            return List.of();
         }
-        return Optional.of(added.map(member -> UnfinishedOperations.growth(member, cluster.name()))
-                .orElseGet(() -> UnfinishedOperation.of(UnfinishedOperation.Kind.SETTINGS, name(), cluster.name())));
+        return added.isEmpty()
+                ? List.of(UnfinishedOperation.of(UnfinishedOperation.Kind.SETTINGS, name(), cluster.name()))
+                : UnfinishedOperations.growth(added, cluster.name());
     }
 
     /** The hosts then match the cluster file and the certificates on this machine, which is all that most operations want. */
@@ -185,11 +215,7 @@ public record ClusterUp(Optional<NodeSpec> added, PlanOptions options, Ending en
 
     /** Applying the cluster file would undo the steps of {@code other}, which cannot finish without a quorum. */
     private boolean onlyStartsBeside(UnfinishedOperation other) {
-        return added.isEmpty()
-                && !editsFile
-                && !options.recovering()
-                && !options.comparing()
-                && other.isAheadOfClusterFile();
+        return !editsFile && !options.recovering() && !options.comparing() && other.isAheadOfClusterFile();
     }
 
     @Override
@@ -230,7 +256,7 @@ public record ClusterUp(Optional<NodeSpec> added, PlanOptions options, Ending en
 
     @Override
     public boolean needs(NodeSpec member, KnownCluster cluster) {
-        return cluster.isNew();
+        return cluster.isNew() || added.contains(member);
     }
 
     @Override
@@ -253,17 +279,14 @@ public record ClusterUp(Optional<NodeSpec> added, PlanOptions options, Ending en
                 : new Risk.Disruption("the hosts will be changed as shown, except for those with the errors above");
     }
 
-    /**
-     * Saves the cluster file under the cluster's name, so that later commands need only the name, even if this one is
-     * interrupted.
-     */
+    @Override
+    public boolean savesFile() {
+        return !editsFile;
+    }
+
     @Override
     public void begin(KnownCluster cluster) {
-        if (editsFile) {
-            AppliedFile.keepCopy(cluster);
-        } else {
-            cluster.keep();
-        }
+        AppliedFile.keepCopy(cluster);
         if (cluster.isNew()) {
             RevisionRecord.write(cluster.clusterDirectory(), 0);
         }

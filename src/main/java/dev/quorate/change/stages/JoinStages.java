@@ -31,15 +31,18 @@ import java.util.Optional;
  */
 public record JoinStages(NodeLayout layout, RunningCluster cluster, OperationContext context, boolean parked) {
 
-    public List<Stage> stages() {
-        JoiningMember newcomer = new JoiningMember(layout.node());
+    AddMember addMember() {
         List<MemberIdentity> earlier = context.joining().stream()
                 .takeWhile(other -> !other.member().equals(layout.member()))
                 .<MemberIdentity>map(other -> new JoiningMember(other.node()))
                 .toList();
-        AddMember add = new AddMember(newcomer, cluster, parked, earlier);
+        return new AddMember(new JoiningMember(layout.node()), cluster, parked, earlier);
+    }
+
+    public List<Stage> stages() {
+        JoiningMember newcomer = new JoiningMember(layout.node());
         return Stage.sequence(
-                List.of(Stage.of(add)),
+                List.of(Stage.of(addMember())),
                 configure(),
                 List.of(
                         Stage.of(StartMember.withNewData(layout.node())),

@@ -90,7 +90,7 @@ public record LeaveStages(
     }
 
     /** The step that costs the vote, for a check in advance. */
-    Stage removeMember() {
+    public Stage removeMember() {
         return removeMember(new JoiningMember(leaving.node()), cluster.etcd(others));
     }
 

@@ -121,6 +121,11 @@ public record TurnOnTls(ClusterUp up, TlsSwitch change, Reconnection reconnectio
     }
 
     @Override
+    public boolean savesFile() {
+        return up.savesFile();
+    }
+
+    @Override
     public void begin(KnownCluster cluster) {
         up.begin(cluster);
     }

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -65,12 +66,20 @@ public final class UnfinishedOperations {
                 .inPhase(operation.member() + " has left the cluster, but the cluster file has not been updated", true);
     }
 
-    /** The addition of {@code member} as it begins. */
-    public static UnfinishedOperation growth(NodeSpec member, String cluster) {
-        return UnfinishedOperation.of(
-                        Kind.GROW, "cluster grow %s=%s".formatted(member.name(), member.address()), cluster)
-                .about(member.name())
-                .abandonedBy("cluster shrink %s %s".formatted(member.name(), cluster));
+    /** The addition of {@code members} as it begins. Each of them can be abandoned by itself. */
+    public static List<UnfinishedOperation> growth(List<NodeSpec> members, String cluster) {
+        return members.stream()
+                .map(member -> UnfinishedOperation.of(Kind.GROW, growCommand(members), cluster)
+                        .about(member.name())
+                        .continuedBy(growCommand(List.of(member)) + " " + cluster)
+                        .abandonedBy("cluster shrink %s %s".formatted(member.name(), cluster)))
+                .toList();
+    }
+
+    private static String growCommand(List<NodeSpec> members) {
+        return members.stream()
+                .map(member -> member.name() + "=" + member.address())
+                .collect(Collectors.joining(" ", "cluster grow ", ""));
     }
 
     /** A switch to TLS as it begins. */

@@ -51,15 +51,12 @@ record MigrateCommands(MemberChanges changes) implements CommandGroup {
                 .runs(this::migrate));
     }
 
-    /** The last word, if it is not a member with an address. */
     private static Optional<String> name(Values values) {
-        List<String> words = values.get(MEMBERS);
-        return words.isEmpty() || words.getLast().indexOf('=') >= 0 ? Optional.empty() : Optional.of(words.getLast());
+        return MemberArguments.of(values.get(MEMBERS)).cluster();
     }
 
     private static MemberMigration migration(Values values) {
-        List<String> words = values.get(MEMBERS);
-        List<String> members = words.subList(0, words.size() - (name(values).isPresent() ? 1 : 0));
+        List<String> members = MemberArguments.of(values.get(MEMBERS)).members();
         if (members.isEmpty()) {
             throw OperatorException.of(
                     ExitCode.BAD_ARGUMENTS,

@@ -13,6 +13,7 @@ import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.Effect;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.ValueTypes;
+import dev.quorate.kernel.command.Values;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.session.passphrase.PassphraseFlags;
 import java.util.List;
@@ -21,18 +22,26 @@ import java.util.Optional;
 /** {@code cluster grow} and {@code cluster shrink}: change hosts, membership and cluster file together. */
 record ResizeCommands(MemberChanges changes) implements CommandGroup {
 
-    private static final Argument<String> NEW_MEMBER =
-            Argument.required("member", ValueTypes.TEXT.named("name=address"), "name and address of the new member");
+    private static final Argument<List<String>> NEW_MEMBERS = Argument.oneOrMore(
+            "members",
+            ValueTypes.TEXT.named("name=address"),
+            "the new members with their addresses, followed by the cluster (default: the current cluster)");
 
     @Override
     public List<CommandSpec> commands() {
         return List.of(
-                changes.command("cluster grow", "Adds a member on a new host", Effect.DISRUPTS)
+                changes.command("cluster grow", "Adds one or more members on new hosts", Effect.DISRUPTS)
+                        .changes(values -> changes.choice()
+                                .target(
+                                        values.get(ClusterChoice.FILE),
+                                        arguments(values).cluster()))
                         .details("""
-                            Adds the member to the cluster file and runs 'cluster up'. The new member joins as a learner and is promoted to a voting member when it has caught up. The other members are not restarted.
+                            Adds the members to the cluster file and runs 'cluster up'. They join one at a time, each as a learner that is promoted to a voting member when it has caught up. The other members are not restarted. If a new host cannot be used, nothing is changed.
+
+                            Separate several members with spaces. To give a member a DNS name, write etcd4=10.0.0.4,etcd4.example.com. Add @HOST at the end if SSH must connect to a different host than the address.
 
                               cluster grow etcd4=10.0.0.4""")
-                        .arguments(NEW_MEMBER, ClusterChoice.NAME)
+                        .arguments(NEW_MEMBERS)
                         .flags(MemberChanges.PARK, PassphraseFlags.FILE, PassphraseFlags.ENVIRONMENT)
                         .runs(this::grow),
                 changes.command(
@@ -48,15 +57,21 @@ record ResizeCommands(MemberChanges changes) implements CommandGroup {
                         .runs(this::shrink));
     }
 
+    /** A single argument is a member, whatever its form. */
+    private static MemberArguments arguments(Values values) {
+        List<String> words = values.get(NEW_MEMBERS);
+        return words.size() == 1 ? new MemberArguments(words, Optional.empty()) : MemberArguments.of(words);
+    }
+
     private void grow(Invocation invocation) throws Exception {
-        NodeSpec member = NodeSpec.parse(invocation.get(NEW_MEMBER));
-        KnownCluster cluster = changes.choice().cluster(invocation);
+        NewMembers members = NewMembers.parse(arguments(invocation).members());
+        KnownCluster cluster =
+                changes.choice().cluster(invocation, arguments(invocation).cluster());
         MemberOwner.require(OwnerTask.ADD, cluster.spec());
         cluster.requireSameTls();
-        KnownCluster larger = cluster.spec().member(member.name()).equals(Optional.of(member))
-                ? cluster
-                : cluster.with(text -> text.withMember(member));
-        var growth = new ClusterUp(Optional.of(member), changes.options(invocation), (_, _) -> {});
+        KnownCluster larger = members.addTo(cluster);
+        members.warnings(cluster.spec()).forEach(invocation::note);
+        ClusterUp growth = ClusterUp.growing(members.in(larger), changes.options(invocation));
         changes.operations().get().run(invocation, larger, growth);
         changes.updateConnection(invocation, larger);
     }

@@ -14,6 +14,7 @@ import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.plan.CheckPreconditions;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.model.pki.IssueMode;
@@ -74,7 +75,9 @@ record ShrinkCluster(NodeSpec member, PlanOptions options, SnapshotTaker snapsho
                 && cluster.pki().hasAuthority()
                 && cluster.pki().signsHere();
         return Stage.sequence(
-                List.of(staying.checkAuthority().onlyIf(reissues)),
+                List.of(
+                        staying.checkAuthority().onlyIf(reissues),
+                        CheckPreconditions.of(member.name(), List.of(leaving.removeMember()))),
                 leaving.leavingTheHost(record(cluster.cluster()).orElseThrow()),
                 reissues
                         ? Stage.sequence(

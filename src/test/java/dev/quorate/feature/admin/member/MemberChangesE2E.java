@@ -63,8 +63,7 @@ class MemberChangesE2E {
     @Test
     @Order(1)
     void growsToFiveAndShrinksToThree() throws Exception {
-        change("cluster grow etcd4=" + cluster.address(4), 4);
-        change("cluster grow etcd5=" + cluster.address(5), 5);
+        change("cluster grow etcd4=%s etcd5=%s".formatted(cluster.address(4), cluster.address(5)), 5);
         change("cluster shrink etcd5", 4);
         change("cluster shrink etcd4", 3);
 

@@ -44,12 +44,17 @@ final class KilledCommand {
         return note.matches(".+ on .+: done \\(.*");
     }
 
+    /** Until {@code cluster grow} changes a host, it has left nothing that must be continued. */
+    private static boolean preparesGrowth(String line, String note) {
+        return line.contains("cluster grow") && note.matches(".*(issue certificates|update cluster file) on .*");
+    }
+
     public static void main(String[] words) {
         var left = new AtomicInteger(Integer.parseInt(words[2]));
         Program.Result result = Lab.console(Path.of(words[0]))
                 .noting(note -> {
                     System.err.println(note);
-                    if (isStep(note) && left.decrementAndGet() == 0) {
+                    if (isStep(note) && !preparesGrowth(words[1], note) && left.decrementAndGet() == 0) {
                         Runtime.getRuntime().halt(KILLED);
                     }
                 })
