@@ -46,12 +46,22 @@ final class GuardedWrites {
     private final List<Bytes> refused = new ArrayList<>();
     private int bytes;
     private long written;
+    private long revision;
 
     /** @param leases that exist; a key with any other lease is written without one */
     GuardedWrites(Keys keys, Set<Long> leases, UndoJournal.Entry journal) {
         this.keys = keys;
         this.leases = leases;
         this.journal = journal;
+    }
+
+    /** Begins a new transaction if {@code changes} do not fit into the present one. */
+    void addTogether(List<KeyChange> changes) {
+        if (batch.size() + changes.size() > MAX_KEYS
+                || bytes + changes.stream().mapToLong(KeyChange::size).sum() > MAX_BYTES) {
+            flush();
+        }
+        changes.forEach(this::add);
     }
 
     void add(KeyChange change) {
@@ -97,6 +107,7 @@ final class GuardedWrites {
                     left.stream().map(GuardedWrites::inspect).toList()));
             if (answer.succeeded()) {
                 written += left.size();
+                revision = answer.header().revision();
                 journal.add(answer.header(), range(left));
                 return;
             }
@@ -159,5 +170,10 @@ final class GuardedWrites {
     /** The keys that somebody else had changed. */
     List<Bytes> refused() {
         return refused;
+    }
+
+    /** Of the last transaction that has succeeded. */
+    long revision() {
+        return revision;
     }
 }

@@ -91,13 +91,15 @@ public record KeyRestore(Connections connections, UndoJournal journal) {
     }
 
     /**
-     * Makes {@code changes} in their order and without leases, for a caller that has shown them and asked.
-     *
-     * @return the keys that were left alone, because somebody changed them in the meantime
+     * @param refused the keys that were not written, because somebody changed them in the meantime
+     * @param revision of the last write
      */
-    public List<Bytes> write(Invocation invocation, List<KeyChange> changes) {
-        return write(invocation, Set.of(), target -> changes.forEach(target::add))
-                .refused();
+    public record Written(Set<Bytes> refused, long revision) {}
+
+    /** Makes changes in their order and without leases, for a caller that has shown them and asked. A group that fits is one transaction. */
+    public Written write(Invocation invocation, List<List<KeyChange>> groups) {
+        GuardedWrites writes = write(invocation, Set.of(), target -> groups.forEach(target::addTogether));
+        return new Written(Set.copyOf(writes.refused()), writes.revision());
     }
 
     private static void each(List<KeyChanges.Source> changes, Consumer<KeyChange> consumer) {

@@ -5,6 +5,7 @@ import dev.quorate.backup.history.ClusterPast;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.PointInTime;
+import dev.quorate.base.time.Sleeper;
 import dev.quorate.change.kubernetes.ApiServers;
 import dev.quorate.change.view.PlanHash;
 import dev.quorate.cluster.home.ClusterChoice;
@@ -42,7 +43,7 @@ final class KubeRepairCommands implements CommandGroup {
             Flag.bool("overwrite", "also replace existing objects that have changed");
 
     private static final String RESTORE = """
-        Lists the objects and asks for confirmation. The command creates the objects that are missing or are being deleted, including encrypted Secrets and custom resources. It never deletes an object. Objects that had a lease, such as events, are skipped. If you specify a single object together with --rev, --at or --snapshot, an existing object is replaced. To undo the restore, run kv revert --last.
+        Lists the objects and asks for confirmation. The command creates the objects that are missing or are being deleted, including encrypted Secrets and custom resources. It never deletes one of your objects. After 10 seconds it reads the objects again, and fails if Kubernetes has deleted any. Objects that had a lease, such as events, are skipped. If you specify a single object together with --rev, --at or --snapshot, an existing object is replaced. To undo the restore, run kv revert --last.
 
         Kubernetes compacts its history every 5 minutes. After that, the objects are available only from a snapshot or a continuous backup.
 
@@ -99,8 +100,9 @@ final class KubeRepairCommands implements CommandGroup {
         EtcdClient client = shared.connections().client();
         var now = new KubeRegistry(client.keys(), invocation.get(KubeCommands.PREFIX), 0);
         var journal = new UndoJournal(shared.stateDirectory(), shared.sessions(), shared.clock());
+        var keys = new KeyRestore(shared.connections(), journal);
         read(invocation, new ObjectSources(client, now, shared.past(), wanted, invocation::note))
-                .run(invocation, new KeyRestore(shared.connections(), journal));
+                .run(invocation, new ObjectWriter(invocation, keys, new GarbageCollector(client, now, Sleeper.real())));
     }
 
     private static ObjectRestore read(Invocation invocation, ObjectSources sources) throws InterruptedException {

@@ -1,6 +1,5 @@
 package dev.quorate.feature.data.kube;
 
-import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
@@ -14,10 +13,7 @@ import dev.quorate.kernel.output.Quoting;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.Tree;
 import dev.quorate.kernel.output.View;
-import dev.quorate.session.undo.KeyRestore;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Shows the objects that would be restored, asks, and writes their stored bytes under their own keys. Encrypted values stay
@@ -26,7 +22,6 @@ import java.util.stream.Collectors;
  * @param from the flag that names the source: {@code --rev 41}
  */
 record ObjectRestore(RestoredObjects objects, List<String> warnings, String from) {
-    private static final int NAMED = 5;
 
     /** @param root the wanted object in {@code source} */
     static ObjectRestore of(StoredObject root, KubeRegistry source, KubeRegistry now, String from, boolean overwrite) {
@@ -57,7 +52,7 @@ record ObjectRestore(RestoredObjects objects, List<String> warnings, String from
         }
     }
 
-    void run(Invocation invocation, KeyRestore keys) {
+    void run(Invocation invocation, ObjectWriter writer) throws InterruptedException {
         List<Entry> writes = objects.writes();
         if (invocation.dryRun()) {
             invocation.print(objects);
@@ -66,13 +61,14 @@ record ObjectRestore(RestoredObjects objects, List<String> warnings, String from
         }
         noteOthers(invocation);
         warnings.forEach(invocation::note);
+        writer.notice(writes).ifPresent(invocation::note);
         if (invocation.dryRun()) {
             invocation.note("%s would be restored with %s".formatted(RestoreResultView.objects(writes.size()), from));
         } else if (writes.isEmpty()) {
             invocation.print(new RestoreResultView(0));
         } else {
             new Confirmation(invocation).of(new Risk.Disruption(consequence(writes.size())));
-            write(invocation, keys, writes);
+            report(invocation, writes, writer.write(writes));
         }
     }
 
@@ -99,32 +95,50 @@ record ObjectRestore(RestoredObjects objects, List<String> warnings, String from
     }
 
     /** It is no failure if a controller was quicker to create an object. */
-    private static void write(Invocation invocation, KeyRestore keys, List<Entry> writes) {
-        Set<Bytes> refused = Set.copyOf(
-                keys.write(invocation, writes.stream().map(Entry::change).toList()));
-        invocation.print(new RestoreResultView(writes.size() - refused.size()));
-        List<Entry> left = writes.stream()
-                .filter(entry -> refused.contains(entry.earlier().stored().key()))
-                .toList();
-        String message = "these objects were skipped because Kubernetes changed them during the restore: "
-                + left.stream()
-                        .limit(NAMED)
-                        .map(entry -> entry.earlier().title())
-                        .collect(Collectors.joining(", "))
-                + (left.size() > NAMED ? " and " + (left.size() - NAMED) + " more" : "");
-        if (left.stream().anyMatch(entry -> entry.action() == Action.REPLACE)) {
-            throw OperatorException.of(ExitCode.ERROR, message, Hint.AGAIN);
+    private void report(Invocation invocation, List<Entry> writes, ObjectWriter.Outcome outcome) {
+        LostObjects lost = outcome.lost();
+        List<Entry> left = outcome.skipped();
+        invocation.print(new RestoreResultView((long) writes.size()
+                - left.size()
+                - lost.gone().size()
+                - lost.replaced().size()));
+        if (!lost.replaced().isEmpty()) {
+            invocation.note("their controllers have replaced these objects with new ones: "
+                    + StoredObject.titles(lost.replaced()));
+        }
+        String skipped = "these objects were skipped because Kubernetes changed them during the restore: "
+                + StoredObject.titles(left.stream().map(Entry::earlier).toList());
+        if (lost.gone().isEmpty() && left.stream().anyMatch(entry -> entry.action() == Action.REPLACE)) {
+            throw OperatorException.of(ExitCode.ERROR, skipped, Hint.AGAIN);
         }
         if (!left.isEmpty()) {
-            invocation.note(message);
+            invocation.note(skipped + "; to replace one, run: kube restore RESOURCE/NAME -n NAMESPACE " + from);
         }
         if (writes.getFirst().earlier().isNamespace() && writes.getFirst().action() == Action.REPLACE) {
             invocation.note("if Kubernetes was still deleting objects in the namespace, run the command again with the"
                     + " same source");
         }
+        requireNone(invocation, lost.gone());
     }
 
-    /** How many objects {@code kube restore} has written. */
+    private void requireNone(Invocation invocation, List<StoredObject> gone) {
+        if (gone.isEmpty()) {
+            return;
+        }
+        gone.forEach(object -> invocation.note("deleted again: " + object.title()));
+        throw OperatorException.of(
+                ExitCode.ERROR,
+                "Kubernetes has deleted %s again after the restore: %s"
+                        .formatted(RestoreResultView.objects(gone.size()), StoredObject.titles(gone)),
+                Hint.fix("if you need these objects, restore their missing owners or restart kube-controller-manager")
+                        .plus(
+                                ", then ",
+                                Hint.repeat(
+                                        "run the command again with %s; add --overwrite if a controller has created them again"
+                                                .formatted(from))));
+    }
+
+    /** How many objects {@code kube restore} has written, and Kubernetes has kept. */
     private record RestoreResultView(long restored) implements View {
 
         static String objects(long count) {

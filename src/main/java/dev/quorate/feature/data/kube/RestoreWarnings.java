@@ -3,8 +3,11 @@ package dev.quorate.feature.data.kube;
 import dev.quorate.format.kubernetes.KubeValue;
 import dev.quorate.kernel.output.Quoting;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -50,28 +53,33 @@ record RestoreWarnings(List<StoredObject> restored, KubeRegistry source, KubeReg
                         .formatted(Quoting.of(name), Quoting.of("crd/" + name), from));
     }
 
-    /** The objects of a namespace come with their owners. */
+    /** One owner is enough to keep an object. An owner that was created again has another UID, and does not count. */
     private Stream<String> owners() {
-        if (restored.size() != 1) {
-            return Stream.empty();
-        }
-        StoredObject object = restored.getFirst();
-        List<String> kinds = object.texts("metadata", "ownerReferences", "kind");
-        List<String> names = object.texts("metadata", "ownerReferences", "name");
-        List<String> ids = object.texts("metadata", "ownerReferences", "uid");
-        List<String> gone = new ArrayList<>();
-        for (int index = 0; index < Math.min(kinds.size(), names.size()); index++) {
-            var owner = new WantedObject(kinds.get(index), object.name().namespace(), names.get(index));
-            if (owner.in(now)
-                    .filter(found -> ids.containsAll(found.texts("metadata", "uid")))
-                    .isPresent()) {
-                return Stream.empty();
+        var graph = new OwnerGraph(restored);
+        Map<OwnerReference, Boolean> existing = new HashMap<>();
+        Map<OwnerReference, List<StoredObject>> orphans = new LinkedHashMap<>();
+        for (StoredObject object : restored) {
+            List<OwnerReference> owners = OwnerReference.of(object);
+            if (graph.owners(object).isEmpty()
+                    && owners.stream().noneMatch(owner -> existing.computeIfAbsent(owner, this::exists))) {
+                owners.forEach(owner ->
+                        orphans.computeIfAbsent(owner, _ -> new ArrayList<>()).add(object));
             }
-            gone.add(("the owner of this object does not exist, so Kubernetes will delete the object again;"
-                            + " restore the owner first: kube restore %s %s")
-                    .formatted(owner.words(), from));
         }
-        return gone.stream();
+        return orphans.entrySet().stream()
+                .map(each -> ("Kubernetes will delete %s again, because the owner does not exist or has a new UID;"
+                                + " restore the owner first: kube restore %s %s")
+                        .formatted(
+                                StoredObject.titles(each.getValue()),
+                                each.getKey().object().words(),
+                                from));
+    }
+
+    private boolean exists(OwnerReference owner) {
+        return owner.object()
+                .in(now)
+                .filter(found -> owner.refersTo(found) && !found.isTerminating())
+                .isPresent();
     }
 
     private Stream<String> volumes() {

@@ -5,22 +5,17 @@ import dev.quorate.kernel.output.TableView;
 import dev.quorate.kernel.output.Tree;
 import dev.quorate.session.undo.KeyChange;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * What {@code kube restore} does with each object of its source. All are in memory, because Kubernetes may compact the source
  * away while the operator reads the list.
  */
 record RestoredObjects(List<Entry> entries) implements TableView {
-    /** Controllers create these as soon as their namespace is there. */
-    private static final Set<String> MADE_AT_ONCE = Set.of("serviceaccounts/default", "configmaps/kube-root-ca.crt");
-
     enum Action {
         CREATE("create"),
         REPLACE("replace"),
@@ -86,36 +81,8 @@ record RestoredObjects(List<Entry> entries) implements TableView {
         return entries.stream().filter(entry -> entry.action == action).count();
     }
 
-    /**
-     * The entries to write, in the order to write them: the namespace first, and each owner right before what it owns. The
-     * garbage collector deletes an object whose owner is missing, and a controller creates what its object lacks.
-     */
     List<Entry> writes() {
-        Map<String, StoredObject> byId = new HashMap<>();
-        entries.forEach(entry -> entry.earlier.texts("metadata", "uid").forEach(id -> byId.put(id, entry.earlier)));
-        Map<String, String> order = new HashMap<>();
-        entries.forEach(entry -> order.put(entry.earlier.path(), position(entry.earlier, byId)));
-        return entries.stream()
-                .filter(entry -> entry.action.writes())
-                .sorted(Comparator.comparing(entry -> order.get(entry.earlier.path())))
-                .toList();
-    }
-
-    /** A text that sorts as {@link #writes} needs. Of several owners, the first counts. */
-    private static String position(StoredObject object, Map<String, StoredObject> byId) {
-        if (object.isNamespace() || MADE_AT_ONCE.contains(object.title())) {
-            return object.isNamespace() ? "0" : "1";
-        }
-        List<String> line = new ArrayList<>();
-        Optional<StoredObject> next = Optional.of(object);
-        while (next.isPresent() && !line.contains(next.get().path())) {
-            line.addFirst(next.get().path());
-            next = next.get().texts("metadata", "ownerReferences", "uid").stream()
-                    .filter(byId::containsKey)
-                    .findFirst()
-                    .map(byId::get);
-        }
-        return "2" + String.join("\0", line);
+        return entries.stream().filter(entry -> entry.action.writes()).toList();
     }
 
     /** Notes count the others, which can be many. */

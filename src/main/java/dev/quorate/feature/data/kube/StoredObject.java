@@ -5,6 +5,8 @@ import dev.quorate.format.kubernetes.KubeObject;
 import dev.quorate.format.kubernetes.KubeValue;
 import dev.quorate.kernel.output.Quoting;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * An object of Kubernetes with its key. Of an encrypted one, only the name is known.
@@ -13,6 +15,7 @@ import java.util.List;
  */
 record StoredObject(String path, KeyValue stored, KubeValue value) {
     static final KubeResource NAMESPACES = new KubeResource("namespaces");
+    private static final int NAMED = 5;
 
     static StoredObject of(KeyValue stored, String prefix) {
         return new StoredObject(
@@ -38,6 +41,11 @@ record StoredObject(String path, KeyValue stored, KubeValue value) {
         return Quoting.of(resource().name() + "/" + name().name());
     }
 
+    /** Empty if it is encrypted. */
+    Optional<String> uid() {
+        return texts("metadata", "uid").stream().findFirst();
+    }
+
     boolean isNamespace() {
         return resource().equals(NAMESPACES);
     }
@@ -50,5 +58,11 @@ record StoredObject(String path, KeyValue stored, KubeValue value) {
     /** See {@link KubeObject#texts}. */
     List<String> texts(String... fields) {
         return value instanceof KubeObject object ? object.texts(fields) : List.of();
+    }
+
+    /** The titles of the first few {@code objects}, for a message. */
+    static String titles(List<StoredObject> objects) {
+        return objects.stream().limit(NAMED).map(StoredObject::title).collect(Collectors.joining(", "))
+                + (objects.size() > NAMED ? " and " + (objects.size() - NAMED) + " more" : "");
     }
 }

@@ -58,7 +58,7 @@ record WantedObject(String resource, String namespace, String name) {
         return isNamespace()
                 ? "--namespace " + Quoting.of(name)
                 : Quoting.of(resource + "/" + name)
-                        + (namespace.equals("default") ? "" : " -n " + Quoting.of(namespace));
+                        + (namespace.isEmpty() || namespace.equals("default") ? "" : " -n " + Quoting.of(namespace));
     }
 
     /** For messages. */

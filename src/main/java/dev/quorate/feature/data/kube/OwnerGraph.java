@@ -1,0 +1,89 @@
+package dev.quorate.feature.data.kube;
+
+import dev.quorate.format.kubernetes.KubeObject;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Which of some objects own which others, and the order of writing that follows from it. */
+final class OwnerGraph {
+    /** Controllers create these as soon as their namespace is there. */
+    private static final Set<String> MADE_AT_ONCE = Set.of("serviceaccounts/default", "configmaps/kube-root-ca.crt");
+
+    private final List<StoredObject> objects;
+    private final Map<String, List<StoredObject>> byName;
+    private final Map<String, List<StoredObject>> dependents = new HashMap<>();
+
+    OwnerGraph(List<StoredObject> objects) {
+        this.objects = objects;
+        this.byName = objects.stream()
+                .collect(Collectors.groupingBy(object -> object.name().name()));
+        for (StoredObject object : objects) {
+            owners(object)
+                    .forEach(owner -> dependents
+                            .computeIfAbsent(owner.path(), _ -> new ArrayList<>())
+                            .add(object));
+        }
+    }
+
+    /** Those that are in this graph. */
+    List<StoredObject> owners(StoredObject object) {
+        return OwnerReference.of(object).stream()
+                .flatMap(owner -> byName.getOrDefault(owner.object().name(), List.of()).stream()
+                        .filter(owner::refersTo))
+                .toList();
+    }
+
+    /**
+     * All objects, each after all its owners, because the garbage collector deletes an object whose owners are missing. A group is an
+     * object with its dependents. It belongs into one transaction, because a controller creates what its object lacks.
+     */
+    List<List<StoredObject>> inOrder() {
+        List<StoredObject> sorted = objects.stream()
+                .sorted(Comparator.comparingLong(OwnerGraph::rank))
+                .toList();
+        Set<String> placed = new HashSet<>();
+        List<List<StoredObject>> groups = new ArrayList<>();
+        for (StoredObject object : sorted) {
+            if (object.isNamespace() || owners(object).isEmpty()) {
+                groups.add(withDependents(object, placed));
+            }
+        }
+        // What is left depends on a cycle of owners.
+        groups.add(sorted.stream()
+                .filter(object -> !placed.contains(object.path()))
+                .toList());
+        return groups;
+    }
+
+    /** Any object may own an encrypted one. Those come last, the oldest first: an owner is usually older than its dependents. */
+    private static long rank(StoredObject object) {
+        if (object.isNamespace()) {
+            return -3;
+        }
+        if (MADE_AT_ONCE.contains(object.title())) {
+            return -2;
+        }
+        return object.value() instanceof KubeObject ? -1 : object.stored().createRevision();
+    }
+
+    private List<StoredObject> withDependents(StoredObject root, Set<String> placed) {
+        List<StoredObject> group = new ArrayList<>(List.of(root));
+        placed.add(root.path());
+        for (int next = 0; next < group.size(); next++) {
+            for (StoredObject dependent :
+                    dependents.getOrDefault(group.get(next).path(), List.of())) {
+                if (owners(dependent).stream().allMatch(owner -> placed.contains(owner.path()))
+                        && placed.add(dependent.path())) {
+                    group.add(dependent);
+                }
+            }
+        }
+        return group;
+    }
+}
