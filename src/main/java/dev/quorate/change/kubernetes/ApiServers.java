@@ -66,8 +66,12 @@ public final class ApiServers {
         return found.stream().map(each -> each.member.name()).toList();
     }
 
-    /** Whether one of them registers itself under {@code address}. */
-    public boolean has(String address) {
+    /** Those of {@code addresses} under which none of them registers itself. */
+    public List<String> others(List<String> addresses) {
+        return addresses.stream().filter(address -> !has(address)).toList();
+    }
+
+    private boolean has(String address) {
         return found.stream()
                 .anyMatch(each -> each.state.address().map(address::equals).orElse(false) || each.member.isAt(address));
     }

@@ -16,7 +16,7 @@ import java.util.Optional;
  */
 record ControlPlane(String name, Host host, Polling polling) {
     private static final ShellScript SHOW = script("search for a Kubernetes API server");
-    private static final ShellScript READY = script("ask the API server whether it is ready");
+    static final ShellScript READY = script("ask the API server whether it is ready");
 
     private static ShellScript script(String purpose) {
         return ShellScript.file("control-plane", purpose).withProcessFunctions();
@@ -66,7 +66,7 @@ record ControlPlane(String name, Host host, Polling polling) {
                             .formatted(
                                     name, polling.limit().toSeconds(), problem().orElse("it has only just started")),
                     "the changes to etcd are complete; check the logs in /var/log/pods/kube-system_kube-* and"
-                            + " 'journalctl -u kubelet' on that host");
+                            + " 'journalctl -u kubelet' on that host. If it cannot decrypt objects, add the earlier keys to its EncryptionConfiguration");
         }
     }
 }

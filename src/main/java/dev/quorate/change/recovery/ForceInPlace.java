@@ -93,7 +93,7 @@ public record ForceInPlace(KnownCluster cluster, NodeSpec survivor, Recovery rec
     private List<String> aboutClients(Node member) throws InterruptedException {
         Optional<ApplicationData> keys = recovery.clients().inPlace(member);
         return new ClientWarnings(keys, keys.map(ApplicationData::cluster), PresentState.UNKNOWN, false)
-                .forSameCluster(recovery.apiServers().names());
+                .forSameCluster(recovery.apiServers());
     }
 
     @Override

@@ -180,7 +180,7 @@ public final class ForceNewCluster implements RecoveryOperation {
                 ? PresentState.UNKNOWN
                 : recovery.clients().present(context, others, keys, recovery.record());
         return new ClientWarnings(keys, users, present, recovery.record().pauses())
-                .forNewCluster(recovery.apiServers().names());
+                .forNewCluster(recovery.apiServers());
     }
 
     /** The size of the data is known only after the hosts were checked. An interrupted recovery has used the room already. */
@@ -252,7 +252,7 @@ public final class ForceNewCluster implements RecoveryOperation {
         }
         losses.addAll(left.losses());
         losses.addAll(recovery.warnings());
-        losses.addAll(recovery.apiServersMeanwhile(Optional.empty()));
+        losses.addAll(recovery.apiServersMeanwhile());
         return String.join("; ", losses);
     }
 

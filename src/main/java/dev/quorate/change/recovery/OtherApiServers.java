@@ -1,41 +1,70 @@
 package dev.quorate.change.recovery;
 
-import dev.quorate.adapter.etcd.Bytes;
-import dev.quorate.adapter.etcd.KeyRange;
-import dev.quorate.backup.snapshot.VerifiedSnapshot;
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.base.failure.Interruption;
+import dev.quorate.change.kubernetes.ApiReadiness;
 import dev.quorate.change.kubernetes.ApiServers;
-import dev.quorate.format.kubernetes.KubeValue;
-import dev.quorate.format.snapshot.SnapshotFile;
-import dev.quorate.format.snapshot.SnapshotKeys;
+import dev.quorate.change.recovery.clients.ApplicationData;
+import dev.quorate.change.recovery.clients.KubernetesKeys;
 import dev.quorate.kernel.output.Quoting;
-import java.nio.file.Files;
+import dev.quorate.model.application.Application;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
-/** The API servers of Kubernetes that are registered in a snapshot, and that a recovery cannot restart. */
+/**
+ * The API servers of Kubernetes that are registered in the data of a recovery, and that it cannot restart. Those that this machine can
+ * reach are asked whether they are ready.
+ */
 final class OtherApiServers {
-    private Optional<List<String>> registered = Optional.empty();
+    private final ApiServers restarted;
+    private Predicate<String> usesCluster = _ -> true;
 
-    /** Their addresses. The snapshot of a recovery is always the same, and is read once. */
-    List<String> besides(ApiServers restarted, VerifiedSnapshot snapshot) {
-        if (registered.isEmpty()) {
-            registered = Optional.of(ClientAdvice.hasPrefix(snapshot, KubeValue.REGISTRY) ? read(snapshot) : List.of());
-        }
-        return registered.get().stream()
-                .filter(address -> !restarted.has(address))
-                .map(Quoting::of)
-                .toList();
+    OtherApiServers(ApiServers restarted) {
+        this.restarted = restarted;
     }
 
-    private static List<String> read(VerifiedSnapshot snapshot) {
-        if (!Files.exists(snapshot.file())) {
-            return List.of(); // it is not on this machine
+    /** A snapshot may be from another cluster, whose API servers must not be contacted. */
+    void askOnly(List<String> addresses) {
+        usesCluster = addresses::contains;
+    }
+
+    /** What to do for each, and what is known about it. */
+    List<String> report(ApplicationData contents, Host here) {
+        KubernetesKeys data = contents.kubernetes();
+        List<String> lines = restarted.others(data.apiServers()).stream()
+                .map(address -> "restart the API server at %s, and its controller manager and scheduler; %s"
+                        .formatted(Quoting.of(address), described(readiness(address, data, here))))
+                .collect(Collectors.toCollection(ArrayList::new));
+        if (restarted.names().isEmpty() && contents.applications().contains(Application.KUBERNETES)) {
+            lines.add(
+                    "only etcd has been recovered; after you have restarted the API servers, check Kubernetes with: kubectl get --raw /readyz");
+            List<String> keys = data.encryptionKeys();
+            if (!keys.isEmpty()) {
+                lines.add("the API servers need the keys for objects that are " + String.join(", or ", keys));
+            }
         }
-        try (SnapshotKeys keys = SnapshotKeys.open(
-                new SnapshotFile(snapshot.file()), KeyRange.prefix(Bytes.of(KubeValue.MASTER_LEASES)))) {
-            return keys.names().stream()
-                    .map(name -> name.key().word().substring(KubeValue.MASTER_LEASES.length()))
-                    .toList();
+        return lines;
+    }
+
+    private ApiReadiness readiness(String address, KubernetesKeys data, Host here) {
+        Optional<String> url = data.url(address);
+        try {
+            return url.isPresent() && usesCluster.test(address)
+                    ? ApiReadiness.of(url.get(), here)
+                    : ApiReadiness.UNKNOWN;
+        } catch (InterruptedException e) {
+            throw new Interruption(e);
         }
+    }
+
+    private static String described(ApiReadiness readiness) {
+        return switch (readiness) {
+            case READY -> "it reports that it is ready, but it still has the old data in its cache";
+            case NOT_READY -> "it is not ready";
+            case UNKNOWN -> "Quorate could not check whether it is ready";
+        };
     }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.change.recovery;
 
+import dev.quorate.adapter.remote.Host;
 import dev.quorate.backup.snapshot.VerifiedSnapshot;
 import dev.quorate.base.concurrent.Pending;
 import dev.quorate.base.failure.ExitCode;
@@ -28,6 +29,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,7 +59,8 @@ public final class Recovery {
     private Optional<String> splitWarning = Optional.empty();
     private Optional<String> firstRefused = Optional.empty();
     private final ApiServers apiServers = new ApiServers();
-    private final OtherApiServers otherApiServers = new OtherApiServers();
+    private final OtherApiServers otherApiServers = new OtherApiServers(apiServers);
+    private Optional<Host> here = Optional.empty();
     private final RecoveryClients clients = new RecoveryClients();
     private boolean pauses = true;
 
@@ -153,7 +156,7 @@ public final class Recovery {
         surveyExcluded(context);
         revision = Optional.of(
                 new RevisionBump(bump, used.highest(), context.spec().etcd().version()));
-        apiServers.survey(context);
+        surveyApiServers(context);
         v2 = V2Loss.of(context.all(), context.reached());
     }
 
@@ -214,11 +217,31 @@ public final class Recovery {
         return apiServers;
     }
 
-    /** @param data empty while it is not known */
-    List<String> apiServersMeanwhile(Optional<VerifiedSnapshot> data) {
-        return ClientAdvice.beforeRecovery(
-                apiServers.names(),
-                data.map(known -> otherApiServers.besides(apiServers, known)).orElse(List.of()));
+    OtherApiServers otherApiServers() {
+        return otherApiServers;
+    }
+
+    void surveyApiServers(OperationContext context) throws InterruptedException {
+        apiServers.survey(context);
+        here = Optional.of(context.tools().here());
+    }
+
+    List<String> apiServersMeanwhile() {
+        return apiServers.names().isEmpty()
+                ? List.of()
+                : List.of("the Kubernetes API server on %s is stopped during the recovery"
+                        .formatted(String.join(", ", apiServers.names())));
+    }
+
+    /** Whether Kubernetes works again, as far as that can be checked. */
+    List<String> aboutKubernetes(Optional<ApplicationData> data) {
+        List<String> lines = new ArrayList<>();
+        if (!apiServers.names().isEmpty()) {
+            lines.add("the API server is ready on %s; if the cluster has other nodes, restart their kubelets"
+                    .formatted(String.join(", ", apiServers.names())));
+        }
+        data.ifPresent(known -> lines.addAll(otherApiServers.report(known, here.orElseThrow())));
+        return lines;
     }
 
     /** The record of a recovery on the original data of {@code survivor}. It only tells {@code recover} which line continues it. */
@@ -308,9 +331,8 @@ public final class Recovery {
         }
         UsableHints hints = UsableHints.of(cluster.spec());
         Optional<ApplicationData> contents = clients.contents(data.file(), cluster.clusterDirectory(), record());
-        new ClientAdvice(data, contents, apiServers.names(), otherApiServers.besides(apiServers, data))
-                .lines()
-                .forEach(line -> invocation.note(hints.in(line)));
+        aboutKubernetes(contents).forEach(invocation::note);
+        new ClientAdvice(data, contents, apiServers.names()).lines().forEach(line -> invocation.note(hints.in(line)));
         noteExcluded(invocation, cluster);
         var saved = new SavedSettings(cluster.clusterDirectory(), record().token());
         contents.ifPresent(
@@ -346,9 +368,9 @@ public final class Recovery {
         return record().first().map(member -> member + " accepts writes now" + others);
     }
 
-    /** {@code prod serves again after 12 s}, counted from the confirmation. */
+    /** Speaks only of etcd. The time is counted from the confirmation, and is not the length of the outage. */
     String servesAgain(KnownCluster cluster) {
-        return "%s is available again after %d s"
+        return "%s: etcd is available again %d s after the recovery began"
                 .formatted(
                         cluster.name(),
                         Duration.between(begun.orElseThrow(), served.orElseGet(clock::instant))

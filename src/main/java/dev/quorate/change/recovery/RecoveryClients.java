@@ -51,6 +51,11 @@ final class RecoveryClients {
         return inPlace;
     }
 
+    /** What {@link #inPlace(Node)} has found. */
+    Optional<ApplicationData> inPlace() {
+        return inPlace;
+    }
+
     /** What is left to do for Patroni, as far as {@link #inPlace(Node)} has found it. */
     List<String> afterInPlace() {
         return inPlace.map(data -> data.aboutPatroniAfter(false)).orElse(List.of());

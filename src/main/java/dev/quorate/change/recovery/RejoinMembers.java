@@ -77,7 +77,7 @@ public record RejoinMembers(NodeSpec survivor, Recovery recovery, boolean asks) 
     @Override
     public void survey(OperationContext context) throws InterruptedException {
         recovery.surveyExcluded(context);
-        recovery.apiServers().survey(context);
+        recovery.surveyApiServers(context);
         for (Node node : OperationContext.nodes(context.reached())) {
             if (node.name().equals(survivor.name())) {
                 recovery.clients().inPlace(node);
@@ -123,6 +123,7 @@ public record RejoinMembers(NodeSpec survivor, Recovery recovery, boolean asks) 
         cluster.recordApplied();
         invocation.note("%s, with the data of %s; writes that only the others had are lost"
                 .formatted(recovery.servesAgain(cluster), survivor.name()));
+        recovery.aboutKubernetes(recovery.clients().inPlace()).forEach(invocation::note);
         recovery.noteExcluded(invocation, cluster);
         recovery.clients().afterInPlace().forEach(invocation::note);
         RecoveryRecord.delete(cluster.clusterDirectory());

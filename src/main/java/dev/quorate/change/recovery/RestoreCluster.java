@@ -41,6 +41,7 @@ public final class RestoreCluster implements RecoveryOperation, AutoCloseable {
         this.recovery = recovery;
         this.inputs = source.snapshot().sha256();
         this.source = source;
+        recovery.otherApiServers().askOnly(List.of());
     }
 
     RestoreCluster(KnownCluster cluster, VerifiedSnapshot snapshot, Recovery recovery) {
@@ -149,8 +150,9 @@ public final class RestoreCluster implements RecoveryOperation, AutoCloseable {
                 ? PresentState.UNKNOWN
                 : recovery.clients()
                         .present(context, OperationContext.nodes(context.reached()), data, recovery.record());
+        present.kubernetes().ifPresent(now -> recovery.otherApiServers().askOnly(now.apiServers()));
         return new ClientWarnings(data, users, present, recovery.record().pauses())
-                .forNewCluster(recovery.apiServers().names());
+                .forNewCluster(recovery.apiServers());
     }
 
     /** @throws OperatorException if the snapshot is from a newer minor version: etcd {@code version} would not start with it */
@@ -194,12 +196,9 @@ public final class RestoreCluster implements RecoveryOperation, AutoCloseable {
                 .ifPresent(reader -> losses.add(
                         "%s reads and verifies the snapshot (its revisions are not checked for gaps), and the other members copy the data from it"
                                 .formatted(reader.member())));
-        if (source.remote().isPresent() && !recovery.apiServers().names().isEmpty()) {
-            losses.add("stop any Kubernetes API server yourself that is not a pod on one of these hosts");
-        }
         source.salvageLoss().ifPresent(loss -> losses.add(loss.headline()));
         losses.addAll(recovery.warnings());
-        losses.addAll(recovery.apiServersMeanwhile(Optional.of(source.snapshot())));
+        losses.addAll(recovery.apiServersMeanwhile());
         return new Risk.Loss(String.join("; ", losses), name);
     }
 

@@ -17,6 +17,8 @@ public sealed interface KubeValue permits KubeObject, KubeValue.Unreadable {
     /** Below this, each API server that runs has a key, which ends in its address. */
     String MASTER_LEASES = REGISTRY + "masterleases/";
 
+    String NOT_ENCRYPTED = "not encrypted";
+
     /** What it is, in a few words: {@code v1 Pod}, {@code encrypted by aescbc with key1}. */
     String description();
 
@@ -54,6 +56,11 @@ public sealed interface KubeValue permits KubeObject, KubeValue.Unreadable {
     /** Whether the API server has encrypted {@code value}. */
     static boolean isEncrypted(Bytes value) {
         return value.startsWith(Bytes.of("k8s:enc:"));
+    }
+
+    /** The provider and the key that an API server needs to read {@code value}, or {@link #NOT_ENCRYPTED}. */
+    static String encryption(Bytes value) {
+        return isEncrypted(value) ? encrypted(value).description() : NOT_ENCRYPTED;
     }
 
     private static Optional<KubeValue> decode(Bytes value, boolean belowPrefix) {

@@ -43,7 +43,6 @@ class ClientAdviceTest {
                                 authentication,
                                 List.of(prefixes).stream().map(Bytes::of).toList()),
                         Optional.empty(),
-                        List.of(),
                         List.of())
                 .lines();
     }

@@ -16,19 +16,19 @@ public final class ApplicationData {
 
     private final List<Application> applications;
     private final List<PatroniScope> patroni;
+    private final KubernetesKeys kubernetes;
     private final LeasedKeys leased;
     private final StoredCluster cluster;
     private final long revision;
 
+    /** The applications that were recognized by their keys. */
+    record Found(List<Application> applications, List<PatroniScope> patroni, KubernetesKeys kubernetes) {}
+
     /** @param revision that a member with this data reports */
-    ApplicationData(
-            List<Application> applications,
-            List<PatroniScope> patroni,
-            LeasedKeys leased,
-            StoredCluster cluster,
-            long revision) {
-        this.applications = List.copyOf(applications);
-        this.patroni = List.copyOf(patroni);
+    ApplicationData(Found found, LeasedKeys leased, StoredCluster cluster, long revision) {
+        this.applications = List.copyOf(found.applications());
+        this.patroni = List.copyOf(found.patroni());
+        this.kubernetes = found.kubernetes();
         this.leased = leased;
         this.cluster = cluster;
         this.revision = revision;
@@ -50,6 +50,10 @@ public final class ApplicationData {
 
     public List<Application> applications() {
         return applications;
+    }
+
+    public KubernetesKeys kubernetes() {
+        return kubernetes;
     }
 
     public StoredCluster cluster() {

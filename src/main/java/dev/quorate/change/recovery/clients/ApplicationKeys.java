@@ -35,6 +35,7 @@ final class ApplicationKeys extends KeyChangeVisitor {
 
     private final BoltDatabase database;
     private final ApplicationFinder finder = new ApplicationFinder();
+    private final KubernetesKeys kubernetes = new KubernetesKeys();
     private final SequencedSet<String> pending = new LinkedHashSet<>();
 
     /** The keys whose values may be needed. */
@@ -58,7 +59,11 @@ final class ApplicationKeys extends KeyChangeVisitor {
                         keys.finder.found().stream().map(FoundApplication::application))
                 .distinct()
                 .toList();
-        return new ApplicationData(applications, patroni, keys.leased(), cluster.cluster(), revisions.current());
+        return new ApplicationData(
+                new ApplicationData.Found(applications, patroni, keys.kubernetes),
+                keys.leased(),
+                cluster.cluster(),
+                revisions.current());
     }
 
     /** Those of {@code names} that {@code database} has, if they have a lease or belong to Patroni. */
@@ -75,10 +80,12 @@ final class ApplicationKeys extends KeyChangeVisitor {
         String word = name.word();
         kept.remove(name);
         if (change.deletion()) {
+            kubernetes.delete(word);
             pending.remove(word);
             return;
         }
-        if (change.lease() != 0 || PatroniScope.mayNeed(word)) {
+        kubernetes.put(word, change.value());
+        if ((change.lease() != 0 && !KubernetesKeys.onlyExpires(word, change.value())) || PatroniScope.mayNeed(word)) {
             kept.put(name, new Kept(new StoredKey(name, database.position(value), value.length()), change.lease()));
         }
         if (pending.add(word) && pending.size() > MAX_PENDING) {

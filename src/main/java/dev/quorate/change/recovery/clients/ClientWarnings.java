@@ -1,5 +1,6 @@
 package dev.quorate.change.recovery.clients;
 
+import dev.quorate.change.kubernetes.ApiServers;
 import dev.quorate.format.store.StoredCluster;
 import dev.quorate.model.application.Application;
 import java.util.ArrayList;
@@ -24,9 +25,9 @@ public record ClientWarnings(
     /**
      * For a recovery that makes a new cluster.
      *
-     * @param apiServers the members on whose hosts the recovery restarts an API server of Kubernetes
+     * @param apiServers those of Kubernetes that the recovery restarts
      */
-    public List<String> forNewCluster(List<String> apiServers) {
+    public List<String> forNewCluster(ApiServers apiServers) {
         List<String> lines = forSameCluster(apiServers);
         if (users.filter(StoredCluster::authentication).isPresent()) {
             lines.add("Afterwards, " + RESTART_LOGINS + ".");
@@ -36,7 +37,8 @@ public record ClientWarnings(
 
     /** For data that is restored into a directory, and started by the operator. */
     public static List<String> forLocalRestore(ApplicationData data) {
-        List<String> lines = new ArrayList<>(data.leased().aboutLocks(Optional.empty()));
+        List<String> lines = new ArrayList<>(KubernetesWarnings.encryption(data.kubernetes(), Optional.empty()));
+        lines.addAll(data.leased().aboutLocks(Optional.empty()));
         lines.addAll(data.aboutPatroniBefore(false));
         lines.addAll(PatroniSettingsWarnings.of(data.patroni(), PresentState.UNKNOWN));
         return lines;
@@ -57,8 +59,8 @@ public record ClientWarnings(
     }
 
     /** For a recovery after which the cluster keeps its ID and its Raft log. */
-    public List<String> forSameCluster(List<String> apiServers) {
-        List<String> lines = new ArrayList<>();
+    public List<String> forSameCluster(ApiServers apiServers) {
+        List<String> lines = new ArrayList<>(KubernetesWarnings.before(data, present, apiServers));
         if (data.isPresent()) {
             lines.addAll(data.get().describe(present));
             lines.addAll(data.get().aboutPatroniBefore(pauses));
@@ -69,7 +71,7 @@ public record ClientWarnings(
                     + " Its settings go back in time too, so first copy its file patroni.dynamic.json.");
         }
         users.ifPresent(restored -> lines.addAll(UserChanges.lines(restored, present.cluster())));
-        toRestart(data.map(ApplicationData::applications).orElse(List.of()), apiServers)
+        toRestart(data.map(ApplicationData::applications).orElse(List.of()), apiServers.names())
                 .forEach(application -> lines.add("Afterwards, for %s, %s.%s"
                         .formatted(application.title(), application.afterRecovery(), application.caveat())));
         return lines;

@@ -33,10 +33,10 @@ import java.util.stream.Stream;
  * @param keys those of the keys in question that exist
  * @param ofMajority whether the databases of a majority were examined; otherwise the newest of them may lag
  */
-public record PresentState(Optional<StoredCluster> cluster, Optional<Map<Bytes, KeyValue>> keys, boolean ofMajority) {
+public record PresentState(Optional<StoredCluster> cluster, Optional<Map<Bytes, KeyValue>> keys, boolean ofMajority, Optional<KubernetesKeys> kubernetes) {
 
     /** After a loss of quorum, no member that is left knows it. */
-    public static final PresentState UNKNOWN = new PresentState(Optional.empty(), Optional.empty(), false);
+    public static final PresentState UNKNOWN = new PresentState(Optional.empty(), Optional.empty(), false, Optional.empty());
 
     private record Member(Node node, MemberDatabase database) {}
 
@@ -71,7 +71,26 @@ public record PresentState(Optional<StoredCluster> cluster, Optional<Map<Bytes, 
                 keys.map(all -> all.stream().collect(Collectors.toMap(KeyValue::key, Function.identity()))),
                 newest.filter(member -> 2 * members.size()
                                 > member.database().cluster().members().size())
-                        .isPresent());
+                        .isPresent(),
+                newest.isPresent() && restored.isPresent()
+                        ? kubernetes(newest.get().node(), etcd, restored.get().kubernetes())
+                        : Optional.empty());
+    }
+
+    private static Optional<KubernetesKeys> kubernetes(
+            Node node, Supplier<RunningCluster> etcd, KubernetesKeys restored) throws InterruptedException {
+        if (restored.isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<ApplicationData> stored = ApplicationData.of(node);
+        if (stored.isPresent()) {
+            return stored.map(ApplicationData::kubernetes);
+        }
+        try (EtcdClient client = etcd.get().connect()) {
+            return Optional.of(restored.counterpart(client.keys()));
+        } catch (OperatorException _) {
+            return Optional.empty();
+        }
     }
 
     /** Empty if either settings are not known. A key that is older than the restored one does not count as the present one. */

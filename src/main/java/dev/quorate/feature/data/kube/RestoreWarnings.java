@@ -177,6 +177,6 @@ record RestoreWarnings(List<StoredObject> restored, KubeRegistry source, KubeReg
     }
 
     private static String form(StoredObject object) {
-        return KubeValue.isEncrypted(object.stored().value()) ? object.value().description() : "not encrypted";
+        return KubeValue.encryption(object.stored().value());
     }
 }

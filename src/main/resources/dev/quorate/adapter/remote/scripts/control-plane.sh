@@ -1,5 +1,5 @@
 #!/bin/sh
-# The static pods of a Kubernetes control plane, except etcd. $1 is show, stop, start, restart, or ready with the API server's URL.
+# The static pods of a Kubernetes control plane, except etcd. $1 is show, stop, start, restart, or ready or status with the API server's URL.
 # A pod is stopped while its manifest is in the folder $stopped. That folder exists until all are started again.
 set -eu
 base=/etc/kubernetes
@@ -97,12 +97,18 @@ restart() {
     end 5 $old
 }
 
+# Prints the HTTP status of /readyz at $1. Without curl, it prints that of a refused login.
+status() {
+    if command -v curl >/dev/null; then
+        curl -gsk --noproxy '*' -m 5 -o /dev/null -w '%{http_code}' "$1/readyz" || true
+    else
+        echo 401
+    fi
+}
+
 # Prints why the API server at $1 is not ready. kubectl is for hosts without curl, and API servers without anonymous access.
 ready() {
-    status=401
-    if command -v curl >/dev/null; then
-        status=$(curl -gsk --noproxy '*' -m 5 -o /dev/null -w '%{http_code}' "$1/readyz" || true)
-    fi
+    status=$(status "$1")
     case $status in
     200) ;;
     000) echo "$1 does not answer" ;;
@@ -120,4 +126,5 @@ stop) stop ;;
 start) start "$2" ;;
 restart) restart "$2" ;;
 ready) ready "$2" ;;
+status) status "$2" ;;
 esac
