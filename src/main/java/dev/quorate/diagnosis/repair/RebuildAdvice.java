@@ -118,7 +118,14 @@ public record RebuildAdvice(Repairs repairs, ClusterEvidence evidence) {
     }
 
     private static String skipped(LastSnapshot snapshot) {
-        List<Path> files = snapshot.skipped();
+        return damaged(snapshot.skipped())
+                + snapshot.elsewhere()
+                        .map(file -> "; a newer snapshot was saved as %s, which you can restore instead"
+                                .formatted(Quoting.of(file.toString())))
+                        .orElse("");
+    }
+
+    private static String damaged(List<Path> files) {
         if (files.isEmpty()) {
             return "";
         }

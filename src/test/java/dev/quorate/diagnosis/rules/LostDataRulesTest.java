@@ -50,7 +50,9 @@ class LostDataRulesTest {
 
     @Test
     void saysWhyItDoesNotRestoreTheNewestSnapshot() {
-        LastSnapshot snapshot = new LastSnapshot(Path.of("a.db"), TIME, 12).skipping(List.of(Path.of("/x/b.db")));
+        LastSnapshot snapshot = new LastSnapshot(Path.of("a.db"), TIME, 12)
+                .skipping(List.of(Path.of("/x/b.db")))
+                .mentioning(Optional.of(Path.of("/y/c.db")));
 
         Assessment assessment = new BrokenCluster()
                 .withoutData()
@@ -60,7 +62,8 @@ class LostDataRulesTest {
                 .assessment();
 
         assertThat(assessment.diagnosis().advice().getFirst().effect())
-                .endsWith("; the newer snapshot b.db is damaged or unreadable");
+                .endsWith(
+                        "; the newer snapshot b.db is damaged or unreadable; a newer snapshot was saved as /y/c.db, which you can restore instead");
     }
 
     @Test

@@ -134,8 +134,11 @@ public record SnapshotFeature(SharedServices shared) implements Feature {
                                 found.saved(),
                                 found.revision(),
                                 Optional.of(Quoting.of(found.file().toString())),
-                                found.skipped()));
-        return new RestoreSources(shared.backups()).best(cluster, newest);
+                                found.skipped(),
+                                Optional.empty()));
+        return new RestoreSources(shared.backups())
+                .best(cluster, newest)
+                .map(best -> best.mentioning(new SavedElsewhere(cluster).newerThan(best)));
     }
 
     /** When the newest snapshot of {@code cluster} on this machine was saved. It is not verified; empty if none can be read. */

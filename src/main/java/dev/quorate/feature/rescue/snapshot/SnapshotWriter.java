@@ -4,12 +4,14 @@ import dev.quorate.backup.snapshot.SnapshotCompression;
 import dev.quorate.backup.snapshot.WorkDirectory;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
+import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.output.Compat;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.Tree;
 import dev.quorate.kernel.output.View;
+import dev.quorate.session.SettingName;
 import dev.quorate.session.StateDirectory;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,10 +29,25 @@ record SnapshotWriter(
         Path file = suffixed ? named : Path.of(named + SnapshotCompression.SUFFIX);
         if (invocation.dryRun()) {
             invocation.note("would save a snapshot to " + file);
-        } else if (compress) {
+            return;
+        }
+        if (compress) {
             saveCompressed(invocation, file);
         } else {
             write(invocation, file, saved -> invocation.print(new SavedView(file.toString(), saved)));
+        }
+        // Endpoints in the command may be those of a stray member, or of another cluster.
+        if (saver.sessions()
+                .current()
+                .layers()
+                .line()
+                .find(SettingName.ENDPOINTS)
+                .isEmpty()) {
+            saver.sessions()
+                    .current()
+                    .cluster()
+                    .ifPresent(name ->
+                            new SavedElsewhere(new ClusterDirectory(stateDirectory.cluster(name))).remember(file));
         }
     }
 
