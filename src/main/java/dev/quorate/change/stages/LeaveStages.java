@@ -18,8 +18,10 @@ import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.cluster.records.UnfinishedOperations;
 import dev.quorate.kernel.plan.CheckPreconditions;
+import dev.quorate.kernel.plan.ForwardingStep;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -65,7 +67,11 @@ public record LeaveStages(
                 leave(reach),
                 List.of(Stage.of(
                         new RecordOperation(cluster, UnfinishedOperations.afterLeaving(operation, cluster.name())))),
-                ifReachable(reach, removal(false).stages(this::stop, step -> new IfDataCanMove(leaving.node(), step))),
+                ifReachable(reach, removal(false).stages(this::stop, step -> new IfDataCanMove(leaving.node(), step)))
+                        .stream()
+                        .map(stage -> stage.map(
+                                step -> new OnOldHost(step, leaving.member().address())))
+                        .toList(),
                 List.of(remember()));
     }
 
@@ -79,6 +85,14 @@ public record LeaveStages(
                 List.of(removal(purge).checkData()),
                 leave(new Reach(leaving.host())),
                 removal(purge).stages(this::stop, UnaryOperator.identity()));
+    }
+
+    /** A member that moves has one name on two hosts. */
+    private record OnOldHost(Step wrapped, String address) implements ForwardingStep {
+        @Override
+        public StepLabel label() {
+            return new StepLabel(wrapped.title(), wrapped.target(), wrapped.target() + " at " + address);
+        }
     }
 
     private RemovalStages removal(boolean purge) {

@@ -47,7 +47,9 @@ record AlikeRows(PlanRow first, Set<String> targets, boolean named) {
 
     /** The sentence without the reason and the period. */
     String action(PlanDetail detail) {
-        return detail.describe(first.step(), targets) + (first.isUncertain() ? ", if necessary" : "");
+        return detail.describe(
+                        first.step(), targets.size() == 1 ? Set.of(first.label().shownTarget()) : targets)
+                + (first.isUncertain() ? ", if necessary" : "");
     }
 
     /** Merges rows into one. Lines that are the same in all rows are kept as they are. */

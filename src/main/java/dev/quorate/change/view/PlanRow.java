@@ -5,6 +5,7 @@ import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.Hint;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.StepDescription;
+import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepOutcome;
 import dev.quorate.kernel.plan.StepState;
 import java.util.List;
@@ -16,7 +17,7 @@ import java.util.Optional;
  * @param why the reason in JSON and in tables
  * @param reason the same without the step that this one depends on; empty if it is not known yet
  */
-record PlanRow(String step, String target, State state, String why, String reason, List<Change> changes) {
+record PlanRow(StepLabel label, State state, String why, String reason, List<Change> changes) {
 
     /** The state of a step. */
     enum State {
@@ -46,25 +47,31 @@ record PlanRow(String step, String target, State state, String why, String reaso
         changes = List.copyOf(changes);
     }
 
-    private PlanRow(String step, String target, State state, String why, List<Change> changes) {
-        this(step, target, state, why, why, changes);
+    private PlanRow(StepLabel label, State state, String why, List<Change> changes) {
+        this(label, state, why, why, changes);
+    }
+
+    String step() {
+        return label.title();
+    }
+
+    String target() {
+        return label.target();
     }
 
     static PlanRow of(StepOutcome outcome) {
-        String step = outcome.step().title();
-        String target = outcome.step().target();
+        StepLabel label = outcome.step().label();
         if (outcome.failure().isPresent()) {
             return failed(outcome, outcome.failure().get());
         }
         return switch (outcome.before()) {
             case StepState.Done(String found, List<String> warnings, boolean differs) ->
-                new PlanRow(step, target, State.DONE, found, Change.all(warnings));
-            case StepState.Needed(String why, List<Change> changes) ->
-                new PlanRow(step, target, State.NEEDED, why, changes);
+                new PlanRow(label, State.DONE, found, Change.all(warnings));
+            case StepState.Needed(String why, List<Change> changes) -> new PlanRow(label, State.NEEDED, why, changes);
             case StepState.UnknownUntil later ->
-                new PlanRow(step, target, State.LATER, later.text(), later.why(), later.changes());
+                new PlanRow(label, State.LATER, later.text(), later.why(), later.changes());
             case StepState.Blocked(String reason, Hint remedy) ->
-                new PlanRow(step, target, State.REFUSED, reason, List.of(Change.of(remedy.text())));
+                new PlanRow(label, State.REFUSED, reason, List.of(Change.of(remedy.text())));
         };
     }
 
@@ -72,8 +79,7 @@ record PlanRow(String step, String target, State state, String why, String reaso
         Failure failure = thrown.failure();
         State state = outcome.refused() ? State.REFUSED : State.UNSEEN;
         return new PlanRow(
-                outcome.step().title(),
-                outcome.step().target(),
+                outcome.step().label(),
                 state,
                 failure.what(),
                 Change.all(Optional.ofNullable(failure.hint()).stream().toList()));
@@ -81,7 +87,7 @@ record PlanRow(String step, String target, State state, String why, String reaso
 
     /** The reason that a plan shows to people; empty if it is obvious or not known yet. */
     String shownReason() {
-        return StepDescription.of(step).is(StepDescription.Option.NO_REASON) ? "" : reason;
+        return StepDescription.of(step()).is(StepDescription.Option.NO_REASON) ? "" : reason;
     }
 
     /** Whether the step may turn out to be unnecessary when the steps before it have run. */
@@ -89,15 +95,15 @@ record PlanRow(String step, String target, State state, String why, String reaso
         return state == State.LATER
                 && reason.isEmpty()
                 && changes.isEmpty()
-                && !StepDescription.of(step).is(StepDescription.Option.CERTAIN);
+                && !StepDescription.of(step()).is(StepDescription.Option.CERTAIN);
     }
 
     /** Keeps only what a summary shows, so that more rows can be grouped. */
     PlanRow withoutDetails() {
-        return new PlanRow(step, target, isUncertain() ? State.LATER : State.NEEDED, "", List.of());
+        return new PlanRow(label, isUncertain() ? State.LATER : State.NEEDED, "", List.of());
     }
 
     PlanRow with(List<Change> otherChanges) {
-        return new PlanRow(step, target, state, why, reason, otherChanges);
+        return new PlanRow(label, state, why, reason, otherChanges);
     }
 }

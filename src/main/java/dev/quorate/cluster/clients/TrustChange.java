@@ -63,6 +63,10 @@ public record TrustChange(Kind kind, Path authorities) implements ClientChange {
 
     private static String replace(Application application, String file, String setting, Application.Trait rereads) {
         String replace = "Replace its " + file + (setting.isEmpty() ? "" : " (" + setting + ")");
+        if (application == Application.KUBERNETES) {
+            // The rotation pauses for a restart, which is its only sign that an API server has the files.
+            return replace + ", and restart the API servers, unless you have done both since the previous step.";
+        }
         String then = application.has(rereads)
                 ? ". It loads the files again for each connection, and needs no restart."
                 : ", and " + application.toRestart() + ".";

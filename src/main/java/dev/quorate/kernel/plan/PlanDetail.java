@@ -51,7 +51,7 @@ public enum PlanDetail {
                 .collect(Collectors.groupingBy(
                         StepLabel::title,
                         LinkedHashMap::new,
-                        Collectors.mapping(StepLabel::target, Collectors.toList())));
+                        Collectors.mapping(StepLabel::shownTarget, Collectors.toList())));
         return targets.entrySet().stream()
                 .map(step -> describe(step.getKey(), step.getValue()))
                 .collect(Collectors.joining("; "));

@@ -125,8 +125,8 @@ public final class PlanProgress implements PlanListener, AutoCloseable {
     }
 
     private void tell(StepOutcome outcome, String result) {
-        String step =
-                detail.describe(outcome.step().title(), List.of(outcome.step().target()));
+        String step = detail.describe(
+                outcome.step().title(), List.of(outcome.step().label().shownTarget()));
         report("%s: %s (%s)".formatted(step, result, DurationText.seconds(outcome.took())));
     }
 

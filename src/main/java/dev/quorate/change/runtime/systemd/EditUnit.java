@@ -33,10 +33,11 @@ public final class EditUnit extends InformedStep<MemberSources> {
         this.scope = scope;
         Path file = layout.spec().service().file();
         this.unit = new WriteUnit(
-                layout.host(),
-                layout.unit(),
-                layout.joined(),
-                host -> host.files().read(file).length > 0);
+                        layout.host(),
+                        layout.unit(),
+                        layout.joined(),
+                        host -> host.files().read(file).length > 0)
+                .within(scope);
     }
 
     @Override

@@ -114,8 +114,8 @@ public final class SystemdRuntime extends InstalledRuntime {
         }
         ContentComparison meaning =
                 new OwnContent(layout, Optional.of(layout.unit().rendered()));
-        return Optional.of(
-                AdoptedFileGuard.around(new WriteUnit(layout.host(), layout.unit(), layout.joined(), meaning), layout));
+        return Optional.of(AdoptedFileGuard.around(
+                new WriteUnit(layout.host(), layout.unit(), layout.joined(), meaning).within(scope), layout));
     }
 
     @Override

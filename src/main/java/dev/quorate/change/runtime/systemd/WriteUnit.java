@@ -9,6 +9,7 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.step.host.ContentComparison;
 import dev.quorate.change.step.host.WantedFile;
+import dev.quorate.cluster.node.EditScope;
 import dev.quorate.cluster.node.ServiceUnit;
 import dev.quorate.cluster.node.StartGuard;
 import dev.quorate.kernel.plan.Change;
@@ -42,6 +43,7 @@ public final class WriteUnit extends InformedStep<Optional<PresentFile>> {
     private final Host host;
     private final ServiceUnit unit;
     private final WantedFile file;
+    private EditScope scope = EditScope.EVERYTHING;
 
     /**
      * @param joined whether its member already belongs to the cluster
@@ -51,6 +53,12 @@ public final class WriteUnit extends InformedStep<Optional<PresentFile>> {
         this.host = host;
         this.unit = unit;
         this.file = new WantedFile(host, unit.rendered(), joined, meaning);
+    }
+
+    /** A repair does not warn about limits, which would distract from what the operator must do. */
+    public WriteUnit within(EditScope other) {
+        scope = other;
+        return this;
     }
 
     @Override
@@ -108,7 +116,9 @@ public final class WriteUnit extends InformedStep<Optional<PresentFile>> {
         }
         List<String> warnings = new ArrayList<>(warnings(additions(shown)));
         boolean differs = !warnings.isEmpty();
-        values(shown, LIMIT).forEach(limit -> warnings.add(notInEffect(limit)));
+        if (scope == EditScope.EVERYTHING) {
+            values(shown, LIMIT).forEach(limit -> warnings.add(notInEffect(limit)));
+        }
         return new StepState.Done("enabled", warnings, differs);
     }
 

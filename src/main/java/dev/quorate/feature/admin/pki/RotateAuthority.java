@@ -80,6 +80,11 @@ record RotateAuthority(Phase phase, RestartRules rules, PassphraseSource passphr
     }
 
     @Override
+    public String settled() {
+        return "step %d of 3 is already done".formatted(phase.number());
+    }
+
+    @Override
     public String inputs() {
         return newKeys ? "new keys" : "";
     }

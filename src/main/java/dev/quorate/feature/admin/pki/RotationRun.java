@@ -35,25 +35,27 @@ record RotationRun(SharedServices shared, Invocation invocation, KnownCluster cl
         }
         runPhases(
                 change,
+                rotation.isOpen(),
                 Phase.left(rotation).stream()
                         .filter(phase -> phase.number() <= last)
                         .map(phase -> new RotateAuthority(phase, order.rules(invocation), passphrases, newKeys))
                         .toList());
     }
 
-    private void runPhases(RollingChange change, List<RotateAuthority> steps) throws Exception {
+    /** @param resumed whether an earlier run may have done the first step, whose demands on the clients must not be repeated */
+    private void runPhases(RollingChange change, boolean resumed, List<RotateAuthority> steps) throws Exception {
         ApiServerPause pause = pause();
         for (RotateAuthority step : steps) {
             boolean last = step.equals(steps.getLast());
             pause.requireRestartedFor(step.phase(), invocation.dryRun());
-            if (invocation.dryRun()
-                    && !last
-                    && shared.operations().preview(cluster, step).settled()) {
+            boolean pauses = pause.mayFollow(step.phase());
+            boolean mayBeDone = invocation.dryRun() || (resumed && !pauses && step.equals(steps.getFirst()));
+            if (mayBeDone && !last && shared.operations().preview(cluster, step).settled()) {
                 invocation.note(
                         "step %d of 3 is already done".formatted(step.phase().number()));
                 continue;
             }
-            boolean pauses = pause.mayFollow(step.phase());
+
             PlanReport report = change.run(invocation, cluster, step, last || pauses);
             if (invocation.dryRun() && !report.settled() && !last) {
                 invocation.note(pauses ? STOPS : "the next step can be shown only after this step has run");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.change.runtime.systemd.WriteUnit;
 import dev.quorate.change.step.host.ContentComparison;
+import dev.quorate.cluster.node.EditScope;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.StepState;
@@ -93,6 +94,9 @@ class UnitAdditionsTest {
                     .asString()
                     .startsWith("LimitNOFILE=65536 of etcd.service is not in effect: the process has 20000");
         });
+        assertThat(step.within(EditScope.ESSENTIALS).inspect())
+                .as("in a repair")
+                .isEqualTo(StepState.done("enabled"));
     }
 
     @Test

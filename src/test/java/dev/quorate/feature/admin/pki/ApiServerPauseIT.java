@@ -39,10 +39,12 @@ class ApiServerPauseIT {
 
         assertThat(stopped.status()).isOne();
         assertThat(stopped.error())
-                .anyMatch(line -> line.startsWith("Error: the rotation has stopped after step 1 of 3"));
+                .anyMatch(line -> line.startsWith("Paused: the rotation has stopped after step 1 of 3"));
         assertThat(next).exists();
         assertThat(program().runCommand("kube restart sandbox --yes").status()).isEqualTo(7);
-        program().commandSucceeds(ROTATE);
+        assertThat(program().commandSucceeds(ROTATE).text())
+                .contains("step 1 of 3 is already done")
+                .doesNotContain("up to date", "needs no restart", "Clients keep working during this step");
         assertThat(next).doesNotExist();
     }
 

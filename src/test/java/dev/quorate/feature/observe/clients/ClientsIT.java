@@ -187,13 +187,12 @@ class ClientsIT {
                         .map(each -> each + "\n")
                         .collect(Collectors.joining()));
 
-        String last = program()
-                .commandSucceeds("member replace etcd3 --host %s9 --dry-run".formatted(network))
-                .errorText();
+        Program.Result move = program().commandSucceeds("member replace etcd3 --host %s9 --dry-run".formatted(network));
         String other =
                 program().commandSucceeds("cluster shrink etcd1 --dry-run").errorText();
 
-        assertThat(last)
+        assertThat(move.output()).contains("records from etcd3 at " + network);
+        assertThat(move.errorText())
                 .contains("knows only the old addresses", network + "9:", "Patroni has keys")
                 .containsPattern("Still connected: etcdctl at .*etcd3");
         assertThat(other).contains("Clients will no longer reach a member at").doesNotContain("Still connected");
