@@ -72,9 +72,8 @@ class ApiServersOnHostsIT {
         String line = "recover restore " + home.resolve("a.db") + " prod";
 
         assertThat(cluster.run(line + " --dry-run").output())
-                .containsPattern("Stop the Kubernetes API server on etcd1");
-        assertThat(cluster.refused(line))
-                .contains("API server on etcd1 is stopped during the recovery", "API server at 192.0.2.7 yourself");
+                .contains("Stop the Kubernetes API server on etcd1", "API server at 192.0.2.7 yourself");
+        assertThat(cluster.refused(line)).contains("API server on etcd1 is stopped during the recovery");
         assertThat(processes()).isEqualTo(before);
         List<String> notes = cluster.run(line + " --yes").error();
 
@@ -95,7 +94,9 @@ class ApiServersOnHostsIT {
             copyExportAndRestart();
         }
 
-        cluster.run(line);
+        assertThat(cluster.run(line).text())
+                .contains("step 2 of 3 is already done")
+                .doesNotContain("--etcd-cafile", "needs no restart");
 
         nodes.awaitApiServers();
         nodes.kubectl("create configmap rotated");

@@ -122,6 +122,28 @@ class RestoredApplicationsIT {
         assertThat(value(SHOP + "failover")).isNotEmpty();
     }
 
+    @Test
+    void namesTheEncryptionKeysThatKubernetesMayHaveRetired() {
+        start(1, EtcdBinaries.V3_5);
+        run("put /registry/secrets/a/gone k8s:enc:aescbc:v1:key0:x; del /registry/secrets/a/gone");
+        run("put /registry/secrets/a/db k8s:enc:aescbc:v1:key1:x");
+        run("put /registry/events/a/leader.1 x --lease %s; put /registry/masterleases/127.0.0.9 x --lease %1$s"
+                .formatted(lease()));
+        Path snapshot = home.resolve("old.db");
+        run("snapshot save " + snapshot);
+        run("del /registry/events/a/leader.1; put /registry/secrets/a/db k8s:enc:aescbc:v1:key2:x; defrag");
+        String needed = "below /registry/secrets/ that are encrypted by aescbc with key1. ";
+
+        assertThat(run("recover restore " + snapshot + " lab --dry-run"))
+                .containsSubsequence(
+                        "First stop the Kubernetes API server at 127.0.0.9", needed, "with key2", "This data has keys")
+                .doesNotContain("key0", "/events/");
+        assertThat(run("snapshot restore %s --data-dir %s --dry-run".formatted(snapshot, home.resolve("data"))))
+                .contains(needed + "It is unknown");
+        assertThat(run("recover force-new-cluster lab --from etcd1 --dry-run"))
+                .contains("First stop the Kubernetes API server at 127.0.0.9", "with key2. It is unknown");
+    }
+
     @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {EtcdBinaries.V3_4, EtcdBinaries.V3_6, EtcdBinaries.V3_7})

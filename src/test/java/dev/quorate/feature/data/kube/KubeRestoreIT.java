@@ -20,6 +20,8 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -210,7 +212,7 @@ class KubeRestoreIT {
                         .runCommand("kube restore cm/c1 -n shop --dry-run")
                         .error()
                         .getFirst())
-                .contains("the owner of this object does not exist", "kube restore StatefulSet/owner -n shop --rev");
+                .contains("Kubernetes will delete configmaps/c1 again", "kube restore StatefulSet/owner -n shop --rev");
     }
 
     @Test
@@ -245,6 +247,48 @@ class KubeRestoreIT {
         deleteShop();
         assertThat(program().runCommand("kube restore -n shop --yes").errorText())
                 .contains("warning: Kubernetes needs up to 3 minutes to reserve the restored node ports (32207)");
+    }
+
+    @Test
+    void warnsOfOwnersThatDoNotComeBackWithTheNamespace() {
+        for (String name : List.of("kept", "gone", "again")) {
+            String owned =
+                    ",\"ownerReferences\":[{\"apiVersion\":\"example.com/v1\",\"kind\":\"Tenant\",\"name\":\"%s\",\"uid\":\"%1$s\"}]"
+                            .formatted(name);
+            put("example.com/tenants/" + name, object("Tenant", name, ""));
+            put("configmaps/shop/" + name, object("ConfigMap", "of-" + name, owned));
+        }
+        deleteShop();
+        delete("example.com/tenants/gone");
+        put("example.com/tenants/again", object("Tenant", "other", ""));
+
+        assertThat(program().runCommand("kube restore -n shop --dry-run").errorText())
+                .contains(
+                        "delete configmaps/gone again",
+                        "delete configmaps/again again",
+                        "kube restore Tenant.example.com/gone")
+                .doesNotContain("configmaps/kept");
+    }
+
+    @Test
+    void asksForARestartIfLeasesAreEncryptedAndFailsIfObjectsDisappear() throws Exception {
+        put("namespaces/kube-system", object("Namespace", "system", ""));
+        put("leases/kube-system/kube-scheduler", "k8s:enc:aescbc:v1:key1:...");
+        deleteShop();
+        assertThat(program().runCommand("kube restore -n shop --dry-run").errorText())
+                .contains("restart every kube-controller-manager before you continue");
+
+        var restore = CompletableFuture.supplyAsync(() -> program().runCommand("kube restore -n shop --yes"));
+        Waits.await("the objects")
+                .ignoreException(NoSuchElementException.class)
+                .until(() -> get("secrets/shop/db").version() == 1);
+        delete("secrets/shop/db");
+        delete("limitranges/shop/limits");
+        put("limitranges/shop/limits", "k8s:enc:aescbc:v1:key1:another");
+
+        assertThat(restore.get().status()).isOne();
+        assertThat(restore.get().output()).endsWith("\n9 objects restored\n");
+        assertThat(restore.get().error()).contains("deleted again: secrets/db", "deleted again: limitranges/limits");
     }
 
     @Test

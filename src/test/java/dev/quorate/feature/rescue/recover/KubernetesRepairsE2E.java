@@ -14,6 +14,8 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -80,6 +82,11 @@ class KubernetesRepairsE2E {
         nodes.kubectl("scale deployment web -n shop --replicas 3");
         KubernetesNodes.await("a third pod")
                 .until(() -> nodes.kubectl("get pods -n shop -o name").lines().count() == 3);
+    }
+
+    @RepeatedTest(10)
+    void chainsOfOwnersStayAfterARestore(RepetitionInfo round) {
+        new OwnerChains(cluster, "chains-" + round.getCurrentRepetition()).assertKeptAfterRestore();
     }
 
     private static void createShop() throws IOException {

@@ -34,6 +34,8 @@ class StaticPodsE2E {
             cluster.assertRepaired("shop");
             assertThat(cluster.manifest("etcd1")).contains("--initial-cluster-state=existing", "etcd2=", "etcd3=");
             assertThat(cluster.manifest("etcd2")).isEqualTo(second);
+
+            new OwnerChains(cluster, "chains").assertKeptAfterRestore();
         }
     }
 }
