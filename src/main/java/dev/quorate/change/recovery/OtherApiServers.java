@@ -62,7 +62,7 @@ final class OtherApiServers {
 
     private static String described(ApiReadiness readiness) {
         return switch (readiness) {
-            case READY -> "it reports that it is ready, but it still has the old data in its cache";
+            case READY -> "it reports that it is ready, but it may still have the old data in its cache";
             case NOT_READY -> "it is not ready";
             case UNKNOWN -> "Quorate could not check whether it is ready";
         };
