@@ -50,7 +50,9 @@ record RotationRun(SharedServices shared, Invocation invocation, KnownCluster cl
             pause.requireRestartedFor(step.phase(), invocation.dryRun());
             boolean pauses = pause.mayFollow(step.phase());
             boolean mayBeDone = invocation.dryRun() || (resumed && !pauses && step.equals(steps.getFirst()));
-            if (mayBeDone && !last && shared.operations().preview(cluster, step).settled()) {
+            if (mayBeDone
+                    && !last
+                    && shared.operations().preview(invocation, cluster, step).settled()) {
                 invocation.note(
                         "step %d of 3 is already done".formatted(step.phase().number()));
                 continue;
