@@ -36,7 +36,8 @@ final class KubernetesWarnings {
         } else if (restarted.names().isEmpty() && data.get().applications().contains(Application.KUBERNETES)) {
             lines.add(stop("every Kubernetes API server"));
         }
-        lines.addAll(encryption(data.get().kubernetes(), present.ofMajority() ? present.kubernetes() : Optional.empty()));
+        lines.addAll(
+                encryption(data.get().kubernetes(), present.ofMajority() ? present.kubernetes() : Optional.empty()));
         return lines;
     }
 

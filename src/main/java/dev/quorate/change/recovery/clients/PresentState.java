@@ -33,10 +33,15 @@ import java.util.stream.Stream;
  * @param keys those of the keys in question that exist
  * @param ofMajority whether the databases of a majority were examined; otherwise the newest of them may lag
  */
-public record PresentState(Optional<StoredCluster> cluster, Optional<Map<Bytes, KeyValue>> keys, boolean ofMajority, Optional<KubernetesKeys> kubernetes) {
+public record PresentState(
+        Optional<StoredCluster> cluster,
+        Optional<Map<Bytes, KeyValue>> keys,
+        boolean ofMajority,
+        Optional<KubernetesKeys> kubernetes) {
 
     /** After a loss of quorum, no member that is left knows it. */
-    public static final PresentState UNKNOWN = new PresentState(Optional.empty(), Optional.empty(), false, Optional.empty());
+    public static final PresentState UNKNOWN =
+            new PresentState(Optional.empty(), Optional.empty(), false, Optional.empty());
 
     private record Member(Node node, MemberDatabase database) {}
 

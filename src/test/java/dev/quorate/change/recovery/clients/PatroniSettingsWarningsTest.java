@@ -19,7 +19,8 @@ class PatroniSettingsWarningsTest {
     }
 
     private static PresentState present(String json, long revision, boolean ofMajority) {
-        return new PresentState(Optional.empty(), Optional.of(Map.of(KEY, config(json, revision))), ofMajority);
+        return new PresentState(
+                Optional.empty(), Optional.of(Map.of(KEY, config(json, revision))), ofMajority, Optional.empty());
     }
 
     private static String warnings(String restored, PresentState present) {
@@ -65,7 +66,7 @@ class PatroniSettingsWarningsTest {
     void doesNotTrustSettingsThatAreMissingDamagedOrPossiblyOutdated() {
         assertThat(List.of(
                         PresentState.UNKNOWN,
-                        new PresentState(Optional.empty(), Optional.of(Map.of()), true),
+                        new PresentState(Optional.empty(), Optional.of(Map.of()), true, Optional.empty()),
                         present("{", 9, true),
                         present("{}", 4, true),
                         present(STANDBY, 5, false)))
