@@ -110,10 +110,10 @@ public final class ShortPlan implements Foldable {
                 .mapToObj(fewer -> new ShortPlan(plan, risk, steps.size() - fewer));
     }
 
-    /** The risk, the question, and the heading above the plan. */
+    /** The risk and the question, and above the plan the command and the heading. */
     @Override
     public int rowsAfter(Surface surface) {
-        return surface.rowsOf(risk.consequence()) + 2;
+        return surface.rowsOf(risk.consequence()) + 3;
     }
 
     /** A numbered list. Steps that only install a member are the first to be omitted, and then the last ones. */

@@ -141,7 +141,10 @@ public record FindingsView(String file, List<Finding> findings, String textIfEmp
         return Table.leftAligned(List.of("severity", "finding"), rows).withCaption(table.caption());
     }
 
-    /** Without the frame, and then with fewer and fewer findings. The most serious one and all blockers stay. */
+    /**
+     * Without the frame, and then with fewer and fewer findings. The most serious one and all blockers stay. If even
+     * these scroll, they are reversed, so that the first stays on the screen.
+     */
     @Override
     public Stream<View> shorter() {
         List<Map.Entry<Shared, List<String>>> all = merged().entrySet().stream()
@@ -151,21 +154,22 @@ public record FindingsView(String file, List<Finding> findings, String textIfEmp
         long blockers = all.stream()
                 .filter(each -> each.getKey().severity == Severity.BLOCKER)
                 .count();
-        return IntStream.iterate(all.size(), shown -> shown >= Math.max(1, blockers), shown -> shown - 1)
-                .mapToObj(shown -> first(shown, all));
+        Stream<View> fewer = IntStream.iterate(all.size(), shown -> shown >= Math.max(1, blockers), shown -> shown - 1)
+                .mapToObj(shown -> only(all.subList(0, shown)));
+        return blockers < 2
+                ? fewer
+                : Stream.concat(
+                        fewer, Stream.of(only(all.subList(0, (int) blockers).reversed())));
     }
 
-    private View first(int shown, List<Map.Entry<Shared, List<String>>> all) {
+    private View only(List<Map.Entry<Shared, List<String>>> shown) {
         List<String> lines = new ArrayList<>();
-        all.stream()
-                .limit(shown)
+        shown.stream()
                 .flatMap(each -> each.getKey().rows(each.getValue()).stream())
                 .forEach(row -> lines.add((row.getFirst().isEmpty() ? "  " : row.getFirst() + ": ") + row.getLast()));
         lines.add(summary());
-        int omitted = all.stream()
-                .skip(shown)
-                .mapToInt(each -> each.getValue().size())
-                .sum();
+        int omitted = findings.size()
+                - shown.stream().mapToInt(each -> each.getValue().size()).sum();
         if (omitted > 0) {
             lines.add(FoldedView.omits(omitted == 1 ? "1 more finding" : omitted + " more findings"));
         }

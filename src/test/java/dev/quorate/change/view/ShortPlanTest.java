@@ -88,15 +88,15 @@ class ShortPlanTest {
     @Test
     void staysShortHoweverLongThePlanIs() {
         assertThat(shown(plan(500), line(OutputFormat.AUTO).atTerminal()))
-                .hasSize(21)
+                .hasSize(20)
                 .startsWith("  1. Step 0 on etcd1, if necessary.")
                 .allMatch(line -> line.length() < 80)
-                .endsWith("20 of 500 steps are shown. Type ? to see the details of each step.");
+                .endsWith("19 of 500 steps are shown. Type ? to see the details of each step.");
     }
 
     @Test
     void omitsInstallationsFirstAndNothingOnAHighScreen() {
-        PlanView plan = plan(20, needed("write unit", "etcd1"));
+        PlanView plan = plan(19, needed("write unit", "etcd1"));
         var high = new ByteArrayOutputStream();
 
         new ViewWriter(high, Surface.terminal(() -> 80, () -> 200))
@@ -104,8 +104,8 @@ class ShortPlanTest {
 
         assertThat(shown(plan, line(OutputFormat.AUTO).atTerminal()))
                 .startsWith(" 2. Step 0 on etcd1, if necessary.")
-                .contains("21. Step 19 on etcd1, if necessary.");
-        assertThat(high.toString(StandardCharsets.UTF_8)).contains(" 1. Write the service file", "21. Step 19");
+                .contains("20. Step 18 on etcd1, if necessary.");
+        assertThat(high.toString(StandardCharsets.UTF_8)).contains(" 1. Write the service file", "20. Step 18");
     }
 
     @Test

@@ -66,6 +66,7 @@ class SmallScreenTest {
                 .endsWith("2 blockers, 30 warnings", "Add --full to see 23 more findings.");
         assertThat(findings(30).lines().filter(line -> line.startsWith("blocker: ")))
                 .hasSize(30);
+        assertThat(findings(30).lines().toList().reversed().subList(0, 4)).contains("blocker: fault 0");
     }
 
     private static String findings(int blockers) {
