@@ -124,10 +124,14 @@ record PlanConfirmation(
                 invocation.note("Quorate will do the following:");
             }
             PlanView steps = steps(found);
-            invocation.preview(canRun(found) ? ShortPlan.toConfirm(steps, risk.apply(found), invocation) : steps);
-            requireWay(found);
+            if (!canRun(found)) {
+                invocation.preview(steps);
+                found.requireClearAsShown();
+            }
+            Risk toConfirm = risk.apply(found);
+            invocation.preview(ShortPlan.toConfirm(steps, toConfirm, invocation));
             beforeQuestion.run();
-            new Confirmation(invocation).offering(() -> invocation.preview(steps), risk.apply(found));
+            new Confirmation(invocation).offering(() -> invocation.preview(steps), toConfirm);
             shown = found;
             found = dryRun.get();
         }
