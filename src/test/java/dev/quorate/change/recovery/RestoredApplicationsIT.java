@@ -219,6 +219,7 @@ class RestoredApplicationsIT {
                 }
             }
         };
+        operation.begin(cluster.known());
         assertThatThrownBy(() -> cluster.operations().change(cluster.known(), operation, interruption))
                 .isInstanceOf(Interruption.class);
     }
