@@ -113,8 +113,7 @@ public record CopyReader(Host here, Consumer<String> notes) {
             if (!database.isDatabaseCopy()) {
                 database.checkedDigest();
             }
-            database.inspect();
-            return Optional.empty();
+            return database.inspect().contradiction().map("the database "::concat);
         } catch (OperatorException e) {
             return Optional.of(e.failure().what().replace(file.toString(), "the database"));
         }

@@ -21,7 +21,6 @@ import dev.quorate.format.salvage.RebuiltDatabase;
 import dev.quorate.format.salvage.ScannedFile;
 import dev.quorate.format.salvage.WriteLog;
 import dev.quorate.format.snapshot.SnapshotFaults;
-import dev.quorate.format.store.DatabaseCheck;
 import dev.quorate.format.store.Integrity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -86,9 +85,10 @@ final class DamagedDatabase implements AutoCloseable {
         return reading(() -> isSound(file)) ? Optional.of(rebuilt) : Optional.empty();
     }
 
-    private static boolean isSound(Path file) throws IOException, DamagedException {
+    /** It must not have the fault for which the original was rejected. */
+    private boolean isSound(Path file) throws IOException, DamagedException, InterruptedException {
         try (BoltDatabase database = BoltDatabase.open(file)) {
-            return DatabaseCheck.of(database) instanceof Integrity.Sound;
+            return member.reader().check(database, member.logDirectory()) instanceof Integrity.Sound;
         }
     }
 
@@ -146,12 +146,15 @@ final class DamagedDatabase implements AutoCloseable {
                     snapshot.snapshot().manifest().ifPresent(manifests::add);
                 }
             }
+            List<String> later =
+                    member.lossAfter(salvage().lastIndex()).stream().toList();
             return salvage()
                     .partial(member.reader().endsCleanly(member.data().log()))
                     .map(database -> new InexactData(
                             member,
                             database.noting(LossTimes.of(database, manifests).stream()
                                             .toList())
+                                    .noting(later)
                                     .noting(skipped),
                             sources));
         });

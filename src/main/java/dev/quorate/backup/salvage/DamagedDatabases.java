@@ -10,7 +10,9 @@ import dev.quorate.format.salvage.SalvageYield;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +25,9 @@ public final class DamagedDatabases implements AutoCloseable {
     private final List<SalvageSource> members;
     private final Host here;
     private final Path work;
+
+    /** The index of each damaged database, if no member is undamaged. */
+    private final Map<String, Long> stored = new HashMap<>();
 
     /** With the databases that have been rebuilt so far. */
     private CombinedData all;
@@ -37,14 +42,24 @@ public final class DamagedDatabases implements AutoCloseable {
      * @param here this machine; the files of any other host are downloaded
      * @param work an existing directory on it, for temporary files and results
      */
-    public DamagedDatabases(CombinedData all, List<SalvageSource> combined, Host here, Path work) {
+    public DamagedDatabases(CombinedData all, List<SalvageSource> combined, Host here, Path work)
+            throws InterruptedException {
         Optional<LogPosition> kept = DataDirectory.byKeptData(combined, SalvageSource::data).stream()
                 .findFirst()
                 .map(best -> best.data().kept());
         this.all = all;
+        for (SalvageSource each : all.members()) {
+            // Its log may have lost its end.
+            if (each.data().database().isEmpty()
+                    && all.members().stream().noneMatch(other -> other.data().startable())) {
+                stored.put(each.name(), each.storedIndex());
+            }
+        }
         this.members = all.members().stream()
                 .filter(each -> each.data().database().isEmpty() || each.data().mayGainByOtherDatabase())
-                .filter(each -> kept.isEmpty() || each.data().log().last().compareTo(kept.get()) > 0)
+                .filter(each -> kept.isEmpty()
+                        || each.data().log().last().compareTo(kept.get()) > 0
+                        || stored.getOrDefault(each.name(), 0L) > kept.get().index())
                 .sorted(Comparator.comparing(
                                 (SalvageSource each) -> each.data().log().last(), Comparator.reverseOrder())
                         .thenComparing(each -> each.data().log().damage().isPresent()))
@@ -58,9 +73,12 @@ public final class DamagedDatabases implements AutoCloseable {
         return members;
     }
 
-    /** Whether {@code data} keeps all of the newest log. */
+    /** Whether {@code data} keeps all of the newest log, and goes as far as the damaged databases. */
     public boolean endWith(DataDirectory data) {
-        return members.isEmpty() || data.kept().compareTo(newest()) >= 0;
+        return members.isEmpty()
+                || (data.kept().compareTo(newest()) >= 0
+                        && stored.values().stream()
+                                .allMatch(index -> index <= data.kept().index()));
     }
 
     /** Whether {@code data} would keep entries that the newest log may have replaced. */

@@ -127,11 +127,10 @@ public record RankedCopies(DataRanking<SalvageSource> copies, CombinedData other
             return "no acknowledged write is lost, provided that etcd had stopped before its files were copied";
         }
         if (!best.log().exists()) {
-            return "warning: any writes after revision %d are lost, because they are only in the write-ahead log; if it has its own directory, add --wal-dir DIRECTORY"
+            return "warning: writes after revision %d may be lost, because only the write-ahead log would have them; if it has its own directory, add --wal-dir DIRECTORY"
                     .formatted(best.revision());
         }
-        String lost = "warning: any writes after log index %d are lost"
-                .formatted(best.kept().index());
+        String lost = "warning: " + laterWrites(best.kept().index());
         if (best.log().damage().isEmpty() && !best().reader().endsCleanly(best.log())) {
             lost += "; the write-ahead log does not end as etcd leaves it, so its end may be missing";
         }
@@ -140,6 +139,20 @@ public record RankedCopies(DataRanking<SalvageSource> copies, CombinedData other
                 ? lost
                 : lost
                         + "; if the cluster had other members, add their data directories, because a majority has every acknowledged write";
+    }
+
+    private String laterWrites(long kept) throws InterruptedException {
+        for (SalvageSource member : others.members()) {
+            Optional<String> known = copies.isCurrent(member)
+                            && member.data().clusterId() == best().data().clusterId()
+                    ? member.lossAfter(kept)
+                    : Optional.empty();
+            if (known.isPresent()) {
+                return known.get();
+            }
+        }
+        return "writes after log index %d may be lost, but the files do not show whether there were any"
+                .formatted(kept);
     }
 
     private boolean isKeptCompletely(DataDirectory data) {

@@ -4,6 +4,7 @@ import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.format.datadir.UsablePart;
 import dev.quorate.format.kubernetes.KubeValue;
+import dev.quorate.format.salvage.OtherLoss;
 import dev.quorate.format.salvage.SalvageLoss;
 import dev.quorate.format.snapshot.KeyGroups;
 import dev.quorate.kernel.output.Quoting;
@@ -26,11 +27,11 @@ import java.util.stream.Stream;
 public record SalvageReport(SalvageLoss loss, int keys) {
     /** The limit of every result that is made from the files of a member. */
     static final String NO_CHECKSUMS =
-            "etcd stores values without a checksum, so a wrong value is noticed only if the write-ahead log still has the right one";
+            "etcd stores its data without a checksum, so a wrong value, key name or permission is noticed only if the write-ahead log still has the right one";
 
     /** What is said in place of a report if nothing had to be guessed. */
     private static final String EXACT =
-            "the rebuilt database agrees with the log and is exact, except that old values have no checksum";
+            "the rebuilt database agrees with the log and is exact, except that old values, key names and permissions have no checksum";
 
     private static final int SHOWN_RANGES = 5;
     private static final int SHOWN_GROUPS = 6;
@@ -41,18 +42,23 @@ public record SalvageReport(SalvageLoss loss, int keys) {
         return data.part().flatMap(UsablePart::rebuilt).isPresent() ? EXACT : NO_CHECKSUMS;
     }
 
-    /** One statement, for a confirmation. */
+    /** The whole loss in one statement, for a confirmation and for the last line. */
     public String headline() {
-        boolean holes = !loss.lostKeys().isEmpty() || !loss.lostChanges().isEmpty();
+        String holes = loss.lostChanges().isEmpty()
+                ? "; other keys may be lost with the damaged pages"
+                : "; other writes may be lost";
         long omitted = omitted().size();
-        return "the salvaged data is not exact: it has %d %s; uncertain: %d%s; known to be missing: %d%s"
+        return "the salvaged data is not exact: it has %d %s; uncertain: %d%s; known to be missing: %d%s%s"
                 .formatted(
                         keys,
                         keys == 1 ? "key" : "keys",
                         loss.uncertain().size(),
-                        omitted == 0 ? "" : " (%d of them omitted)".formatted(omitted),
+                        omitted == 0 ? "" : " (%d of them not in the result)".formatted(omitted),
                         loss.missing().size(),
-                        holes ? "; other keys may be lost with the damaged pages" : "");
+                        loss.lostKeys().isEmpty() && loss.lostChanges().isEmpty() ? "" : holes,
+                        OtherLoss.in(loss).stream()
+                                .map(other -> "; " + other.summary())
+                                .collect(Collectors.joining()));
     }
 
     /** A statement on each line. */
@@ -62,7 +68,10 @@ public record SalvageReport(SalvageLoss loss, int keys) {
         groups(uncertain(true))
                 .ifPresent(groups ->
                         lines.add("uncertain keys, which may have a wrong value or may have been deleted: " + groups));
-        groups(omitted()).ifPresent(groups -> lines.add("uncertain keys that are omitted: " + groups));
+        groups(omitted())
+                .ifPresent(groups -> lines.add(
+                        "uncertain keys that are not in the result, because they were probably deleted or never written, or you omitted them: "
+                                + groups));
         loss.others()
                 .forEach(line ->
                         lines.add(line.length() > SHOWN_LENGTH ? line.substring(0, SHOWN_LENGTH) + "..." : line));

@@ -7,8 +7,11 @@ import dev.quorate.cluster.data.MemberData;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.format.datadir.DataDirectories;
 import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.format.datadir.MemberDatabase;
 import dev.quorate.format.datadir.NewestChanges;
 import dev.quorate.format.datadir.UsablePart;
+import dev.quorate.format.salvage.OtherLoss;
+import dev.quorate.format.store.StoredCluster;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -74,5 +77,25 @@ public record SalvageSource(
 
     DataDirectories reader() {
         return local ? DataDirectories.local() : DataDirectories.on(host);
+    }
+
+    /** The index of the last entry in its own database, even if that is damaged; 0 if it is not known. */
+    long storedIndex() throws InterruptedException {
+        return reader().database(database())
+                .map(MemberDatabase::cluster)
+                .filter(cluster -> cluster.members().stream().anyMatch(each -> each.id() == data.memberId()))
+                .map(StoredCluster::consistentIndex)
+                .orElse(0L);
+    }
+
+    /** What data that ends at the log entry {@code index} is known to lack; empty if these files show no later committed entry. */
+    public Optional<String> lossAfter(long index) throws InterruptedException {
+        long committed =
+                data.startable() ? data.commitIndex() : Math.max(reader().lastCommitted(data.log()), storedIndex());
+        return committed > index
+                ? Optional.of(OtherLoss.LATER_WRITES.line(
+                        ": the result ends at log index %d, but the cluster had reached at least %d"
+                                .formatted(index, committed)))
+                : Optional.empty();
     }
 }

@@ -34,6 +34,7 @@ import java.util.function.Supplier;
  * @param version of the cluster it is from; empty if the file does not say
  * @param authentication whether authentication was on, so that users and passwords of that time are restored
  * @param prefixes the first parts of its keys
+ * @param contradiction damage with which etcd still starts, to follow the name of the file
  */
 public record VerifiedSnapshot(
         Path file,
@@ -44,10 +45,24 @@ public record VerifiedSnapshot(
         long size,
         Optional<EtcdVersion> version,
         boolean authentication,
-        List<Bytes> prefixes) {
+        List<Bytes> prefixes,
+        Optional<String> contradiction) {
 
     public VerifiedSnapshot {
         prefixes = List.copyOf(prefixes);
+    }
+
+    public VerifiedSnapshot(
+            Path file,
+            String sha256,
+            Instant saved,
+            long revision,
+            long lastIndex,
+            long size,
+            Optional<EtcdVersion> version,
+            boolean authentication,
+            List<Bytes> prefixes) {
+        this(file, sha256, saved, revision, lastIndex, size, version, authentication, prefixes, Optional.empty());
     }
 
     /**
@@ -113,7 +128,8 @@ public record VerifiedSnapshot(
     }
 
     public VerifiedSnapshot movedTo(Path moved) {
-        return new VerifiedSnapshot(moved, sha256, saved, revision, lastIndex, size, version, authentication, prefixes);
+        return new VerifiedSnapshot(
+                moved, sha256, saved, revision, lastIndex, size, version, authentication, prefixes, contradiction);
     }
 
     /** Checks the structure while the checksum is computed. A wrong checksum is reported first, because it explains the rest. */
@@ -149,6 +165,7 @@ public record VerifiedSnapshot(
                 contents.status().totalSize(),
                 contents.status().storageVersion().or(contents.cluster()::clusterVersion),
                 contents.cluster().authentication(),
-                contents.prefixes());
+                contents.prefixes(),
+                contents.contradiction());
     }
 }

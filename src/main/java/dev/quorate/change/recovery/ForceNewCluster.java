@@ -259,5 +259,6 @@ public final class ForceNewCluster implements RecoveryOperation {
     @Override
     public void done(Invocation invocation, KnownCluster known, PlanReport report) {
         recovery.end(invocation, known, data.orElseThrow().saved());
+        survivors.flatMap(Survivors::salvaged).ifPresent(loss -> invocation.note("warning: " + loss.headline()));
     }
 }

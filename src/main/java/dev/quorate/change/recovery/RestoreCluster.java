@@ -196,6 +196,7 @@ public final class RestoreCluster implements RecoveryOperation, AutoCloseable {
                 .ifPresent(reader -> losses.add(
                         "%s reads and verifies the snapshot (its revisions are not checked for gaps), and the other members copy the data from it"
                                 .formatted(reader.member())));
+        source.snapshot().contradiction().ifPresent(what -> losses.add("the snapshot " + what));
         source.salvageLoss().ifPresent(loss -> losses.add(loss.headline()));
         losses.addAll(recovery.warnings());
         losses.addAll(recovery.apiServersMeanwhile());

@@ -79,6 +79,7 @@ final class SalvageData extends InformedStep<Survivors> {
         SalvagedLog.of(best.data()).keepWith(data.file());
         Path list = data.file().resolveSibling(data.name() + LossList.SUFFIX);
         survivors.salvaged().ifPresent(loss -> LossList.write(loss, list));
+        Optional<String> known = best.files().lossAfter(best.data().kept().index());
         long revision = data.save(best.node(), new DataSalvage(best, tools).replay(), choice.baseOf(best));
         List<String> notes = new ArrayList<>();
         survivors
@@ -88,6 +89,7 @@ final class SalvageData extends InformedStep<Survivors> {
                 .ifPresent(notes::add);
         if (best.data().part().isPresent() && survivors.salvaged().isEmpty()) {
             notes.add(SalvageReport.limitOf(best.data()));
+            known.ifPresent(loss -> notes.add("warning: " + loss));
         }
         result = notes;
     }

@@ -54,6 +54,14 @@ public record Page(byte[] bytes, int start) {
         return start + HEADER + (long) count() * ELEMENT <= bytes.length;
     }
 
+    /**
+     * The number of elements that the first one implies: bbolt writes the first key right after the last element, and zeros after the
+     * header of an empty page. Not for an empty inline page.
+     */
+    int impliedCount() {
+        return start + HEADER + ELEMENT > bytes.length ? 0 : intAt(element(0) + (kind() == BRANCH ? 0 : 4)) / ELEMENT;
+    }
+
     /** Entry {@code index} of a leaf. @throws IndexOutOfBoundsException if it does not lie within the page */
     public Entry entry(int index) {
         int element = element(index);

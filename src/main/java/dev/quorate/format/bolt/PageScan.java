@@ -126,12 +126,24 @@ public final class PageScan {
                 : Long.reverseBytes(entry.value().number());
     }
 
+    /** The elements themselves show whether the count in the header is wrong. */
     private static TreePage cells(Page page, long position) {
+        if (page.impliedCount() > 0 && page.impliedCount() != page.count()) {
+            TreePage repaired = cells(page, page.impliedCount(), position);
+            if (repaired.whole()) {
+                return repaired;
+            }
+        }
+        return cells(page, page.count(), position);
+    }
+
+    private static TreePage cells(Page page, int count, long position) {
         boolean branch = page.kind() == Page.BRANCH;
         List<Cell> cells = new ArrayList<>();
-        boolean whole = page.holdsItsElements();
-        int end = Page.HEADER + page.count() * Page.ELEMENT;
-        for (int index = 0; page.holdsItsElements() && index < page.count(); index++) {
+        boolean fits = Page.HEADER + (long) count * Page.ELEMENT <= page.bytes().length;
+        boolean whole = fits && count == page.impliedCount();
+        int end = Page.HEADER + count * Page.ELEMENT;
+        for (int index = 0; fits && index < count; index++) {
             Optional<Cell> found = cell(page, index);
             if (found.isEmpty() || found.get().key().offset() < end || isUnreadable(found.get())) {
                 whole = false;

@@ -3,6 +3,7 @@ package dev.quorate.format.bolt;
 import dev.quorate.kernel.output.Quoting;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.zip.CRC32C;
 import java.util.zip.Checksum;
 
 /** A range of bytes within a page. The page is not copied and must not be changed. */
@@ -27,6 +28,13 @@ public record Slice(byte[] page, int offset, int length) {
             hash = (hash ^ page[i] & 0xff) * FNV_PRIME;
         }
         return hash;
+    }
+
+    /** The length and the CRC-32C in one number. For a large value, it is much faster than {@link #fingerprint}. */
+    public long lengthAndChecksum() {
+        var checksum = new CRC32C();
+        addTo(checksum);
+        return (long) length << Integer.SIZE | checksum.getValue();
     }
 
     /** The first eight bytes as a big-endian number. */

@@ -90,7 +90,11 @@ final class Walk {
             return use(root);
         }
         require(header.length() >= BUCKET_HEADER + Page.HEADER, "has a bucket without a page");
-        return new Page(header.page(), header.offset() + BUCKET_HEADER);
+        var inline = new Page(header.page(), header.offset() + BUCKET_HEADER);
+        require(
+                inline.count() > 0 || header.length() == BUCKET_HEADER + Page.HEADER,
+                "has a bucket whose header does not match its entries");
+        return inline;
     }
 
     private void last(Page root, int count) throws IOException, DamagedException {
@@ -178,6 +182,10 @@ final class Walk {
                 default ->
                     throw new DamagedException(
                             "has a page of unknown type " + page.kind() + " (page " + page.id() + ")");
+            }
+            if (page.count() != page.impliedCount() && (page.count() > 0 || page.start() == 0)) {
+                throw new DamagedException(
+                        "has a page whose header does not match its entries (page " + page.id() + ")");
             }
             limits.leave(page);
         }

@@ -8,6 +8,7 @@ import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.format.bolt.BoltDatabase;
 import dev.quorate.format.bolt.DamagedException;
+import dev.quorate.format.bolt.UnreadableBlockException;
 import dev.quorate.format.store.Integrity;
 import dev.quorate.format.store.StoredCluster;
 import dev.quorate.format.store.StoredMessage;
@@ -74,12 +75,14 @@ public final class DataDirectories {
      */
     public Optional<DataDirectory> examine(Path dataDirectory, Path logDirectory, long largest)
             throws InterruptedException {
-        return settled(dataDirectory, () -> new StartCheck(files, snap(dataDirectory), logDirectory).run(largest));
+        return settled(
+                dataDirectory, () -> new StartCheck(files, snap(dataDirectory), logDirectory).run(largest, false));
     }
 
-    /** Like {@link #examine}, with all pages, for a copy whose {@code member} directory may have another name. */
+    /** Like {@link #examine}, with all pages and any contradiction, for a copy whose {@code member} directory may have another name. */
     public Optional<DataDirectory> examineCopy(Path member, Path logDirectory) throws InterruptedException {
-        return reading(member, () -> new StartCheck(files, member.resolve("snap"), logDirectory).run(Long.MAX_VALUE));
+        return reading(
+                member, () -> new StartCheck(files, member.resolve("snap"), logDirectory).run(Long.MAX_VALUE, true));
     }
 
     /** Checks {@code database}, which may be any tree of a file, and compares it with the log up to its consistent index. */
@@ -89,7 +92,7 @@ public final class DataDirectories {
                 StoredCluster cluster = DatabaseReader.read(database).cluster();
                 var writes = new LoggedWrites();
                 LogContents log = LogReader.readAll(files, logDirectory, writes).contents();
-                return LogCheck.run(database, cluster, writes, log);
+                return LogCheck.run(database, cluster, writes, log, true);
             } catch (DamagedException e) {
                 return new Integrity.Damaged(e.what());
             }
@@ -199,6 +202,20 @@ public final class DataDirectories {
                         return log.end().isClean(channel);
                     }
                 });
+    }
+
+    /** The last entry that {@code log} shows to be committed, also in the records after a lost sector. */
+    public long lastCommitted(MemberLog log) throws InterruptedException {
+        if (!log.exists() || endsCleanly(log)) {
+            return log.commitIndex();
+        }
+        return reading(log.end().file(), () -> {
+            try (SeekableByteChannel channel = files.open(log.end().file())) {
+                return Math.max(log.commitIndex(), log.end().laterCommit(channel));
+            } catch (UnreadableBlockException _) {
+                return log.commitIndex();
+            }
+        });
     }
 
     /** Whether {@code name} is that of a file of a write-ahead log. */

@@ -4,6 +4,7 @@ import dev.quorate.format.bolt.BoltDatabase;
 import dev.quorate.format.bolt.DamagedException;
 import dev.quorate.format.datadir.LoggedWrites.Guarantee;
 import dev.quorate.format.datadir.LoggedWrites.Write;
+import dev.quorate.format.store.Contradictions;
 import dev.quorate.format.store.DatabaseCheck;
 import dev.quorate.format.store.Integrity;
 import dev.quorate.format.store.StoredCluster;
@@ -13,6 +14,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
@@ -28,51 +30,140 @@ final class LogCheck {
     /** This many older changes of conditional requests are taken as proof that the log reaches back to a revision. */
     private static final int OLDER_MATCHES = 16;
 
-    private final LoggedWrites log;
-    private final StoredCluster cluster;
+    /** Each part of a damaged log takes a pass over the changes. */
+    private static final int MAX_PARTS = 16;
+
+    static final String LACKS_WRITE = "lacks the write of log entry %d, or has another value for it";
+
+    private final LoggedState.Proof proof;
     private final AppliedChanges database;
-    private final List<Write> writes;
     private final List<AppliedChanges.Change> changes;
 
     /** Requests after this index have made only revisions that no compaction has removed. */
     private final long uncompactedAfter;
 
+    private List<Write> writes;
+
+    /** The revision after the first of {@link #writes}. */
+    private long revision;
+
     /** The first of {@link #changes} that has no request yet. */
     private int next;
 
-    private LogCheck(
-            LoggedWrites log, boolean restored, StoredCluster cluster, AppliedChanges database, List<Write> writes) {
-        this.log = log;
-        this.cluster = cluster;
-        this.database = database;
-        this.writes = writes;
+    /** A database that has passed the {@link DatabaseCheck}. */
+    record Walked(StoredCluster cluster, AppliedChanges changes, StateCheck state, Contradictions contradictions) {
+
+        /** @param log as far as it has been read; only its keys can be compared by name */
+        static Walked of(BoltDatabase database, StoredCluster cluster, LoggedWrites log)
+                throws IOException, DamagedException {
+            var changes = new AppliedChanges(log.between(0, cluster.consistentIndex()));
+            var state = new StateCheck(log.state().keys());
+            return new Walked(cluster, changes, state, DatabaseCheck.walk(database, changes, state));
+        }
+    }
+
+    /** For the entries from {@code first} to {@code last}, which have no gap. */
+    private LogCheck(Walked walked, LoggedWrites log, boolean restored, long first, long last) {
+        StoredCluster cluster = walked.cluster();
+        this.database = walked.changes();
+        this.writes = log.between(first, last);
         this.changes = database.newestFirst();
+        this.revision = database.revision();
+        this.proof = log.state()
+                .proof(
+                        cluster,
+                        database.authenticationRevision(),
+                        index -> first <= index && index <= last && !log.isRewritten(index),
+                        first == 1 && !restored);
         long compaction = log.compactionIndex(database.compacted());
         // etcd 3.4 can store a compaction before the log has it, and a revision can be raised in place.
         boolean mayBeUnlogged = compaction == 0
                 && database.compacted() > 0
-                && (database.raisedToCompaction() ? !restored : term(cluster) == 0);
+                && (database.raisedToCompaction() ? !restored : term(cluster) == 0 || last < cluster.consistentIndex());
         this.uncompactedAfter = mayBeUnlogged || database.forgot() ? Long.MAX_VALUE : compaction;
     }
 
-    /** @throws DamagedException if {@code database} fails the {@link DatabaseCheck}, or disagrees with the log */
-    static Integrity.Sound run(BoltDatabase database, StoredCluster cluster, LoggedWrites log, LogContents contents)
+    /**
+     * @param strict whether {@link Contradictions} from before the log count too. All members may have lived with those for years, so they
+     *     must not keep a member from starting
+     * @throws DamagedException if {@code database} fails the {@link DatabaseCheck}, or disagrees with the log
+     */
+    static Integrity.Sound run(
+            BoltDatabase database, StoredCluster cluster, LoggedWrites log, LogContents contents, boolean strict)
             throws IOException, DamagedException {
-        var changes = new AppliedChanges(log.between(0, cluster.consistentIndex()));
-        DatabaseCheck.walk(database, changes);
-        return compare(cluster, changes, log, contents);
+        Walked walked = Walked.of(database, cluster, log);
+        Integrity.Sound sound = compare(walked, log, contents);
+        if (strict) {
+            requireNo(walked.contradictions().first());
+        }
+        return sound;
     }
 
-    static Integrity.Sound compare(
-            StoredCluster cluster, AppliedChanges changes, LoggedWrites log, LogContents contents)
-            throws DamagedException {
-        long applied = cluster.consistentIndex();
-        OptionalLong first = contents.entries().startBefore(new LogPosition(term(cluster), applied));
+    static Integrity.Sound compare(Walked database, LoggedWrites log, LogContents contents) throws DamagedException {
+        long applied = database.cluster().consistentIndex();
+        LogEntries entries = contents.entries();
+        OptionalLong first = entries.startBefore(new LogPosition(term(database.cluster()), applied));
         if (first.isPresent()) {
-            new LogCheck(log, contents.isRestored(), cluster, changes, log.between(first.getAsLong(), applied))
-                    .compare(contents.entries().termOf(applied));
+            var check = new LogCheck(database, log, contents.isRestored(), first.getAsLong(), applied);
+            if (check.compare(entries.termOf(applied))) {
+                database.state().require(check.proof, database.cluster(), database.contradictions());
+            }
+        }
+        for (long end :
+                contents.endsBeforeDamage(applied).stream().limit(MAX_PARTS).toList()) {
+            long start = entries.startBefore(new LogPosition(0, end)).orElse(end);
+            new LogCheck(database, log, contents.isRestored(), start, end).compareBeforeDamage();
+        }
+        if (log.compactionIndex(database.changes().compacted()) > 0) {
+            requireNo(database.contradictions().ofCompaction());
         }
         return new Integrity.Sound(first.isPresent());
+    }
+
+    private static void requireNo(Optional<String> fault) throws DamagedException {
+        if (fault.isPresent()) {
+            throw new DamagedException(fault.get());
+        }
+    }
+
+    /**
+     * Nothing says at which revision these requests end. So it begins at the last two that match consecutive revisions, the later one by a
+     * put that the database has only once.
+     */
+    private void compareBeforeDamage() throws DamagedException {
+        Map<Long, Integer> places = new HashMap<>();
+        writes.stream()
+                .limit(LoggedKeys.MAX_SIZE)
+                .filter(write -> write.puts().length == 1)
+                .forEach(write -> places.put(write.puts()[0], changes.size()));
+        for (int place = 0; place < changes.size(); place++) {
+            int found = place;
+            places.computeIfPresent(changes.get(place).put(), (_, before) -> before == changes.size() ? found : -1);
+        }
+        for (int at = 0; at + 1 < writes.size(); at++) {
+            Write write = writes.get(at);
+            int place = write.puts().length == 1 ? places.getOrDefault(write.puts()[0], -1) : -1;
+            if (place >= 0
+                    && place + 1 < changes.size()
+                    && isOrigin(write, changes.get(place))
+                    && !changes.get(place + 1).isDeletion()
+                    && mayMake(writes.get(at + 1), changes.get(place + 1))) {
+                next = place;
+                revision = changes.get(place).revision();
+                writes = writes.subList(at, writes.size());
+                compare(write.term());
+                return;
+            }
+        }
+    }
+
+    /** A lost request may have repeated the put. But not with the same condition, and not unnoticed unless a compaction followed. */
+    private boolean isOrigin(Write write, AppliedChanges.Change change) {
+        return write.guarantee()
+                .filter(guarantee -> guarantee.modRevision() > 0
+                        || isAfterCompaction(write)
+                        || change.revision() > database.compacted())
+                .isPresent();
     }
 
     /** 0 for etcd 3.4, which does not update a term that a newer release has stored. */
@@ -80,7 +171,8 @@ final class LogCheck {
         return cluster.clusterVersion().filter(version -> version.minor() < 5).isPresent() ? 0 : cluster.term();
     }
 
-    private void compare(long appliedTerm) throws DamagedException {
+    /** Returns false if etcd may have applied other requests than those in the log. */
+    private boolean compare(long appliedTerm) throws DamagedException {
         long term = appliedTerm;
         List<Write> earlier = writes;
         for (int at = 0; at < writes.size(); at++) {
@@ -90,10 +182,9 @@ final class LogCheck {
                 earlier = writes.subList(at + 1, writes.size());
             } else if (isMissing(write)) {
                 if ((write.term() != term && !isAfterCompaction(write)) || logLostItsEnd(earlier, term)) {
-                    return;
+                    return false;
                 }
-                throw new DamagedException(
-                        "lacks the write of log entry " + write.index() + ", or has another value for it");
+                throw new DamagedException(LACKS_WRITE.formatted(write.index()));
             }
         }
         boolean leftOver = next < changes.size()
@@ -103,6 +194,7 @@ final class LogCheck {
             throw new DamagedException("has a change at revision %d that differs from the write-ahead log"
                     .formatted(changes.get(next).revision()));
         }
+        return !logLostItsEnd(earlier, term);
     }
 
     /**
@@ -164,14 +256,7 @@ final class LogCheck {
         return write.guarantee()
                         .filter(guarantee -> guarantee.isUnconditional() || (next == 0 && database.meets(guarantee)))
                         .isPresent()
-                && !log.isRewritten(write.index())
-                && !mayBeRefused(write);
-    }
-
-    private boolean mayBeRefused(Write write) {
-        boolean alarm = !cluster.alarms().isEmpty() || write.index() < log.alarmsEnded();
-        boolean authentication = cluster.authentication() || write.index() < log.authenticationEnded();
-        return alarm || (authentication && write.rootRevision() < Math.max(1, database.authenticationRevision()));
+                && proof.wasAccepted(write.sender());
     }
 
     /** @param earlier the requests before the last one that has got a revision */
@@ -180,7 +265,7 @@ final class LogCheck {
                 .filter(write ->
                         write.guarantee().filter(Guarantee::isUnconditional).isPresent() && succeeded(write))
                 .count();
-        return database.revision() - changes.get(next).revision() < certain
+        return revision - changes.get(next).revision() < certain
                 || olderMatches(earlier) >= OLDER_MATCHES
                 || olderMatches(beforeSimilarPut(earlier)) > 0;
     }

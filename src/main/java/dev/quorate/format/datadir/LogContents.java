@@ -55,6 +55,25 @@ final class LogContents {
         return snapshots.stream().anyMatch(snapshot -> snapshot.term() == 1);
     }
 
+    /**
+     * The last index of each stretch of entries after which some up to {@code applied} are lost. A snapshot from the leader leaves a gap
+     * too, but no damage.
+     */
+    List<Long> endsBeforeDamage(long applied) {
+        List<LogEntries.Run> runs = entries().runs();
+        List<Long> ends = new ArrayList<>();
+        for (int each = 0; each < runs.size(); each++) {
+            long end = runs.get(each).last();
+            long next = each + 1 < runs.size() ? runs.get(each + 1).first() : Long.MAX_VALUE;
+            if (end < applied
+                    && end + 1 < next
+                    && snapshots.stream().noneMatch(snapshot -> end < snapshot.index() && snapshot.index() < next)) {
+                ends.add(end);
+            }
+        }
+        return ends;
+    }
+
     /** The newest raft snapshot that was committed. */
     LogPosition snapshot() {
         return snapshots.stream()

@@ -1,6 +1,10 @@
 package dev.quorate.format.datadir;
 
+import dev.quorate.format.bolt.DamagedException;
 import dev.quorate.format.bolt.Slice;
+import dev.quorate.format.bolt.UnreadableBlocks;
+import dev.quorate.format.store.StoredMessage;
+import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -26,6 +30,7 @@ public record LogEnd(Path file, long position, int checksum) {
     public static final LogEnd NONE = new LogEnd(Path.of(""), 0, 0);
 
     private static final int CONFIGURATION_CHANGE = 1;
+    private static final int LARGEST_STATE = 48;
     private static final int ADD_VOTER = 0;
     private static final int MAX_VARINT_BYTES = 10;
 
@@ -53,6 +58,34 @@ public record LogEnd(Path file, long position, int checksum) {
             }
         }
         return true;
+    }
+
+    /** The highest commit index in the states that {@code content} has after this end; 0 without one. Their checksums cannot be verified. */
+    long laterCommit(SeekableByteChannel content) throws IOException {
+        InputStream rest = new BufferedInputStream(UnreadableBlocks.upToFirst(content), 1 << 20);
+        rest.skipNBytes(position);
+        ByteBuffer frame = ByteBuffer.allocate(Long.BYTES).order(ByteOrder.LITTLE_ENDIAN);
+        long highest = 0;
+        while (rest.readNBytes(frame.array(), 0, Long.BYTES) == Long.BYTES) {
+            long length = frame.getLong(0) & LogFile.LENGTH;
+            if (length > 0 && length <= LARGEST_STATE) {
+                rest.mark(LARGEST_STATE);
+                highest = Math.max(highest, commitIn(rest.readNBytes((int) length)));
+                rest.reset();
+            }
+        }
+        return highest;
+    }
+
+    private static long commitIn(byte[] bytes) {
+        try {
+            StoredMessage record = StoredMessage.of(new Slice(bytes, 0, bytes.length));
+            return record.number(1) == LogFile.STATE
+                    ? StoredMessage.of(record.slice(3)).number(3)
+                    : 0;
+        } catch (DamagedException _) {
+            return 0;
+        }
     }
 
     /** A record with this state, followed by the zeros that end a log. */

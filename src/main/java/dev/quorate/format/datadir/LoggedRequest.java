@@ -1,5 +1,6 @@
 package dev.quorate.format.datadir;
 
+import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.etcd.KeyRange;
 import dev.quorate.format.bolt.DamagedException;
@@ -25,12 +26,14 @@ final class LoggedRequest {
     private static final int DELETE = 5;
     private static final int TRANSACTION = 6;
     private static final int COMPACTION = 7;
+    private static final int GRANT = 8;
     private static final int REVOKE = 9;
     private static final int ALARM = 10;
 
     /** The field that every request of the v3 API has. */
     private static final int HEADER = 100;
 
+    private static final int AUTH_ENABLE = 1000;
     private static final int AUTH_DISABLE = 1011;
 
     /** From here on, the fields set the version of the cluster and the attributes of members. */
@@ -53,11 +56,15 @@ final class LoggedRequest {
         if (entry.number(1) != NORMAL || entry.all(4).isEmpty()) {
             return Optional.empty();
         }
-        var logged = new LoggedRequest(StoredMessage.of(entry.all(4).getLast()));
+        return Optional.of(ofRequest(StoredMessage.of(entry.all(4).getLast())));
+    }
+
+    static LoggedRequest ofRequest(StoredMessage request) throws DamagedException {
+        var logged = new LoggedRequest(request);
         if (logged.isFromClient()) {
             logged.collectOperations();
         }
-        return Optional.of(logged);
+        return logged;
     }
 
     private void collectOperations() throws DamagedException {
@@ -103,6 +110,15 @@ final class LoggedRequest {
         return !deletions.isEmpty() || has(REVOKE);
     }
 
+    boolean revokes() {
+        return has(REVOKE);
+    }
+
+    /** Those of all branches. */
+    List<KeyRange> deletions() {
+        return deletions;
+    }
+
     /** The puts of all branches; those for a successful comparison come first. */
     List<StoredMessage> puts() {
         return puts;
@@ -117,34 +133,41 @@ final class LoggedRequest {
         return IntStream.of(3, 5, 6).allMatch(field -> put.number(field) == 0);
     }
 
-    /** Empty unless it is a plain put, or a transaction of plain puts and deletions that compares at most one revision. */
+    /** What a request does for certain if its condition holds, unless an alarm or authentication refuses it. */
+    record Outcome(Guarantee condition, List<Bytes> puts, List<KeyRange> deletions) {}
+
+    /** The condition of its {@link #outcome}, if that has a put. */
     Optional<Guarantee> guarantee() throws DamagedException {
-        var always = Optional.of(new Guarantee(0, Guarantee.ALWAYS));
-        if (!has(TRANSACTION)) {
-            return isPlainPut() ? always : Optional.empty();
-        }
-        StoredMessage transaction = message(TRANSACTION);
-        List<Slice> comparisons = transaction.all(1);
-        if (comparisons.size() > 1 || !cannotFail(transaction.all(2))) {
-            return Optional.empty();
-        }
-        return comparisons.isEmpty() ? always : condition(StoredMessage.of(comparisons.getFirst()));
+        return outcome().filter(outcome -> !outcome.puts().isEmpty()).map(Outcome::condition);
     }
 
-    /** False without a put. Even a read can fail a transaction, if its revision is compacted. */
-    private static boolean cannotFail(List<Slice> operations) throws DamagedException {
-        boolean anyPut = false;
-        for (Slice each : operations) {
+    /**
+     * Empty unless it is a plain put, a deletion, or a transaction of those that compares at most one revision. Even a read can fail a
+     * transaction, if its revision is compacted.
+     */
+    Optional<Outcome> outcome() throws DamagedException {
+        StoredMessage transaction = message(TRANSACTION);
+        int putCount = request.all(PUT).size();
+        int deletionCount = request.all(DELETE).size();
+        for (Slice each : transaction.all(2)) {
             StoredMessage operation = StoredMessage.of(each);
-            boolean put = !operation.all(2).isEmpty();
-            if (put
-                    ? !isPlain(StoredMessage.of(operation.slice(2)))
-                    : operation.all(3).isEmpty()) {
-                return false;
+            if (operation.all(2).isEmpty() && operation.all(3).isEmpty()) {
+                return Optional.empty();
             }
-            anyPut |= put;
+            putCount += operation.all(2).size();
+            deletionCount += operation.all(3).size();
         }
-        return anyPut;
+        List<StoredMessage> made = puts.subList(0, putCount);
+        List<KeyRange> deleted = deletions.subList(0, deletionCount);
+        List<Slice> comparisons = transaction.all(1);
+        if (comparisons.size() > 1 || !made.stream().allMatch(LoggedRequest::isPlain)) {
+            return Optional.empty();
+        }
+        Optional<Guarantee> condition = comparisons.isEmpty()
+                ? Optional.of(new Guarantee(0, Guarantee.ALWAYS))
+                : condition(StoredMessage.of(comparisons.getFirst()));
+        return condition.map(known ->
+                new Outcome(known, made.stream().map(put -> put.bytes(1)).toList(), deleted));
     }
 
     /** A version or a creation revision of 0 means the same as that modification revision: the key does not exist. */
@@ -159,15 +182,29 @@ final class LoggedRequest {
         return known ? Optional.of(new Guarantee(comparison.slice(3).fingerprint(), revision)) : Optional.empty();
     }
 
-    /** The revision of the users and roles that its sender knew, if that is root; otherwise 0. */
-    long rootRevision() throws DamagedException {
+    /** A log has many requests of few users, so they share their names. */
+    LoggedSender sender(long index) throws DamagedException {
         StoredMessage header = message(HEADER);
-        return header.slice(2).is("root") ? header.number(3) : 0;
+        return new LoggedSender(index, header.bytes(2).text().intern(), header.number(3));
+    }
+
+    /** Empty unless it changes a lease, a user or a role. */
+    Optional<LoggedFact> fact(LoggedSender sender) throws DamagedException {
+        for (int kind : request.fields()) {
+            if (kind == GRANT || kind == REVOKE || kind > AUTH_DISABLE) {
+                return LoggedFact.of(sender, kind, message(kind));
+            }
+        }
+        return Optional.empty();
     }
 
     /** Reading the alarms is a request in the log, too. */
     boolean changesAlarm() throws DamagedException {
         return has(ALARM) && message(ALARM).number(1) != 0;
+    }
+
+    boolean enablesAuthentication() {
+        return has(AUTH_ENABLE);
     }
 
     boolean disablesAuthentication() {

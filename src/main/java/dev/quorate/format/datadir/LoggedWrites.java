@@ -16,17 +16,16 @@ import java.util.zip.CRC32C;
 /** Collects the requests of a log that may have changed keys, for a {@link LogCheck}. Keeps hashes instead of keys and values. */
 final class LoggedWrites implements LogReader.Listener {
 
-    /** Requests and their puts beyond this number are forgotten, the oldest first. They take about 60 MB. */
+    /** Requests and their puts beyond this number are forgotten, the oldest first. They take about 70 MB. */
     static final int MAX_SIZE = 1_000_000;
 
     private final Deque<Write> writes = new ArrayDeque<>();
     private final Map<Long, Long> compactions = new HashMap<>();
     private final NavigableMap<Long, Long> rewritten = new TreeMap<>();
+    private final LoggedState state = new LoggedState();
     private int size;
     private long highest;
     private long last;
-    private long alarmsEnded;
-    private long authenticationEnded;
 
     /**
      * A request.
@@ -34,17 +33,20 @@ final class LoggedWrites implements LogReader.Listener {
      * @param puts the {@link #fingerprint} of each put in any branch
      * @param putsAnything whether a put takes its value or its lease from the key
      * @param guarantee what it does for certain, unless an alarm or authentication refuses it
-     * @param rootRevision the revision of the users and roles at which root has sent it; 0 for another sender
      */
     @SuppressWarnings("ArrayRecordComponent") // a list of boxed numbers takes four times the memory
     record Write(
             long term,
-            long index,
+            LoggedSender sender,
             long[] puts,
             boolean putsAnything,
             boolean mayDelete,
-            Optional<Guarantee> guarantee,
-            long rootRevision) {}
+            Optional<Guarantee> guarantee) {
+
+        long index() {
+            return sender.index();
+        }
+    }
 
     /**
      * That a request makes its first put.
@@ -89,30 +91,27 @@ final class LoggedWrites implements LogReader.Listener {
                 take(position, request.get());
             }
         } catch (DamagedException _) { // the record has the right checksum, so it is only of an unknown kind
-            add(new Write(position.term(), last, new long[0], true, true, Optional.empty(), 0));
+            add(new Write(position.term(), new LoggedSender(last, "", 0), new long[0], true, true, Optional.empty()));
         }
     }
 
     private void take(LogPosition position, LoggedRequest request) throws DamagedException {
         long index = position.index();
         request.compaction().ifPresent(revision -> compactions.merge(revision, index, Math::max));
-        alarmsEnded = request.changesAlarm() ? Math.max(alarmsEnded, index) : alarmsEnded;
-        authenticationEnded =
-                request.disablesAuthentication() ? Math.max(authenticationEnded, index) : authenticationEnded;
+        LoggedSender sender = state.add(index, request);
         if (!request.mayWrite()) {
             return;
         }
         List<StoredMessage> puts = request.puts();
         add(new Write(
                 position.term(),
-                index,
+                sender,
                 puts.stream()
                         .mapToLong(put -> fingerprint(put.slice(1), put.slice(2), put.number(3)))
                         .toArray(),
                 puts.stream().anyMatch(put -> put.number(5) != 0 || put.number(6) != 0),
                 request.mayDelete(),
-                request.guarantee(),
-                request.rootRevision()));
+                request.guarantee()));
     }
 
     private void add(Write write) {
@@ -144,13 +143,7 @@ final class LoggedWrites implements LogReader.Listener {
         return compactions.getOrDefault(revision, 0L);
     }
 
-    /** The index of the last request that raises or ends an alarm; 0 without one. */
-    long alarmsEnded() {
-        return alarmsEnded;
-    }
-
-    /** The index of the last request that disables authentication; 0 without one. */
-    long authenticationEnded() {
-        return authenticationEnded;
+    LoggedState state() {
+        return state;
     }
 }

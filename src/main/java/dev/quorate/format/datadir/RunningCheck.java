@@ -3,9 +3,7 @@ package dev.quorate.format.datadir;
 import dev.quorate.format.bolt.BoltDatabase;
 import dev.quorate.format.bolt.DamagedException;
 import dev.quorate.format.bolt.Meta;
-import dev.quorate.format.store.DatabaseCheck;
 import dev.quorate.format.store.Integrity;
-import dev.quorate.format.store.StoredCluster;
 import java.io.IOException;
 import java.nio.channels.SeekableByteChannel;
 import java.nio.file.Path;
@@ -25,19 +23,18 @@ record RunningCheck(DirectoryFiles files, Path file, Path logDirectory) {
             List<Meta> before = metas();
             boolean unchanged = false;
             try {
-                var changes = new AppliedChanges(List.of());
-                StoredCluster cluster;
+                LogCheck.Walked walked;
                 try (BoltDatabase database = BoltDatabase.open(files.open(file))) {
                     Optional<Integrity> skipped = DatabaseReader.tooLarge(database, largest);
                     if (skipped.isPresent()) {
                         return skipped.get();
                     }
-                    cluster = DatabaseReader.read(database).cluster();
-                    DatabaseCheck.walk(database, changes);
+                    walked = LogCheck.Walked.of(
+                            database, DatabaseReader.read(database).cluster(), new LoggedWrites());
                 }
                 unchanged = metas().equals(before);
                 var writes = new LoggedWrites();
-                return LogCheck.compare(cluster, changes, writes, LogReader.readLastFile(files, logDirectory, writes));
+                return LogCheck.compare(walked, writes, LogReader.readLastFile(files, logDirectory, writes));
             } catch (DamagedException e) {
                 if (unchanged || metas().equals(before)) {
                     return new Integrity.Damaged(e.what());

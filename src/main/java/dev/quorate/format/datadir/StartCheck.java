@@ -19,8 +19,9 @@ record StartCheck(DirectoryFiles files, Path snap, Path logDirectory) {
      * Empty if there is neither a log nor a database that was ever used.
      *
      * @param largest the database is checked if it has at most this many bytes, or if the log is of no use
+     * @param strict see {@link LogCheck#run}
      */
-    Optional<DataDirectory> run(long largest) throws IOException, InterruptedException {
+    Optional<DataDirectory> run(long largest, boolean strict) throws IOException, InterruptedException {
         var writes = new LoggedWrites();
         LogReader reader = LogReader.readAll(files, logDirectory, writes);
         MemberLog log = reader.log();
@@ -36,7 +37,7 @@ record StartCheck(DirectoryFiles files, Path snap, Path logDirectory) {
                     damage.isPresent() ? Optional.empty() : DatabaseReader.tooLarge(file, largest);
             integrity = skipped.isPresent()
                     ? skipped.get()
-                    : LogCheck.run(file, found.cluster(), writes, reader.contents());
+                    : LogCheck.run(file, found.cluster(), writes, reader.contents(), strict);
             files.requireReadable(snap.resolve("db"));
             database = Optional.of(found);
         } catch (DamagedException e) {

@@ -11,8 +11,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
@@ -30,6 +32,7 @@ final class BucketDirectory {
     private final PageScan scan;
     private final NavigableMap<String, NavigableMap<Bytes, byte[]>> buckets = new TreeMap<>();
     private final Set<String> damaged = new TreeSet<>(NAMES);
+    private final Map<String, NavigableMap<Bytes, byte[]>> remains = new HashMap<>();
     private final Set<String> paged = new HashSet<>();
     private final StoredClusterReader reader = new StoredClusterReader();
     private Optional<PlacedCell> keys = Optional.empty();
@@ -80,18 +83,21 @@ final class BucketDirectory {
         long root = PageScan.root(entry.cell());
         List<PlacedCell> cells = new ArrayList<>();
         var top = root == 0 ? PageScan.inline(entry.page(), entry.cell()) : scan.page(root);
-        if (!collect(top, cells, new HashSet<>(), 0)) {
-            return;
-        }
+        boolean whole = collect(top, cells, new HashSet<>(), 0);
         NavigableMap<Bytes, byte[]> content = new TreeMap<>();
         reader.bucket(entry.cell().key());
         for (PlacedCell each : cells) {
             if (!accepts(name, each.cell())) {
-                return;
+                whole = false;
+                continue;
             }
             content.put(
                     StoredMessage.bytes(each.cell().key()),
                     StoredMessage.bytes(each.cell().value()).unsafeArray());
+        }
+        if (!whole) {
+            remains.put(name, content);
+            return;
         }
         buckets.put(name, content);
         damaged.remove(name);
@@ -106,13 +112,7 @@ final class BucketDirectory {
             return false;
         }
         try {
-            boolean fits = switch (name) {
-                case "lease" ->
-                    StoredMessage.of(cell.value()).number(1) == cell.key().number();
-                case "authUsers", "authRoles" ->
-                    StoredMessage.of(cell.value()).bytes(1).equals(StoredMessage.bytes(cell.key()));
-                default -> !cell.bucket() && !FoundChange.isRevision(cell.key());
-            };
+            boolean fits = !cell.bucket() && !FoundChange.isRevision(cell.key());
             if (fits) {
                 reader.entry(cell.key(), cell.value());
             }
@@ -125,10 +125,14 @@ final class BucketDirectory {
     /** Adds the entries below {@code top}, and returns whether they are complete. */
     private boolean collect(Optional<PageScan.TreePage> top, List<PlacedCell> cells, Set<Long> seen, int depth)
             throws IOException, DamagedException {
-        if (top.isEmpty() || !top.get().whole() || depth > MAX_DEPTH) {
+        if (top.isEmpty() || depth > MAX_DEPTH) {
             return false;
         }
+        boolean whole = top.get().whole();
         for (PageScan.Cell cell : top.get().cells()) {
+            if (FoundChange.isRevision(cell.key()) && top.get().branch()) {
+                return false; // the page now belongs to the keys, whose tree can be very large
+            }
             int first = cells.size();
             if (!top.get().branch()) {
                 cells.add(new PlacedCell(top.get(), cell));
@@ -136,15 +140,20 @@ final class BucketDirectory {
                     || !collect(scan.page(cell.child()), cells, seen, depth + 1)
                     || cells.size() == first
                     || !cells.get(first).cell().key().equals(cell.key())) {
-                return false;
+                whole = false;
             }
         }
-        return true;
+        return whole;
     }
 
     /** Empty if it is damaged. */
     Optional<NavigableMap<Bytes, byte[]>> bucket(String name) {
         return Optional.ofNullable(buckets.get(name));
+    }
+
+    /** The entries that can still be read of a damaged bucket. */
+    Map<Bytes, byte[]> remains(String name) {
+        return remains.getOrDefault(name, new TreeMap<>());
     }
 
     /** The entry of the bucket {@code key}. */

@@ -112,7 +112,7 @@ public final class DatabaseSalvage {
                     || !directory.isWhole()
                     || !log.continues(directory.index())
                     || !log.continues(directories.getFirst().index())
-                    || PartialDatabase.mayHaveStaleAccess(directory, log)) {
+                    || PartialAccess.mayBeStale(directory, log)) {
                 continue;
             }
             RevisionTree tree = RevisionTree.below(directory, files.getFirst());
@@ -170,6 +170,9 @@ public final class DatabaseSalvage {
             }
         }
         Reconstruction keys = reconstruct(best, files, Long.MAX_VALUE - 1);
+        for (WriteLog part : logIsWhole ? List.<WriteLog>of() : log.earlier()) {
+            keys.correctBy(new Reconstruction(best, files, part, new Refusals(List.of(), part), Long.MAX_VALUE - 1));
+        }
         if (!logIsWhole
                 || !logEndsCleanly
                 || (!directories.isEmpty() && directories.getFirst().index() > log.lastIndex())) {
@@ -178,11 +181,18 @@ public final class DatabaseSalvage {
         List<BucketDirectory> own = Stream.concat(directories.stream(), connected.stream())
                 .sorted(Comparator.comparingLong(BucketDirectory::index).reversed())
                 .toList();
-        var partial = new PartialDatabase(own, unconnected, log, keys);
+        var partial = new PartialDatabase(new BucketSources(own, unconnected), log, keys);
         if (isMixed()) {
             partial.markAsMixed();
         }
         return Optional.of(partial.build(files.getFirst().namesOnly())).filter(database -> database.keys() > 0);
+    }
+
+    /** The index of the last log entry of which {@link #partial} can have the effect. */
+    public long lastIndex() {
+        return Stream.concat(directories.stream(), connected.stream())
+                .mapToLong(BucketDirectory::index)
+                .reduce(log.lastIndex(), Math::max);
     }
 
     private boolean isMixed() throws IOException, DamagedException {

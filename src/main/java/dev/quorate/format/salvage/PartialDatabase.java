@@ -1,6 +1,7 @@
 package dev.quorate.format.salvage;
 
 import dev.quorate.adapter.etcd.Bytes;
+import dev.quorate.format.bolt.DamagedException;
 import dev.quorate.kernel.output.ProtobufMessage;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -9,7 +10,6 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -18,39 +18,22 @@ final class PartialDatabase {
     /** In seconds. etcd would never delete a key whose lease it does not have. */
     private static final long UNKNOWN_TTL = 3600;
 
-    private static final List<String> ACCESS = List.of("auth", "authUsers", "authRoles");
-
-    private final List<BucketDirectory> directories;
-    private final Set<BucketDirectory> unconnected;
+    private final BucketSources sources;
     private final WriteLog log;
     private final Reconstruction keys;
     private final Map<String, NavigableMap<Bytes, byte[]>> buckets = new HashMap<>();
     private final List<String> others = new ArrayList<>();
 
-    /**
-     * @param own those of the member, and those of other files to which its log connects; newest first
-     * @param unconnected those of other files, whose index may be from before a restore. They only replace a bucket that is lost
-     */
-    PartialDatabase(List<BucketDirectory> own, List<BucketDirectory> unconnected, WriteLog log, Reconstruction keys) {
-        this.directories = Stream.concat(own.stream(), unconnected.stream()).toList();
-        this.unconnected = Set.copyOf(unconnected);
+    PartialDatabase(BucketSources sources, WriteLog log, Reconstruction keys) {
+        this.sources = sources;
         this.log = log;
         this.keys = keys;
         for (String name : BucketDirectory.NAMES) {
             buckets.put(name, new TreeMap<>());
-            newestWith(name).flatMap(directory -> directory.bucket(name)).ifPresent(bucket(name)::putAll);
+            sources.newestWith(name)
+                    .flatMap(directory -> directory.bucket(name))
+                    .ifPresent(bucket(name)::putAll);
         }
-    }
-
-    private Optional<BucketDirectory> newestWith(String bucket) {
-        return directories.stream()
-                .filter(directory -> directory.bucket(bucket).isPresent())
-                .findFirst();
-    }
-
-    /** Whether the log has every request after {@code directory}. */
-    private boolean isContinued(BucketDirectory directory) {
-        return !unconnected.contains(directory) && log.continues(directory.index());
     }
 
     /** Puts every key in doubt, because the database and the log are of different histories. */
@@ -66,10 +49,10 @@ final class PartialDatabase {
     }
 
     /** @param names keys of which no value was found */
-    RebuiltDatabase build(Stream<Bytes> names) {
+    RebuiltDatabase build(Stream<Bytes> names) throws DamagedException {
         KeyState state = keys.state();
         completeLeases();
-        describeAccess();
+        others.addAll(new PartialAccess(sources, log, this::bucket).complete(keys.proof()));
         List<FoundChange> changes =
                 state.all().stream().sorted(FoundChange.IN_ORDER).toList();
         long revision = Math.max(
@@ -79,7 +62,7 @@ final class PartialDatabase {
         bucket("meta").put(Bytes.of("finishedCompactRev"), FoundChange.revisionKey(revision, 0, false));
         bucket("meta").put(Bytes.of("consistent_index"), new byte[Long.BYTES]); // no raft log fits this data
         if (bucket("members").size() > 1) {
-            others.add("any later writes that only the other members have are lost");
+            others.add(OtherLoss.OTHER_MEMBERS.line(""));
         }
         others.add("the history of the keys is lost, as after a compaction at revision " + revision);
         if (!keys.isAligned() || keys.lostChanges().overlaps(RevisionRanges.OPEN, RevisionRanges.OPEN)) {
@@ -119,11 +102,14 @@ final class PartialDatabase {
             }
         }
         if (!unknown.isEmpty()) {
-            others.add("leases whose TTL is lost get one of %d seconds: %s"
-                    .formatted(UNKNOWN_TTL, String.join(" ", unknown)));
+            others.add(OtherLoss.LEASE_TTL.line(
+                    " get one of %d seconds: %s".formatted(UNKNOWN_TTL, String.join(" ", unknown))));
         }
-        if (newestWith("lease").filter(this::isContinued).isEmpty()) {
-            others.add("leases without keys may be lost, and revoked ones may exist again");
+        if (!unknown.isEmpty()
+                || sources.newestWith("lease")
+                        .filter(found -> sources.own().contains(found) && log.continues(found.index()))
+                        .isEmpty()) {
+            others.add(OtherLoss.LEASES.line(""));
         }
     }
 
@@ -131,48 +117,5 @@ final class PartialDatabase {
     private boolean addLease(long id, long ttl) {
         byte[] lease = new ProtobufMessage().number(1, id).number(2, ttl).toArray();
         return bucket("lease").putIfAbsent(BucketDirectory.leaseKey(id), lease) == null;
-    }
-
-    /** Only etcd can apply changes of users and roles, so those in the log are lost. */
-    private void describeAccess() {
-        Optional<BucketDirectory> source = newestWith("auth");
-        long index = ACCESS.stream()
-                .mapToLong(name -> newestWith(name).map(BucketDirectory::index).orElse(0L))
-                .min()
-                .orElseThrow();
-        boolean enabled =
-                source.filter(found -> found.cluster().authentication()).isPresent();
-        if (newestWith("authUsers").isEmpty()) {
-            others.add("all users are lost, if there were any");
-        }
-        if (newestWith("authRoles").isEmpty()) {
-            others.add("all roles are lost, if there were any");
-        }
-        int later = log.accessChanges(index, Long.MAX_VALUE);
-        if (ACCESS.stream().flatMap(name -> newestWith(name).stream()).anyMatch(unconnected::contains)) {
-            others.add(
-                    "users and roles are from another file, to which the log does not connect; later changes may be lost");
-        } else if (index > 0 && (later > 0 || !log.continues(index) || mayHaveStaleAccess(source.orElseThrow(), log))) {
-            others.add("users and roles are those of log index %d or earlier; %s"
-                    .formatted(
-                            index, later > 0 ? "later changes that are lost: " + later : "later changes may be lost"));
-        }
-        if (!enabled
-                && log.enablesAuthenticationAfter(source.filter(found -> !unconnected.contains(found))
-                        .map(BucketDirectory::index)
-                        .orElse(0L))) {
-            others.add(
-                    "authentication was ENABLED, but is DISABLED in the result; enable it again before clients connect");
-        } else if (!enabled && source.filter(this::isContinued).isEmpty()) {
-            others.add("authentication is DISABLED in the result, and the files do not say whether it was enabled");
-        } else if (enabled && newestWith("authUsers").isEmpty()) {
-            others.add("authentication stays enabled, but the users are lost, so nobody can log in");
-        }
-    }
-
-    /** An older page of users or roles looks like the current one. It can be in its place only soon after a change. */
-    static boolean mayHaveStaleAccess(BucketDirectory directory, WriteLog log) {
-        return ACCESS.stream().anyMatch(directory::isPaged)
-                && log.accessChanges(directory.index() - 10_000, directory.index()) > 0;
     }
 }

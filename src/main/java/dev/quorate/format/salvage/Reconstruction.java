@@ -1,6 +1,7 @@
 package dev.quorate.format.salvage;
 
 import dev.quorate.adapter.etcd.Bytes;
+import dev.quorate.format.datadir.LoggedState;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +37,7 @@ final class Reconstruction {
     private final RevisionTree tree;
     private final FoundHistory found;
     private final WriteLog log;
-    private final boolean refusals;
+    private final Refusals refusals;
     private final long index;
     private final Optional<Anchor> lastAnchor;
     private final KeyState state;
@@ -66,12 +68,13 @@ final class Reconstruction {
         this.tree = tree;
         this.found = new FoundHistory(tree, files);
         this.log = log;
-        this.refusals = refusals.arePossible();
+        this.refusals = refusals;
         this.state = new KeyState(refusals::lacksLease);
         this.index = index;
         List<Anchor> anchors = Anchor.allOf(found, log);
         this.lastAnchor = anchors.reversed().stream().findFirst();
         run(anchors);
+        refusals.proof().ifPresent(this::compareWith);
         if (state.all().stream()
                 .anyMatch(key -> key.doubt() == null && files.getFirst().isRemoved(key))) {
             distrust(tree.horizon());
@@ -80,6 +83,39 @@ final class Reconstruction {
         state.all().stream()
                 .filter(key -> key.revision() <= distrusted)
                 .forEach(key -> state.doubts().putIfAbsent(key.key(), Doubt.STALE_PAGE));
+    }
+
+    /** A compaction leaves no trace of a deletion, so only the log can show that a page of older entries is out of date. */
+    private void compareWith(LoggedState.Proof proof) {
+        Stream<Bytes> removed = state.all().stream()
+                .filter(key -> key.revision() <= tree.horizon()
+                        && proof.hasRemoved(key.key(), key.revision(), key.fingerprint()))
+                .map(FoundChange::key);
+        List<Bytes> wrong = Stream.concat(removed, proof.existingKeys().filter(key -> state.get(key) == null))
+                .filter(key -> !state.doubts().containsKey(key))
+                .toList();
+        for (Bytes key : wrong) {
+            state.apply(FoundChange.deletion(revision, 0, key));
+            state.doubts().put(key, Doubt.STALE_PAGE);
+            distrust(tree.horizon());
+        }
+    }
+
+    /** Takes the values that {@code earlier} has repaired with a part of the log before a gap. */
+    void correctBy(Reconstruction earlier) {
+        long covered = earlier.lastAnchor.map(Anchor::revision).orElse(0L);
+        for (FoundChange own : List.copyOf(state.all())) {
+            FoundChange other = earlier.state.get(own.key());
+            if (own.revision() > covered || own.doubt() == Doubt.GUESSED_REQUEST || earlier.log.mayHaveWritten(own)) {
+                continue;
+            }
+            if (other == null || other.doubt() == Doubt.DAMAGED_VALUE) {
+                state.doubts().put(own.key(), Doubt.DAMAGED_VALUE);
+                lostKeys.add(own.revision(), own.revision()); // its name may be what is damaged
+            } else if (other.revision() <= covered && other.fingerprint() != own.fingerprint()) {
+                state.apply(other.with(Doubt.DAMAGED_VALUE));
+            }
+        }
     }
 
     private void run(List<Anchor> anchors) {
@@ -125,7 +161,7 @@ final class Reconstruction {
         found.between(start + 1, inside).forEach(change -> take(change, logged));
         revision = open ? Math.max(found.lastRevision(), tree.horizon()) : start;
         for (; position <= end.position(); position++) {
-            guess(log.writes().get(position).write(), start, hole, open || end.revision() > tree.compacted());
+            guess(log.writes().get(position), start, hole, open || end.revision() > tree.compacted());
         }
         if (!open) {
             found.between(inside + 1, end.revision()).forEach(change -> take(change, logged));
@@ -169,21 +205,31 @@ final class Reconstruction {
      * @param hole whether its entries may be lost
      * @param recent whether it may be later than the last compaction
      */
-    private void guess(LoggedWrite write, long start, boolean hole, boolean recent) {
+    private void guess(WriteLog.IndexedWrite next, long start, boolean hole, boolean recent) {
+        LoggedWrite write = next.write();
         var effect = new WriteEffect(write, state, revision + 1, guesses);
         for (FoundChange change : effect.changes()) {
             FoundChange before = state.get(change.key());
             if (state.doubts().containsKey(change.key()) || (hole && (before == null || recent))) {
-                state.apply(change.with(Doubt.GUESSED_REQUEST));
+                assume(next, change);
             } else if (before != null
                     && before.revision() <= start
                     && !recent
-                    && !refusals
+                    && !refusals.arePossible()
                     && effect.isUnconditional()) {
                 distrust(tree.horizon()); // the compaction must have removed that entry
             }
         }
         state.noteLease(write);
+    }
+
+    /** Puts the key in doubt, and makes the change unless its sender had no permission. */
+    private void assume(WriteLog.IndexedWrite write, FoundChange change) {
+        if (refusals.forbid(write.sender(), List.of(change))) {
+            state.doubts().put(change.key(), Doubt.GUESSED_REQUEST);
+        } else {
+            state.apply(change.with(Doubt.GUESSED_REQUEST));
+        }
     }
 
     private void distrust(long upTo) {
@@ -240,7 +286,8 @@ final class Reconstruction {
             List<FoundChange> rest = found.between(revision + 1, end.revision());
             boolean arrived = open ? rest.isEmpty() : revision == end.revision();
             boolean confirmed = isPrecise() && arrived && !contradicted && (guessed == NEVER || (!open && !ambiguous));
-            if (isPrecise() && !confirmed && (guessed == NEVER || refuted)) {
+            boolean unlogged = open && refusals.logEndsEarly() && !contradicted;
+            if (isPrecise() && !confirmed && !unlogged && (guessed == NEVER || refuted)) {
                 distrust(start);
             }
             if (!confirmed) {
@@ -249,14 +296,18 @@ final class Reconstruction {
         }
 
         private void giveUp(List<FoundChange> rest, boolean open) {
+            // A guess does not fill its hole: the revision may be that of a write that the log has lost. Even the last
+            // anchor may be a retry.
+            long certain = isPrecise() && guessed == NEVER ? revision : start;
+            boolean beyondLog = open || (refusals.logEndsEarly() && lastAnchor.equals(Optional.of(end)));
             firstDoubt = Math.min(firstDoubt, rest.isEmpty() ? guessed : 0);
             rest.forEach(change -> take(change, !open));
             if (filled || tree.holes().overlaps(start + 1, end.revision())) {
                 reached.forEach(key -> state.doubts().put(key, Doubt.GUESSED_REQUEST));
             }
-            if (open && !rest.isEmpty()) {
+            if (beyondLog && (!rest.isEmpty() || refusals.logEndsEarly())) {
                 tree.holes()
-                        .within(revision + 1, RevisionRanges.OPEN)
+                        .within(certain + 1, end.revision())
                         .forEach(range -> lostChanges.add(range.first(), range.last()));
             }
             revision = open ? Math.max(revision, found.lastRevision()) : end.revision();
@@ -269,7 +320,7 @@ final class Reconstruction {
             List<FoundChange> sound =
                     stored.stream().filter(log::mayHaveWritten).toList();
             boolean whole = sound.size() == stored.size() && !tree.holes().overlaps(made, made);
-            boolean mayFail = refusals || effect.mayFail();
+            boolean mayFail = refusals.arePossible() || effect.mayFail();
             if (!sound.isEmpty() && effect.agreesWith(sound, whole)) {
                 filled |= effect.changes().size() > sound.size();
                 guessed = mayFail && !whole ? Math.min(guessed, next.index()) : guessed;
@@ -279,21 +330,33 @@ final class Reconstruction {
                         .map(change -> log.mayHaveWritten(change) ? change : change.with(Doubt.DAMAGED_VALUE))
                         .toList());
             } else if (!effect.changes().isEmpty() && sound.isEmpty() && made <= end.revision()) {
-                filled = true;
-                guessed = mayFail ? Math.min(guessed, next.index()) : guessed;
-                contradicted |= !stored.isEmpty() && !isAbout(effect, stored.getFirst());
-                accept(isPrecise() ? effect.changes() : withUnknownRevision(effect.changes()));
+                fill(next, effect, stored, mayFail);
             } else if (!effect.changes().isEmpty()) {
                 contradicted |= !mayFail;
                 ambiguous |= guessed != NEVER;
                 if (filled && (!isPrecise() || guessed != NEVER)) {
                     // An earlier write may have taken its place in the hole.
-                    effect.changes().forEach(change -> state.apply(change.with(Doubt.GUESSED_REQUEST)));
+                    effect.changes().forEach(change -> assume(next, change));
                 }
             } else {
                 // It has no effect here, but it may be the retry of a guess.
                 ambiguous |= guessed != NEVER && changed.mayAffect(next.write());
             }
+        }
+
+        /** @param stored the entries of the next revision, which no request of the log has written */
+        private void fill(WriteLog.IndexedWrite next, WriteEffect effect, List<FoundChange> stored, boolean mayFail) {
+            filled = true;
+            guessed = mayFail ? Math.min(guessed, next.index()) : guessed;
+            boolean foreign = !stored.isEmpty() && !isAbout(effect, stored.getFirst());
+            boolean ofLostWrite = end.revision() == RevisionRanges.OPEN
+                    && (foreign || (!stored.isEmpty() && refusals.logEndsEarly()));
+            if (mayFail && (ofLostWrite || refusals.forbid(next.sender(), effect.changes()))) {
+                ambiguous = true;
+                return;
+            }
+            contradicted |= foreign;
+            accept(isPrecise() ? effect.changes() : withUnknownRevision(effect.changes()));
         }
 
         /** The deletion of a lost key makes a revision that is not counted here. So a client may know these by any after {@link #start}. */
@@ -335,6 +398,10 @@ final class Reconstruction {
         return firstDoubt > index && lengthAtIndex >= 0
                 ? Optional.of(history.subList(0, lengthAtIndex))
                 : Optional.empty();
+    }
+
+    Optional<LoggedState.Proof> proof() {
+        return refusals.proof();
     }
 
     /** After the whole log. */

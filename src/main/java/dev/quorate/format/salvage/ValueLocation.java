@@ -5,17 +5,15 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.util.zip.CRC32C;
 
 /** Where a value is in a file, so that values need not fit into memory. */
 record ValueLocation(FileChannel file, long position, int length, int checksum) {
     static ValueLocation of(FileChannel file, long position, Slice value) {
-        var checksum = new CRC32C();
-        value.addTo(checksum);
-        return new ValueLocation(file, position, value.length(), (int) checksum.getValue());
+
+        return new ValueLocation(file, position, value.length(), (int) value.lengthAndChecksum());
     }
 
-    /** The same for equal values, wherever they are. */
+    /** Its {@link Slice#lengthAndChecksum}. */
     long fingerprint() {
         return (long) length << Integer.SIZE | Integer.toUnsignedLong(checksum);
     }

@@ -5,6 +5,8 @@ import dev.quorate.adapter.etcd.KeyRange;
 import dev.quorate.format.bolt.DamagedException;
 import dev.quorate.format.bolt.Slice;
 import dev.quorate.format.datadir.LogEntries;
+import dev.quorate.format.datadir.LoggedSender;
+import dev.quorate.format.datadir.LoggedState;
 import dev.quorate.format.store.StoredMessage;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -12,6 +14,7 @@ import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -30,7 +33,9 @@ public final class WriteLog {
     private static final Set<Integer> ACCESS_CHANGES =
             Set.of(AUTH_ENABLE, AUTH_DISABLE, 1100, 1101, 1103, 1104, 1105, 1200, 1201, 1203, 1204);
     private static final int MAX_DEPTH = 100;
-    private static final long MAX_TTL = 9_000_000_000L;
+
+    /** Each is compared with the whole database. */
+    private static final int MAX_EARLIER = 4;
 
     private final FileChannel values;
     private final LogEntries entries;
@@ -39,6 +44,9 @@ public final class WriteLog {
     private final Map<KeyAndValue, Integer> puts = new HashMap<>();
     private final Set<Bytes> keptValues = new HashSet<>();
     private final NavigableSet<Long> accessChanges = new TreeSet<>();
+    private final LoggedState state = new LoggedState();
+    private final List<WriteLog> earlier = new ArrayList<>();
+    private long accessRevision;
     private long valuesEnd;
     private long first;
     private long last;
@@ -47,7 +55,12 @@ public final class WriteLog {
     private long compaction;
     private boolean alarms;
 
-    record IndexedWrite(long index, LoggedWrite write) {}
+    record IndexedWrite(LoggedSender sender, LoggedWrite write) {
+
+        long index() {
+            return sender.index();
+        }
+    }
 
     private record KeyAndValue(Bytes key, long fingerprint) {}
 
@@ -61,9 +74,10 @@ public final class WriteLog {
         this.appended = new BufferedOutputStream(Channels.newOutputStream(values), 1 << 18);
     }
 
-    /** Takes the entries in order. After a gap, those before it are of no use. */
+    /** Takes the entries in order. After a gap, those before it are only kept as {@link #earlier}. */
     public void add(long index, Optional<StoredMessage> request) throws IOException, DamagedException {
         if (first == 0 || index != last + 1) {
+            setAside();
             first = index;
             writes.clear();
             puts.clear();
@@ -72,6 +86,19 @@ public final class WriteLog {
             add(index, request.get());
         }
         last = index;
+    }
+
+    private void setAside() {
+        if (!writes.isEmpty()) {
+            var part = new WriteLog(values, entries);
+            writes.forEach(each -> part.add(each.sender(), each.write()));
+            part.first = first;
+            part.last = last;
+            earlier.add(part);
+            earlier.sort(Comparator.comparingInt(each -> -each.writes.size()));
+            earlier.subList(Math.min(MAX_EARLIER, earlier.size()), earlier.size())
+                    .clear();
+        }
     }
 
     private void add(long index, StoredMessage request) throws IOException, DamagedException {
@@ -84,16 +111,18 @@ public final class WriteLog {
             return;
         }
         StoredMessage body = StoredMessage.of(request.all(kind).getLast());
+        LoggedSender sender = state.add(index, request);
+        accessRevision = Math.max(accessRevision, sender.accessRevision());
         switch (kind) {
-            case 4, 5, 6 -> add(index, operation(kind - 2, body, 0));
+            case 4, 5, 6 -> add(sender, operation(kind - 2, body, 0));
             case 7 ->
                 compaction = Math.max(compaction, body.number(1) < FoundChange.HIGHEST_REVISION ? body.number(1) : 0);
             case 8 -> {
-                if (body.number(1) <= MAX_TTL) {
-                    add(index, new LoggedWrite.GrantLease(body.number(2), body.number(1)));
+                if (body.number(1) <= LoggedState.MAX_TTL) {
+                    add(sender, new LoggedWrite.GrantLease(body.number(2), body.number(1)));
                 }
             }
-            case 9 -> add(index, new LoggedWrite.RevokeLease(body.number(1)));
+            case 9 -> add(sender, new LoggedWrite.RevokeLease(body.number(1)));
             case ALARM -> alarms |= body.number(1) != 0;
             case AUTH_ENABLE -> enabled = index;
             case AUTH_DISABLE -> disabled = index;
@@ -104,9 +133,9 @@ public final class WriteLog {
         }
     }
 
-    private void add(long index, LoggedWrite write) {
+    private void add(LoggedSender sender, LoggedWrite write) {
         int position = writes.size();
-        writes.add(new IndexedWrite(index, write));
+        writes.add(new IndexedWrite(sender, write));
         write.parts().forEach(part -> {
             if (part instanceof LoggedWrite.PutKey put && put.keepsValue()) {
                 keptValues.add(put.key());
@@ -234,5 +263,25 @@ public final class WriteLog {
     /** The number of requests between two indexes that change users, roles or the state of authentication. */
     int accessChanges(long after, long upTo) {
         return accessChanges.subSet(after, false, upTo, true).size();
+    }
+
+    /** The writes of the longest parts before a gap. */
+    List<WriteLog> earlier() {
+        return earlier;
+    }
+
+    /** What is certain at its end. It must continue {@code directory}. */
+    LoggedState.Proof proof(BucketDirectory directory) {
+        long revision = directory.accessRevision() + accessChanges(directory.index(), Long.MAX_VALUE);
+        return state.proof(
+                directory.cluster(),
+                revision,
+                index -> index >= first && (index <= directory.index() || !alarms),
+                false);
+    }
+
+    /** Whether the cluster has ever had a user or a role, as far as its requests show. Their revision begins at 1. */
+    boolean showsUsers() {
+        return accessRevision > 1 || !accessChanges.isEmpty();
     }
 }

@@ -22,6 +22,7 @@ public final class Contents implements BoltDatabase.Visitor {
 
     private final CRC32C hash = new CRC32C();
     private final StoredHistory history;
+    private Optional<String> contradiction = Optional.empty();
     private boolean hasKeys;
     private boolean raised;
     private boolean amongKeys;
@@ -72,6 +73,12 @@ public final class Contents implements BoltDatabase.Visitor {
         database.walk(BoltDatabase.Visitor.all(this, BoltDatabase.Visitor.all(others)));
         requireEtcd();
         DatabaseCheck.conclude(database, history);
+        contradiction = history.contradictions().first();
+    }
+
+    /** What {@link #check} has found, if the database contradicts itself. */
+    Optional<String> contradiction() {
+        return contradiction;
     }
 
     /** Rejects the bbolt databases of other programs, such as Consul, containerd and Vault. */

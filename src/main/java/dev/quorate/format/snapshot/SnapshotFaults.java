@@ -55,6 +55,15 @@ public final class SnapshotFaults {
         return new OperatorException(new Failure(file + " " + thrown.what(), hint, ExitCode.ERROR), thrown);
     }
 
+    /** For a snapshot with the right checksum that {@code contradiction} describes. */
+    public static OperatorException contradictory(String file, String contradiction) {
+        return OperatorException.of(
+                ExitCode.ERROR,
+                file + " was saved from a damaged database: it " + contradiction,
+                "it can still be restored, but prefer a snapshot of another member; to repair it, run: snapshot copy %s rescued.db --salvage"
+                        .formatted(Quoting.of(file)));
+    }
+
     private static boolean isOfMember(Path file) {
         return file.toAbsolutePath().normalize().endsWith(Path.of("snap", "db"));
     }

@@ -30,8 +30,13 @@ public record SnapshotFile(Path path, Path shown) {
 
     private static final int BUFFER_BYTES = 1 << 18;
 
-    /** The result of reading the whole file. */
-    public record Inspection(SnapshotStatus status, long pages, Optional<EtcdVersion> clusterVersion) {}
+    /**
+     * The result of reading the whole file.
+     *
+     * @param contradiction damage with which etcd still starts, to follow the name of the file
+     */
+    public record Inspection(
+            SnapshotStatus status, long pages, Optional<EtcdVersion> clusterVersion, Optional<String> contradiction) {}
 
     public SnapshotFile(Path path) {
         this(path, path);
@@ -50,7 +55,11 @@ public record SnapshotFile(Path path, Path shown) {
             try (BoltDatabase database = open()) {
                 Contents contents = new Contents();
                 contents.check(database);
-                return new Inspection(contents.status(database.size()), database.pages(), contents.clusterVersion());
+                return new Inspection(
+                        contents.status(database.size()),
+                        database.pages(),
+                        contents.clusterVersion(),
+                        contents.contradiction());
             }
         });
     }

@@ -10,13 +10,15 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * What a restore must know of a snapshot. Unlike {@link SnapshotContents}, it is read without keeping the names of the keys.
  *
  * @param prefixes the first two parts of the keys that exist, in byte order; if there are very many, some have only the first part
  */
-public record SnapshotSummary(SnapshotStatus status, StoredCluster cluster, List<Bytes> prefixes) {
+public record SnapshotSummary(
+        SnapshotStatus status, StoredCluster cluster, List<Bytes> prefixes, Optional<String> contradiction) {
 
     private static final int MAX_PREFIXES = 10_000;
 
@@ -50,7 +52,8 @@ public record SnapshotSummary(SnapshotStatus status, StoredCluster cluster, List
                 .map(Map.Entry::getKey)
                 .sorted()
                 .toList();
-        return new SnapshotSummary(contents.status(database.size()), cluster.cluster(), prefixes);
+        return new SnapshotSummary(
+                contents.status(database.size()), cluster.cluster(), prefixes, contents.contradiction());
     }
 
     /** A prefix stays in {@code keys} at a count of 0, so that a key is deleted where it was counted. */

@@ -27,11 +27,12 @@ public final class DatabaseCheck {
         }
     }
 
-    /** Checks {@code database}, and passes its entries to {@code visitors} on the way. */
-    public static void walk(BoltDatabase database, Visitor... visitors) throws IOException, DamagedException {
+    /** Checks {@code database}, and passes its entries to {@code visitors} on the way. The caller judges its contradictions. */
+    public static Contradictions walk(BoltDatabase database, Visitor... visitors) throws IOException, DamagedException {
         var history = new StoredHistory();
         database.walk(Visitor.all(history, Visitor.all(visitors)));
         conclude(database, history);
+        return history.contradictions();
     }
 
     /** The rest of the check, after a walk of {@code database} that has visited {@code history}. */

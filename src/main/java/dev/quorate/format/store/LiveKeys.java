@@ -1,6 +1,8 @@
 package dev.quorate.format.store;
 
 import dev.quorate.format.bolt.Slice;
+import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /**
  * The keys that exist, each with a number that stands for its state. Keeps only a 64-bit hash of each, so that many millions of names
@@ -77,5 +79,9 @@ final class LiveKeys {
                 insert(oldHashes[at], oldStates[at]);
             }
         }
+    }
+
+    IntStream states() {
+        return Arrays.stream(states).filter(state -> state != ABSENT);
     }
 }

@@ -7,6 +7,7 @@ import dev.quorate.adapter.etcd.Member;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What a database contains about its cluster, apart from the keys.
@@ -31,6 +32,9 @@ public record StoredCluster(
         long leases,
         long removed) {
 
+    /** The name of the user, and of the role, that may do everything. */
+    public static final String ROOT = "root";
+
     /** A user with the names of its roles. */
     public record User(String name, List<String> roles, String passwordHash) {
 
@@ -38,6 +42,27 @@ public record StoredCluster(
         public String toString() {
             return name + " " + roles;
         }
+    }
+
+    public Optional<User> user(String name) {
+        return users.stream().filter(user -> user.name().equals(name)).findFirst();
+    }
+
+    public boolean isAdministrator(String name) {
+        return user(name).filter(user -> user.roles().contains(ROOT)).isPresent();
+    }
+
+    /** The role root can be granted without having been added. */
+    public boolean hasRole(String name) {
+        return name.equals(ROOT) || roles.containsKey(name);
+    }
+
+    /** The roles that users have, but that do not exist. */
+    public Stream<String> missingRoles() {
+        return users.stream()
+                .flatMap(user -> user.roles().stream())
+                .filter(role -> !hasRole(role))
+                .distinct();
     }
 
     /** Each alarm with the name of its member: {@code NOSPACE of etcd1}. */

@@ -50,15 +50,29 @@ public final class StoredEntry {
 
     public static boolean isReadable(String bucket, Slice key, Slice value) {
         return switch (bucket) {
-            case "lease" -> key.length() == Long.BYTES && LEASE.describes(value);
+            case "lease" -> key.length() == Long.BYTES && LEASE.describes(value) && repeats(key, value);
             case "alarm" -> ALARM.describes(key);
-            case "authUsers" -> USER.describes(value);
-            case "authRoles" -> ROLE.describes(value);
+            case "authUsers" -> USER.describes(value) && repeats(key, value);
+            case "authRoles" -> ROLE.describes(value) && repeats(key, value);
             case "members" -> MEMBER_ID.matcher(key.text()).matches() && isJsonObject(value);
             case "members_removed" -> MEMBER_ID.matcher(key.text()).matches();
             case "auth", "cluster", "meta" -> isReadableSetting(key.text(), value);
             default -> true;
         };
+    }
+
+    /** A lease begins with its ID, and a user or a role with its name. */
+    private static boolean repeats(Slice key, Slice value) {
+        try {
+            var fields = new ProtobufFields(value);
+            return fields.next()
+                    && fields.field() == 1
+                    && (fields.isNumber()
+                            ? fields.number() == key.number()
+                            : fields.bytes().equals(key));
+        } catch (DamagedException _) {
+            return false;
+        }
     }
 
     private static boolean isReadableSetting(String name, Slice value) {

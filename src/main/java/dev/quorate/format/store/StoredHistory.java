@@ -16,6 +16,7 @@ public final class StoredHistory implements BoltDatabase.Visitor {
     private final ObjIntConsumer<Slice> liveChanges;
     private final StoredRevisions revisions = new StoredRevisions();
     private final LiveKeys live = new LiveKeys();
+    private final Contradictions contradictions = new Contradictions();
     private String bucket = "";
     private boolean amongKeys;
     private long bytes;
@@ -44,15 +45,14 @@ public final class StoredHistory implements BoltDatabase.Visitor {
         bucket = name.text();
         amongKeys = name.is("key");
         revisions.bucket(name);
+        contradictions.bucket(name);
     }
 
     @Override
     public void entry(Slice key, Slice value) {
         revisions.entry(key, value);
         if (!amongKeys) {
-            if (malformed.isEmpty() && !StoredEntry.isReadable(bucket, key, value)) {
-                malformed = "has an entry in the bucket %s that cannot be read".formatted(bucket);
-            }
+            other(key, value);
             return;
         }
         bytes += key.length() + value.length();
@@ -66,6 +66,18 @@ public final class StoredHistory implements BoltDatabase.Visitor {
             sub = change.sub();
         } catch (DamagedException e) {
             malformed = malformed.isEmpty() ? e.what() : malformed;
+        }
+    }
+
+    private void other(Slice key, Slice value) {
+        try {
+            if (StoredEntry.isReadable(bucket, key, value)) {
+                contradictions.entry(bucket, key, value);
+            } else if (malformed.isEmpty()) {
+                malformed = "has an entry in the bucket %s that cannot be read".formatted(bucket);
+            }
+        } catch (DamagedException _) {
+            // a newer release may add a type of permission
         }
     }
 
@@ -85,6 +97,7 @@ public final class StoredHistory implements BoltDatabase.Visitor {
         if (change.deletion() != (before == LiveKeys.ABSENT)) {
             liveChanges.accept(change.key(), change.deletion() ? -1 : 1);
         }
+        contradictions.change(change, before != LiveKeys.ABSENT);
         deletions += change.deletion() ? 1 : 0;
         if (!follows(change, before)) {
             wrongVersion = change.revision();
@@ -129,6 +142,11 @@ public final class StoredHistory implements BoltDatabase.Visitor {
     /** The number of keys that exist after the entries so far. */
     public int liveKeys() {
         return live.count();
+    }
+
+    /** Only after a walk that has visited all entries. */
+    public Contradictions contradictions() {
+        return contradictions;
     }
 
     long deletions() {

@@ -132,13 +132,16 @@ class DatabaseCheckIT {
         Shell.run(
                 etcd.directory(),
                 List.of(etcdctl, "--endpoints=" + etcd.server(0).authority(), "snapshot", "save", snapshot.toString()));
-        assertThat(new SnapshotFile(snapshot).inspect().pages()).isPositive();
+        assertThat(new SnapshotFile(snapshot).inspect().contradiction()).isEmpty();
         etcd.restoreRaised(snapshot, 1000);
     }
 
     private static void write(MixedRequests requests, int count) throws Exception {
         for (int i = 0; i < count; i++) {
             requests.write();
+            if (i % 2 == 0) {
+                requests.administer();
+            }
         }
     }
 
@@ -180,7 +183,7 @@ class DatabaseCheckIT {
                     contents.add(record);
                     writes.take(record);
                 }
-                LogCheck.run(database, DatabaseReader.read(database).cluster(), writes, contents);
+                LogCheck.run(database, DatabaseReader.read(database).cluster(), writes, contents, true);
             }
         }
     }

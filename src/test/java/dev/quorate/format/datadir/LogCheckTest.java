@@ -14,9 +14,13 @@ import dev.quorate.kernel.output.ProtobufMessage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The log begins at index 101, after the revisions 2 and 3. */
 class LogCheckTest {
@@ -186,7 +190,7 @@ class LogCheckTest {
 
     @Test
     void expectsOnlyThePutsOfRootWithACurrentTokenIfAuthenticationIsEnabled() throws Exception {
-        database.set("auth", "authEnabled", new byte[] {1}).number("auth", "authRevision", 8);
+        database.authenticating().number("auth", "authRevision", 8);
         log.entry(2, ++index, Requests.sentBy(put("a", "1"), "root", 8));
         log.entry(2, ++index, Requests.sentBy(put("b", "1"), "root", 7));
         log.entry(2, ++index, Requests.sentBy(put("c", "1"), "app", 8));
@@ -297,6 +301,122 @@ class LogCheckTest {
         check();
 
         assertThat(examine(1 << 20).integrity()).isEqualTo(lacks(1));
+    }
+
+    /** Additions, deletions, passwords, roles and permissions. The first request of each row agrees with the database. */
+    @ParameterizedTest
+    @CsvSource({
+        "1100, app, other",
+        "1101, other, app",
+        "1103, app::aGFzaA==, app::bmV3",
+        "1104, app:reader, app:spare",
+        "1105, app:spare, app:reader",
+        "1200, spare, other",
+        "1201, other, spare",
+        "1204, reader:x, reader:k"
+    })
+    void comparesUsersAndRoles(int kind, String applied, String lost) throws Exception {
+        database.user("app", "reader").role("reader").role("spare");
+        logged(Requests.of(kind, applied.split(":")));
+        assertThat(check()).isEqualTo(SOUND);
+
+        beginALog();
+        logged(Requests.of(kind, lost.split(":")));
+        assertThat(check().toString())
+                .contains("lacks the change that log entry 102 made to the " + (kind < 1200 ? "user" : "role"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"root, false", "admin, false", "app, true", "promoted, true", "'', true"})
+    void expectsOnlyTheChangesOfAdministrators(String sender, boolean sound) throws Exception {
+        database.authenticating().user("app").user("admin", "root").user("promoted", "root");
+        log.entry(2, ++index, Requests.sentBy(Requests.of(1101, "app"), sender, 1));
+        log.entry(2, ++index, Requests.sentBy(Requests.of(1104, "promoted", "root"), "root", 1));
+
+        assertThat(check().equals(SOUND)).isEqualTo(sound);
+    }
+
+    @Test
+    void allowsChangesOfUsersThatFailedOrWereUndone() throws Exception {
+        database.user("app").role("late");
+        logged(Requests.of(1101, "app"));
+        logged(Requests.of(1103, "app", "", "bmV3"));
+        logged(Requests.of(1100, "app"));
+        logged(Requests.of(1104, "app", "late"));
+        logged(Requests.of(1104, "app", "none"));
+        logged(Requests.of(1200, "late"));
+        logged(Requests.of(1100, ""));
+
+        assertThat(check()).isEqualTo(SOUND);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"7, 8, true", "9, 8, false", "7, 7, false"})
+    void comparesLeases(long granted, long revoked, boolean sound) throws Exception {
+        database.lease(7);
+        logged(Requests.grant(granted));
+        logged(Requests.revoke(revoked));
+
+        assertThat(check().equals(SOUND)).isEqualTo(sound);
+    }
+
+    static Stream<ProtobufMessage> deletions() {
+        return Stream.of(
+                delete("old"), Requests.of(5, "o", "olde"), Requests.deleteAt("old", 2), update("old", 2, "2"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("deletions")
+    void findsAKeyThatACompactionShouldHaveRemoved(ProtobufMessage deletion) throws Exception {
+        applied(deletion, "-old");
+        applied(put("a", "1"), "a=1");
+        compacted(5);
+        database.without(4, 4);
+
+        assertThat(check())
+                .isEqualTo(new Integrity.Damaged("still has a value that log entry 101 deleted or replaced"));
+    }
+
+    @Test
+    void findsThatAKeyFromBeforeTheCompactionIsMissing() throws Exception {
+        applied(put("a", "1"), "a=1");
+        applied(put("b", "1"), "b=1");
+        compacted(5);
+        database.without(4, 4);
+
+        assertThat(check()).isEqualTo(lacks(101));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, false", "7, false", "1, true", "7, true"})
+    void comparesValuesUpToTheDamageOfTheLog(int stored, boolean goesOn) throws Exception {
+        applied(put("a", "1"), "a=" + stored);
+        applied(put("b", "1"), "b=1");
+        applied(put("c", "1"), "c=1");
+        database.change("unreadable=1");
+        index++;
+        if (goesOn) {
+            applied(put("d", "1"), "d=1");
+        }
+
+        assertThat(check()).isEqualTo(stored == 1 ? new Integrity.Sound(goesOn) : lacks(101));
+    }
+
+    /** All members of a cluster can have such a key, and none of them could then be started. */
+    @Test
+    void holdsAnOldKeyWithoutItsLeaseOnlyAgainstACopy() throws Exception {
+        index = 0;
+        database.change("lock=1=77");
+        applied(put("a", "1"), "a=1");
+        check();
+
+        assertThat(examine(Long.MAX_VALUE).integrity()).isEqualTo(SOUND);
+        assertThat(DataDirectories.local()
+                        .examineCopy(data.resolve("member"), data.resolve("member/wal"))
+                        .orElseThrow()
+                        .integrity()
+                        .toString())
+                .contains("lease 000000000000004d");
     }
 
     private DataDirectory examine(long largest) throws InterruptedException {

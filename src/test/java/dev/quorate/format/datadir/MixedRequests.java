@@ -10,6 +10,7 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.regex.Matcher;
@@ -25,6 +26,7 @@ final class MixedRequests {
 
     private final String authority;
     private final Random random;
+    private final Random access;
     private final boolean onlyConditional;
     private final Map<String, Long> modified = new HashMap<>();
     private volatile String rootToken = "";
@@ -35,6 +37,7 @@ final class MixedRequests {
     MixedRequests(String authority, long seed, boolean onlyConditional) {
         this.authority = authority;
         this.random = new Random(seed);
+        this.access = new Random(~seed);
         this.onlyConditional = onlyConditional;
     }
 
@@ -69,6 +72,40 @@ final class MixedRequests {
                                 .formatted(encoded(key), put, range));
             case 11 -> send("kv/put", "{%s}".formatted(put), otherToken);
             default -> send("kv/put", "{%s}".formatted(put));
+        }
+    }
+
+    /** Changes a user, a role or a lease. Few names are used, so many requests fail or undo each other. */
+    void administer() throws IOException, InterruptedException {
+        String user = "user" + access.nextInt(2);
+        String role = "role" + access.nextInt(2);
+        String range = "'key':'%s','range_end':'%s'"
+                .formatted(encoded("k"), encoded(List.of("", "a", "z").get(access.nextInt(3))));
+        String token = List.of(rootToken, rootToken, otherToken, "").get(access.nextInt(4));
+        switch (access.nextInt(14)) {
+            case 0, 1 ->
+                send(
+                        "auth/user/add",
+                        "{'name':'%s','password':'a','options':{'no_password':%b}}"
+                                .formatted(user, access.nextInt(4) == 0),
+                        token);
+            case 2 -> send("auth/user/delete", "{'name':'%s'}".formatted(user), token);
+            case 3 -> send("auth/user/changepw", "{'name':'%s','password':'b'}".formatted(user), token);
+            case 4 -> send("auth/user/grant", "{'user':'%s','role':'%s'}".formatted(user, role), token);
+            case 5 -> send("auth/user/revoke", "{'name':'%s','role':'%s'}".formatted(user, role), token);
+            case 6, 7 -> send("auth/role/add", "{'name':'%s'}".formatted(role), token);
+            case 8 -> send("auth/role/delete", "{'role':'%s'}".formatted(role), token);
+            case 9, 10 ->
+                send(
+                        "auth/role/grant",
+                        "{'name':'%s','perm':{'permType':%d,%s}}".formatted(role, access.nextInt(3), range),
+                        token);
+            case 11 -> send("auth/role/revoke", "{'role':'%s',%s}".formatted(role, range), token);
+            default ->
+                send(
+                        access.nextBoolean() ? "lease/grant" : "lease/revoke",
+                        "{'ID':%d,'TTL':60}".formatted(access.nextInt(-1, 5)),
+                        token);
         }
     }
 

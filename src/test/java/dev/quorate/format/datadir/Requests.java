@@ -48,4 +48,30 @@ public final class Requests {
     private static ProtobufMessage pair(String key, String value) {
         return new ProtobufMessage().text(1, key).text(2, value);
     }
+
+    /** A deletion as Kubernetes sends it. */
+    public static ProtobufMessage deleteAt(String key, long modRevision) {
+        var comparison = new ProtobufMessage().number(2, 2).text(3, key).number(6, modRevision);
+        var deletion = new ProtobufMessage().message(3, new ProtobufMessage().text(1, key));
+        return new ProtobufMessage()
+                .message(6, new ProtobufMessage().message(1, comparison).message(2, deletion));
+    }
+
+    public static ProtobufMessage grant(long lease) {
+        return new ProtobufMessage()
+                .message(8, new ProtobufMessage().number(1, 60).number(2, lease));
+    }
+
+    public static ProtobufMessage revoke(long lease) {
+        return new ProtobufMessage().message(9, new ProtobufMessage().number(1, lease));
+    }
+
+    /** The request with the number {@code kind} in {@code raft_internal.proto}, whose fields are all text. */
+    public static ProtobufMessage of(int kind, String... fields) {
+        var body = new ProtobufMessage();
+        for (int field = 0; field < fields.length; field++) {
+            body.text(field + 1, fields[field]);
+        }
+        return new ProtobufMessage().message(kind, body);
+    }
 }

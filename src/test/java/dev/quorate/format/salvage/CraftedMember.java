@@ -7,6 +7,8 @@ import dev.quorate.format.bolt.Slice;
 import dev.quorate.format.datadir.LogEntries;
 import dev.quorate.format.datadir.Requests;
 import dev.quorate.format.store.DatabaseCheck;
+import dev.quorate.format.store.StoredCluster;
+import dev.quorate.format.store.StoredClusterReader;
 import dev.quorate.format.store.StoredKey;
 import dev.quorate.format.store.StoredKeys;
 import dev.quorate.format.store.StoredMessage;
@@ -40,6 +42,11 @@ final class CraftedMember implements AutoCloseable {
     /** The database is of term 2. */
     long logTerm = 2;
 
+    String sender = "";
+
+    /** The index of an entry that cannot be read. */
+    long unreadable;
+
     CraftedMember(Path directory) {
         this.directory = directory;
     }
@@ -66,7 +73,7 @@ final class CraftedMember implements AutoCloseable {
     }
 
     CraftedMember log(ProtobufMessage request) {
-        requests.add(Requests.sentBy(request, "", 0));
+        requests.add(Requests.sentBy(request, sender, sender.isEmpty() ? 0 : 5));
         return this;
     }
 
@@ -95,7 +102,9 @@ final class CraftedMember implements AutoCloseable {
                 new LogEntries(List.of(new LogEntries.Run(logTerm, 1001, 1000 + requests.size()))));
         for (int index = 0; index < requests.size(); index++) {
             byte[] request = requests.get(index);
-            log.add(1001 + index, Optional.of(StoredMessage.of(new Slice(request, 0, request.length))));
+            if (1001 + index != unreadable) {
+                log.add(1001 + index, Optional.of(StoredMessage.of(new Slice(request, 0, request.length))));
+            }
         }
         return new DatabaseSalvage(new ScannedFile(channel(file)), log, logIsWhole);
     }
@@ -123,6 +132,14 @@ final class CraftedMember implements AutoCloseable {
                 values.put(key.key().text(), keys.read(key).value().text());
             }
             return values;
+        }
+    }
+
+    StoredCluster clusterOf(RebuiltDatabase rebuilt) throws IOException, DamagedException {
+        try (BoltDatabase written = BoltDatabase.open(Files.write(next(), bytesOf(rebuilt)))) {
+            var reader = new StoredClusterReader();
+            written.walk(reader);
+            return reader.cluster();
         }
     }
 

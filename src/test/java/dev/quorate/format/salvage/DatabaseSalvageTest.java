@@ -24,6 +24,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DatabaseSalvageTest {
     private CraftedMember member;
@@ -179,6 +181,11 @@ class DatabaseSalvageTest {
 
     @Test
     void saysThatAuthenticationIsOffIfNoPageHasIt() throws Exception {
+        assertThat(others(member.salvage(new byte[0]).partial(true).orElseThrow()))
+                .doesNotContain("authentication");
+        member.sender = "app";
+        member.log(Requests.delete("none"));
+
         RebuiltDatabase partial = member.salvage(new byte[0]).partial(true).orElseThrow();
 
         assertThat(member.keysOf(partial)).hasSize(15);
@@ -324,6 +331,89 @@ class DatabaseSalvageTest {
         assertThat(salvage.exact()).isEmpty();
         assertThat(salvage.partial(true).orElseThrow().loss().orElseThrow().others())
                 .anyMatch(line -> line.contains("do not belong together"));
+    }
+
+    @Test
+    void readsALeafWithAWrongCount() throws Exception {
+        byte[] whole = member.commit();
+        byte[] damaged = whole.clone();
+        damaged[positionOf(whole, "old4") / PAGE * PAGE + 10] ^= 1;
+
+        assertThat(member.salvage(damaged).exact()).isPresent();
+        assertThat(member.bytesOf(member.salvage(damaged).exact().orElseThrow()))
+                .isEqualTo(whole);
+    }
+
+    @Test
+    void removesAKeyThatAStalePageHasBroughtBack() throws Exception {
+        member.log(Requests.delete("old4")).database.change("-old4");
+        member.log(Requests.delete("old5")).database.change("-old5");
+        member.database.without(7, 7).without(47, 47).compaction("finishedCompactRev", 48);
+        DatabaseSalvage salvage = member.updates("last", 3).salvage(member.commit());
+
+        assertThat(salvage.exact()).isEmpty();
+        assertThat(member.keysOf(salvage.partial(true).orElseThrow())).doesNotContainKey("old4");
+    }
+
+    /** The users show that the write of guest was refused. That of root may have had an old token. */
+    @ParameterizedTest
+    @CsvSource({"guest, true", "guest, false", "root, true", "root, false"})
+    void givesNoRefusedWriteThePlaceOfOneThatTheLogHasLost(String sender, boolean pageLost) throws Exception {
+        member.database.authenticating().user("guest");
+        member.sender = sender;
+        byte[] file =
+                member.log(Requests.put("refused", "x")).updates("wanted", 9).commit();
+        member.requests.subList(16, 25).clear();
+
+        RebuiltDatabase partial = member.salvage(pageLost ? zeroPageOf(file, "wanted0") : file, false)
+                .partial(false)
+                .orElseThrow();
+
+        assertThat(member.keysOf(partial).containsKey("wanted0")).isEqualTo(!pageLost);
+        assertThat(member.keysOf(partial).containsKey("refused")).isEqualTo(pageLost && sender.equals("root"));
+        assertThat(partial.loss().orElseThrow().lostChanges().getFirst().first())
+                .isEqualTo(pageLost ? 47 : 56);
+        assertThat(uncertain(partial)).containsExactly("refused");
+    }
+
+    @Test
+    void repairsAValueThatTheLogHasBeforeAGap() throws Exception {
+        byte[] file = member.commit();
+        file[positionOf(file, "new4") + 100] ^= 1;
+        member.unreadable = 1012;
+
+        assertThat(member.keysOf(member.salvage(file, false).partial(false).orElseThrow())
+                        .get("new4")
+                        .equals(value("new4")))
+                .isTrue();
+    }
+
+    @Test
+    void removesAUserThatTheLogHasDeleted() throws Exception {
+        member.database.authenticating().user("gone", "root");
+        member.sender = "root";
+
+        RebuiltDatabase partial = member.log(Requests.of(1101, "gone"))
+                .salvage(member.commit())
+                .partial(true)
+                .orElseThrow();
+
+        assertThat(member.clusterOf(partial).users()).hasToString("[root [root]]");
+    }
+
+    @Test
+    void keepsTheOtherUsersAndAWayBackInIfRootIsDamaged() throws Exception {
+        member.database.authenticating().user("app").user("web").set("authUsers", "root", new byte[9]);
+
+        RebuiltDatabase partial = member.salvage(member.commit()).partial(true).orElseThrow();
+
+        assertThat(member.clusterOf(partial).users()).hasToString("[app [], root [root], web []]");
+        assertThat(member.clusterOf(partial).users().get(1).passwordHash()).isEmpty();
+        assertThat(others(partial)).contains("some users are lost", "nobody can log in as root", "recover auth");
+    }
+
+    private static String others(RebuiltDatabase partial) {
+        return String.join("\n", partial.loss().orElseThrow().others());
     }
 
     private static List<String> uncertain(RebuiltDatabase partial) {

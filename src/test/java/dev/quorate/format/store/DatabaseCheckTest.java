@@ -53,9 +53,10 @@ class DatabaseCheckTest {
 
     @ParameterizedTest
     @CsvSource({
-        "lease, 12345678, 0807103c, 08070000",
-        "authUsers, app, 0a016122020801, 0a016122020000",
-        "authRoles, app, 0a016112020801, 0a016112020a00",
+        "lease, 12345678, 08b8eed8a9c3e68c9931103c, 08070000",
+        "authUsers, a, 0a0161, 0a0162",
+        "authUsers, a, 0a016122020801, 0a016122020000",
+        "authRoles, a, 0a016112020801, 0a016112020a00",
         "members, 7f, 7b7d, 7b7d0000",
         "meta, confState, 7b7d, 7b00",
         "meta, consistent_index, 0000000000000007, 07",
@@ -132,6 +133,17 @@ class DatabaseCheckTest {
         }
 
         assertThat(check(Files.write(file, bytes)).toString()).contains("has a separator on page");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0", "1", "8"})
+    void findsEntriesThatTheCountOfTheirPageHides(byte count) throws Exception {
+        Path file = large().compaction("finishedCompactRev", 401).write(directory.resolve("db"));
+        byte[] bytes = Files.readAllBytes(file);
+        bytes[3 * PAGE + 10] = count;
+
+        assertThat(check(Files.write(file, bytes)))
+                .isEqualTo(damaged("has a page whose header does not match its entries (page 3)"));
     }
 
     @Test

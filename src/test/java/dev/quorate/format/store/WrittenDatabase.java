@@ -29,7 +29,7 @@ public final class WrittenDatabase {
         bucket("key");
     }
 
-    /** Makes one revision of {@code changes}, each {@code KEY=VALUE} or {@code -KEY}. */
+    /** Makes one revision of {@code changes}, each {@code KEY=VALUE}, {@code KEY=VALUE=LEASE} or {@code -KEY}. */
     public WrittenDatabase change(String... changes) {
         revision++;
         for (int sub = 0; sub < changes.length; sub++) {
@@ -44,7 +44,8 @@ public final class WrittenDatabase {
                 entry.number(2, state.created())
                         .number(3, revision)
                         .number(4, state.version())
-                        .text(5, parts[1]);
+                        .text(5, parts[1])
+                        .number(6, parts.length > 2 ? Long.parseLong(parts[2]) : 0);
             }
             bucket("key").put(key(revision, sub, parts.length == 1), entry.toArray());
         }
@@ -100,6 +101,36 @@ public final class WrittenDatabase {
                 .number(4, version);
         bucket("key").put(key(changed, 0, false), entry.toArray());
         return this;
+    }
+
+    public WrittenDatabase lease(long id) {
+        bucket("lease")
+                .put(
+                        Bytes.wrap(ByteBuffer.allocate(Long.BYTES).putLong(id).array()),
+                        new ProtobufMessage().number(1, id).number(2, 60).toArray());
+        return this;
+    }
+
+    /** The hash of its password is {@code hash}. */
+    public WrittenDatabase user(String name, String... roles) {
+        var user = new ProtobufMessage().text(1, name).text(2, "hash");
+        List.of(roles).forEach(role -> user.text(3, role));
+        return set("authUsers", name, user.toArray());
+    }
+
+    /** It may read the key {@code k}. */
+    public WrittenDatabase role(String name) {
+        return set(
+                "authRoles",
+                name,
+                new ProtobufMessage()
+                        .text(1, name)
+                        .message(2, new ProtobufMessage().text(2, "k"))
+                        .toArray());
+    }
+
+    public WrittenDatabase authenticating() {
+        return set("auth", "authEnabled", new byte[] {1}).user("root", "root");
     }
 
     public WrittenDatabase withBuckets(List<String> names) {

@@ -7,10 +7,12 @@ import dev.quorate.backup.destination.PointFlags;
 import dev.quorate.backup.destination.RestorePoint;
 import dev.quorate.backup.salvage.LossList;
 import dev.quorate.backup.snapshot.OpenedSnapshot;
+import dev.quorate.format.snapshot.SnapshotFaults;
 import dev.quorate.format.snapshot.SnapshotFile;
 import dev.quorate.kernel.command.Invocation;
 import java.time.Clock;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -22,6 +24,10 @@ record BackupCheck(ContinuousBackups backups, Supplier<RestoreDrill> drill, Cloc
             try (OpenedSnapshot snapshot = backups.locations().open(word)) {
                 SnapshotFile file = snapshot.file();
                 var verified = new VerifiedView(word, file.checkedDigest(), file.inspect(), LossList.of(file));
+                Optional<String> contradiction = verified.inspection().contradiction();
+                if (contradiction.isPresent() && verified.loss().isEmpty()) {
+                    throw SnapshotFaults.contradictory(word, contradiction.get());
+                }
                 invocation.print(verified);
                 verified.loss().ifPresent(loss -> loss.warning().forEach(invocation::note));
             }

@@ -132,8 +132,7 @@ record DataSources(List<DataCopy> copies, List<SnapshotLocations.Found> snapshot
 
         private static boolean isSnapshot(SnapshotFile file) {
             try {
-                VerifiedSnapshot.of(file);
-                return true;
+                return VerifiedSnapshot.of(file).contradiction().isEmpty();
             } catch (OperatorException _) {
                 return false;
             }

@@ -93,12 +93,13 @@ record DirectoryExport(SharedServices shared) {
         check.run();
         VerifiedSnapshot made = salvaged.snapshot().get();
         SnapshotLocations.Found copy = store(salvaged.member(), made, Optional.of(salvaged.report()), result);
-        invocation.note("warning: " + salvaged.report().headline());
+
         invocation.note("the full list is in " + copy.location() + LossList.SUFFIX);
         if (!salvaged.report().loss().uncertain().isEmpty()) {
             invocation.note(
                     "to compare the uncertain keys with an older snapshot, use snapshot diff --uncertain; to omit them, use snapshot copy --omit-uncertain");
         }
+        invocation.note("warning: " + salvaged.report().headline());
         invocation.print(new StoredSnapshotsView(List.of(copy)));
     }
 

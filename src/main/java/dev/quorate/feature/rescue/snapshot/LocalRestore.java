@@ -26,6 +26,7 @@ record LocalRestore(Supplier<SnapshotRestorer> restorer, Supplier<ClusterPast> p
                     .prepare(
                             request.withFile(snapshot.file().path()),
                             snapshot.file().shown());
+            restore.contradiction().ifPresent(what -> invocation.note("warning: the snapshot " + what));
             LossList.of(snapshot.file()).ifPresent(loss -> loss.warning().forEach(invocation::note));
             ClientWarnings.forLocalRestore(ApplicationData.of(snapshot.file()))
                     .forEach(warning -> invocation.note("warning: " + warning));

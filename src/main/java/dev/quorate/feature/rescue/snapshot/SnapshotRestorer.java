@@ -22,7 +22,12 @@ import java.util.Optional;
 public record SnapshotRestorer(Host host, EtcdBinaries binaries) {
 
     /** A restore that is ready to run: the file is complete, the directories are free, and {@code tool} can restore it. */
-    record Prepared(RestoreRequest request, RestorePaths paths, RestoreTool tool, SnapshotStatus snapshot) {
+    record Prepared(
+            RestoreRequest request,
+            RestorePaths paths,
+            RestoreTool tool,
+            SnapshotStatus snapshot,
+            Optional<String> contradiction) {
 
         /** Describes the restore: {@code revision 7, 25 kB, into etcd1.etcd with etcdutl 3.5.30}. */
         String described() {
@@ -39,7 +44,8 @@ public record SnapshotRestorer(Host host, EtcdBinaries binaries) {
         RestorePaths paths = new RestorePaths(host, request.directories());
         paths.requireFree();
         Inspection snapshot = verified(request, new SnapshotFile(request.file(), shown));
-        return new Prepared(request, paths, tool(request, snapshot.clusterVersion()), snapshot.status());
+        return new Prepared(
+                request, paths, tool(request, snapshot.clusterVersion()), snapshot.status(), snapshot.contradiction());
     }
 
     /** @throws OperatorException if a directory of {@code request} is in use; this is known before a snapshot is fetched */

@@ -3,6 +3,7 @@ package dev.quorate.feature.rescue.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.Program;
+import dev.quorate.backup.snapshot.VerifiedSnapshot;
 import dev.quorate.format.snapshot.TinyDatabase;
 import dev.quorate.format.store.WrittenDatabase;
 import dev.quorate.testing.etcd.Shell;
@@ -192,13 +193,15 @@ class SalvagedSnapshotTest {
     void omitsUncertainKeysByPrefixAndLaterTheRest() throws IOException {
         assertThat(salvage("--omit-uncertain-prefix /a/ --omit-uncertain-prefix /typo")
                         .errorText())
-                .contains("it has 15 keys; uncertain: 6 (3 of them omitted)", "no uncertain key has the prefix /typo");
+                .contains(
+                        "it has 15 keys; uncertain: 6 (3 of them not in the result)",
+                        "no uncertain key has the prefix /typo");
         assertThat(keys("rescued.db")).hasSize(15).contains("/a/2", "/b/4").doesNotContain("/a/4");
 
         succeeds("snapshot copy @rescued.db @certain.db --omit-uncertain");
 
         assertThat(keys("certain.db")).hasSize(12).doesNotContain("/b/4");
-        assertThat(succeeds("snapshot verify @certain.db").errorText()).contains("(6 of them omitted)");
+        assertThat(succeeds("snapshot verify @certain.db").errorText()).contains("(6 of them not in the result)");
         assertThat(fails("snapshot copy @older.db @x.db --omit-uncertain").errorText())
                 .contains("has no uncertain keys");
     }
@@ -238,6 +241,52 @@ class SalvagedSnapshotTest {
         file("db", file);
 
         assertThat(fails("snapshot copy @db @out.db").errorText()).contains("probably made after 2026-05-01 12:00");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"lease", "compaction", "role", "root"})
+    void doesNotCallASnapshotIntactThatContradictsItself(String subject) throws IOException {
+        switch (subject) {
+            case "lease" -> database.change("/lock=1=77");
+            case "compaction" -> database.change("/a/0=2").change("/c=1").compaction("finishedCompactRev", 21);
+            case "role" -> database.user("app", "lost");
+            default -> database.set("auth", "authEnabled", new byte[] {1});
+        }
+        file("odd.db", TinyDatabase.withDigest(bytes(database)));
+
+        assertThat(fails("snapshot verify @odd.db").errorText())
+                .contains(subject, "can still be restored", "--salvage");
+        assertThat(VerifiedSnapshot.of(home.resolve("odd.db")).revision()).isGreaterThanOrEqualTo(19);
+        assertThat(succeeds("snapshot copy @odd.db @out.db --salvage --yes").errorText())
+                .contains("is not exact");
+        succeeds("snapshot verify @out.db");
+    }
+
+    @Test
+    void callsASnapshotIntactWithWhatEtcdLeavesBehind() throws IOException {
+        database.authenticating().lease(-5).change("-/a/0").without(2, 2).compaction("finishedCompactRev", 20);
+        database.change("/gone=1=77", "/freed=1=77", "/held=1=-5")
+                .change("-/gone", "/freed=2")
+                .change("/c=1");
+        file("sound.db", TinyDatabase.withDigest(bytes(database.compaction("scheduledCompactRev", 23))));
+
+        assertThat(succeeds("snapshot verify @sound.db").output()).contains("is intact");
+    }
+
+    @Test
+    void endsWithTheWholeLoss() throws IOException {
+        file(
+                "db",
+                bytes(database.authenticating()
+                        .set("authUsers", "root", new byte[9])
+                        .change("/lock=1=77")));
+
+        assertThat(succeeds("snapshot copy @db @out.db --salvage --yes")
+                        .errorText()
+                        .lines()
+                        .toList()
+                        .getLast())
+                .contains("it has 19 keys", "users are lost", "leases", "nobody can log in", "recover auth");
     }
 
     private List<String> keys(String snapshot) {

@@ -149,7 +149,7 @@ class DirectoryCopyIT {
                         "1. " + home.resolve("in/data") + " has its database and its log",
                         "2. " + home.resolve("in/stale") + " is damaged");
         assertThat(home.resolve("out.db")).doesNotExist();
-        assertThat(copy("stale").errorText()).contains("warning: any writes after revision 2000000005 are lost");
+        assertThat(copy("stale").errorText()).contains("warning: writes after revision 2000000005 may be lost");
     }
 
     @Test
