@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.feature.rescue.snapshot.copies.RecordedFiles.Commit;
 import dev.quorate.feature.rescue.snapshot.copies.RecordedFiles.Contents;
+import dev.quorate.format.datadir.DataDirectories;
+import dev.quorate.format.store.Integrity;
 import dev.quorate.testing.SeedList;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import java.io.IOException;
@@ -28,6 +30,11 @@ class GeneratedDamageIT {
             List.of(EtcdBinaries.V3_6, EtcdBinaries.V3_5, EtcdBinaries.V3_4, EtcdBinaries.V3_7);
     private static final int SEEDS_OF_HISTORY = 25;
 
+    /** From here on, 15 consecutive seeds share a history that changes all buckets. */
+    private static final int FIRST_OF_ONE_PAGE = 1500;
+
+    private static final int SEEDS_OF_ONE_PAGE = 15;
+
     @TempDir
     private static Path histories;
 
@@ -49,6 +56,10 @@ class GeneratedDamageIT {
 
     static List<Long> rollbackSeeds() {
         return SeedList.chosen("325-374");
+    }
+
+    static List<Long> onePageSeeds() {
+        return SeedList.chosen("1500-1559");
     }
 
     @AfterAll
@@ -181,14 +192,62 @@ class GeneratedDamageIT {
         savesWhatCanBeSavedAndStatesTheRest(seed);
     }
 
+    /** In each bucket, a page keeps its earlier content for two seeds, and a bit flips in a header for a third. */
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("onePageSeeds")
+    void noticesTheDamageOfOnePage(long seed) throws Exception {
+        assertThat(seed).isGreaterThanOrEqualTo(FIRST_OF_ONE_PAGE);
+        record(seed / SEEDS_OF_ONE_PAGE, true);
+        var random = new SplittableRandom(seed);
+        List<Commit> commits = history.files().commits();
+        String bucket = pick(OnePageDamage.BUCKETS, seed);
+        OnePageDamage damage = seed % 3 == 2
+                ? OnePageDamage.bitInHeader(bucket, commits, random)
+                : OnePageDamage.earlierContent(bucket, commits, random);
+        Commit truth = commits.get(damage.commit());
+        Path data = history.withDatabase(Optional.of(truth.database()));
+        LogDamage.ROLLED_BACK.apply(RecordedFiles.endOf(data).file(), (int) truth.logEnd());
+        assertThat(DataDirectories.local()
+                        .examineCopy(data.resolve("member"), data.resolve("member/wal"))
+                        .orElseThrow()
+                        .integrity())
+                .as("before the damage")
+                .isEqualTo(new Integrity.Sound(true));
+        Files.write(data.resolve("member/snap/db"), damage.database());
+
+        SalvageResult result = salvage(data);
+
+        boolean locked = result.served().equals(SalvageResult.LOCKED);
+        String outcome = "%s, %s at commit %d: %s%s"
+                .formatted(title(seed), damage.text(), damage.commit(), result.verdict(), locked ? ", no login" : "");
+        System.out.println(outcome);
+        if (locked) {
+            assertThat(bucket).as("%s%n%s", outcome, result.said()).isIn("authUsers", "root");
+            return;
+        }
+        assertThat(result.differences(
+                        truth.contents(), result.loss(), history.files().log()))
+                .as("%s%n%s", outcome, result.said())
+                .isEmpty();
+        assertThat(result.otherDifferences(truth.contents()))
+                .as("%s%n%s", outcome, result.said())
+                .isEmpty();
+    }
+
     private static void record(long number) throws Exception {
+        record(number, false);
+    }
+
+    private static void record(long number, boolean allBuckets) throws Exception {
         if (recorded != number) {
             closeHistory();
             history = new RecordedHistory(
                     pick(VERSIONS, number),
                     pick(List.of(RecordedHistory.Variant.values()), number),
                     number,
-                    Files.createTempDirectory(histories, "history"));
+                    Files.createTempDirectory(histories, "history"),
+                    allBuckets);
             recorded = number;
         }
     }

@@ -116,13 +116,24 @@ final class JournalWriter {
                     Map.of(name, value()),
                     leases.get(random.nextInt(leases.size())),
                     List.of());
-        } else if (kind < 98 || leases.isEmpty()) {
+        } else {
+            changeLeases(kind < 98);
+        }
+    }
+
+    void changeLeases(boolean grant) throws Exception {
+        if (grant || leases.isEmpty()) {
             leases.add(done(client.getLeaseClient().grant(100_000)).getID());
         } else {
             long lease = leases.remove(random.nextInt(leases.size()));
             done(client.getLeaseClient().revoke(lease));
             journal.values().removeIf(written -> written.lease() == lease);
         }
+    }
+
+    void deleteAny() throws Exception {
+        String key = List.copyOf(journal.keySet()).get(random.nextInt(journal.size()));
+        write(random.nextBoolean() ? List.of(unchanged(key)) : List.of(), Map.of(), 0, List.of(key));
     }
 
     private void deletePrefix(String prefix) throws Exception {

@@ -36,7 +36,7 @@ record RecordedFiles(Path directory, List<Commit> commits, RecordedValues log, S
     }
 
     /** What etcd serves. */
-    record Contents(Map<String, KeyValue> keys, List<Long> leases, long revision) {}
+    record Contents(Map<String, KeyValue> keys, List<Long> leases, long revision, Set<String> access) {}
 
     /** Moves {@code data} to {@code directory}. Deletes the older files of the log, as etcd does with more than five, and most zeros. */
     static RecordedFiles keep(Path data, Path directory, List<Commit> commits, Set<String> retries)

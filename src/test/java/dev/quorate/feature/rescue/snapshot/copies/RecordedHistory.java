@@ -46,6 +46,8 @@ final class RecordedHistory implements AutoCloseable {
 
     private final JournalWriter writer;
 
+    private final AccessWriter access;
+    private final boolean allBuckets;
     private EtcdCluster etcd;
     private RecordedFiles files;
 
@@ -58,7 +60,10 @@ final class RecordedHistory implements AutoCloseable {
         RESTORED
     }
 
-    RecordedHistory(String version, Variant variant, long seed, Path directory) throws Exception {
+    /** @param allBuckets whether it has few keys instead, but many leases, users and roles, which its last commits change too */
+    RecordedHistory(String version, Variant variant, long seed, Path directory, boolean allBuckets) throws Exception {
+        this.allBuckets = allBuckets;
+        this.access = new AccessWriter(seed);
         this.version = version;
         this.variant = variant;
         this.writer = new JournalWriter(seed);
@@ -94,7 +99,13 @@ final class RecordedHistory implements AutoCloseable {
     private void writeEarlier(Path snapshot) throws Exception {
         try (Client client = IndependentClient.connect(etcd.longTimeoutSettings())) {
             writer.use(client);
-            writer.fill(700);
+            writer.fill(allBuckets ? 60 : 700);
+            if (allBuckets) {
+                access.fill(client.getAuthClient());
+                for (int each = 0; each < 50; each++) {
+                    writer.changeLeases(true);
+                }
+            }
             writer.writeAny(150);
             writer.compact(50);
             for (int megabytes = 0; variant != Variant.RESTORED && megabytes < 64; megabytes++) {
@@ -127,7 +138,7 @@ final class RecordedHistory implements AutoCloseable {
         try (Client client = connect(etcd.server(0), login ? "root" : "");
                 Client reader = connect(etcd.server(0), login ? "reader" : "")) {
             writer.use(client);
-            for (int round = 0; round < 6; round++) {
+            for (int round = 0; round < (allBuckets ? 1 : 6); round++) {
                 writer.writeAny(180);
                 refuseAndRetry(reader);
                 writer.writeAny(10);
@@ -136,8 +147,12 @@ final class RecordedHistory implements AutoCloseable {
                     writer.compact(40);
                 }
             }
-            for (int commit = 0; commit < KEPT_COMMITS; commit++) {
-                writeOneCommit(commit);
+            for (int commit = 0; commit < (allBuckets ? 48 : KEPT_COMMITS); commit++) {
+                if (allBuckets) {
+                    changeOneBucket(commit, client);
+                } else {
+                    writeOneCommit(commit);
+                }
                 commits.add(Commit.of(etcd.server(0).dataDirectory(), contentsOf(client, writer.leases())));
             }
         }
@@ -160,6 +175,24 @@ final class RecordedHistory implements AutoCloseable {
             writer.writeLarge();
         } else {
             writer.writeAny(1);
+        }
+    }
+
+    /** With few free pages, and several changes of one bucket in a row, a page often gets a later version of its own content. */
+    private void changeOneBucket(int commit, Client client) throws Exception {
+        if (commit % 12 == 0) {
+            done(client.getMaintenanceClient()
+                    .defragmentMember("http://" + etcd.server(0).authority()));
+        } else if (commit < 12) {
+            access.changeUser(client.getAuthClient());
+        } else if (commit < 24) {
+            access.changeRole(client.getAuthClient());
+        } else if (commit < 36) {
+            writer.changeLeases(commit % 3 == 1);
+        } else if (commit % 3 == 0) {
+            writer.compact(0);
+        } else {
+            writer.deleteAny();
         }
     }
 
@@ -205,7 +238,8 @@ final class RecordedHistory implements AutoCloseable {
                 all.getKvs().stream()
                         .collect(Collectors.toMap(key -> key.getKey().toString(), key -> key)),
                 List.copyOf(leases),
-                all.getHeader().getRevision());
+                all.getHeader().getRevision(),
+                AccessWriter.served(client.getAuthClient()));
     }
 
     RecordedFiles files() {

@@ -16,6 +16,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -25,6 +27,9 @@ import java.util.stream.Stream;
  * @param said by the command that made the snapshot
  */
 record SalvageResult(String said, StatedLoss loss, Contents served) {
+
+    /** What a result serves that says that nobody can log in. */
+    static final Contents LOCKED = new Contents(Map.of(), List.of(), 0, Set.of());
 
     /** Whatever needs no flag is taken for exact. */
     static SalvageResult of(List<Path> sources, Path parent, Expected expected) throws Exception {
@@ -59,6 +64,10 @@ record SalvageResult(String said, StatedLoss loss, Contents served) {
         try (EtcdCluster etcd = RestoredEtcd.of(expected.version(), result).start();
                 Client client = RecordedHistory.connect(etcd.server(0), login ? "root" : "");
                 Client anonymous = RecordedHistory.connect(etcd.server(0), "")) {
+            if (loss.mentions("nobody can log in")) {
+                assertThat(client.getKVClient().get(bytes("/"))).failsWithin(Duration.ofMinutes(1));
+                return LOCKED;
+            }
             if (login) {
                 assertThat(done(client.getAuthClient().userGet(bytes("reader"))).getRoles())
                         .containsExactly("reader");
@@ -105,6 +114,20 @@ record SalvageResult(String said, StatedLoss loss, Contents served) {
         if (served.revision() < truth.revision() && !allowed.mentions("--bump-revision")) {
             found.add("the revision is " + served.revision() + ", was " + truth.revision());
         }
+        return found;
+    }
+
+    /** The leases that are back, and the users and roles that differ, although the loss does not say so. */
+    List<String> otherDifferences(Contents truth) {
+        List<String> found = new ArrayList<>();
+        if (!truth.leases().containsAll(served.leases()) && !loss.mentions("revoked ones may exist again")) {
+            found.add("a revoked lease is back");
+        }
+        Stream.concat(truth.access().stream(), served.access().stream())
+                .filter(line -> truth.access().contains(line) != served.access().contains(line))
+                .filter(line ->
+                        !loss.mentions("users and roles are ") && !loss.mentions(line.substring(0, 4) + "s are lost"))
+                .forEach(found::add);
         return found;
     }
 
