@@ -191,8 +191,10 @@ final class RecordedHistory implements AutoCloseable {
             writer.changeLeases(commit % 3 == 1);
         } else if (commit % 3 == 0) {
             writer.compact(0);
-        } else {
+        } else if (commit % 3 == 1) {
             writer.deleteAny();
+        } else {
+            writer.fill(1); // without a put since the compaction, the stated loss has no end and proves little
         }
     }
 

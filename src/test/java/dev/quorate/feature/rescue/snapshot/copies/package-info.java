@@ -7,7 +7,8 @@
  *       etcd serve the salvaged snapshot. Every difference from the writer's journal must lie within the stated loss. The
  *       writer also sends nested transactions, and retries writes that etcd has refused. 25 consecutive seeds share one
  *       history. The long tests also check the share of keys saved for each kind of damage, and let the database and the WAL go
- *       back separately.
+ *       back separately. From seed 1500 on, they apply a {@link OnePageDamage} to each bucket, and also compare leases, users
+ *       and roles.
  *   <li>{@link GeneratedMembersDamageIT} damages two or three members after a change of leader.
  * </ul>
  */
