@@ -75,6 +75,9 @@ class AdviceForEveryRuntimeTest {
             "|",
             // They are about a host that is reached by SSH, or about a PKI that Quorate keeps.
             "adapter/(remote|x509)/.*|model/pki/.*|.*/(AuthorityExport|Contradictions|HostKeyRule|StoreChecks)",
+            // They are stored in a snapshot, which may be restored anywhere, and name the runbook for the other
+            // runtimes.
+            "format/salvage/(OtherLoss|PartialAccess)",
             // It only recognizes commands.
             ".*/SharedOperations",
             // They are part of the command that they name, or of one that is refused with it.

@@ -80,7 +80,7 @@ public record SalvageSource(
     }
 
     /** The index of the last entry in its own database, even if that is damaged; 0 if it is not known. */
-    long storedIndex() throws InterruptedException {
+    public long storedIndex() throws InterruptedException {
         return reader().database(database())
                 .map(MemberDatabase::cluster)
                 .filter(cluster -> cluster.members().stream().anyMatch(each -> each.id() == data.memberId()))
@@ -90,8 +90,9 @@ public record SalvageSource(
 
     /** What data that ends at the log entry {@code index} is known to lack; empty if these files show no later committed entry. */
     public Optional<String> lossAfter(long index) throws InterruptedException {
-        long committed =
-                data.startable() ? data.commitIndex() : Math.max(reader().lastCommitted(data.log()), storedIndex());
+        // Reading the unused rest of a log takes long on a host.
+        long logged = local || data.log().torn() ? reader().lastCommitted(data.log()) : data.commitIndex();
+        long committed = data.startable() ? logged : Math.max(logged, storedIndex());
         return committed > index
                 ? Optional.of(OtherLoss.LATER_WRITES.line(
                         ": the result ends at log index %d, but the cluster had reached at least %d"

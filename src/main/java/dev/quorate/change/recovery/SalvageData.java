@@ -59,6 +59,9 @@ final class SalvageData extends InformedStep<Survivors> {
         Survivor best = survivors.found().getFirst();
         List<String> changes = new ArrayList<>(survivors.losses());
         Optional<UsablePart> part = best.data().part();
+        if (part.isPresent() && survivors.salvaged().isEmpty()) {
+            changes.addAll(knownLoss(best));
+        }
         changes.add("copy the %sdata of %s on its host"
                 .formatted(part.isPresent() ? "undamaged " : "", best.node().name()));
         part.flatMap(UsablePart::other).ifPresent(other -> changes.add("copy " + other.text() + " there"));
@@ -73,13 +76,23 @@ final class SalvageData extends InformedStep<Survivors> {
         return StepState.needed(best.described() + "; later writes are lost", changes);
     }
 
+    /** What the damaged files of {@code best} show that the data which is used lacks. */
+    private static List<String> knownLoss(Survivor best) throws InterruptedException {
+        long kept = best.data().kept().index();
+        Optional<String> loss = best.files().lossAfter(kept);
+        String hint = loss.isPresent() && best.files().storedIndex() > kept
+                ? "; the damaged database goes further, and --salvage uses it"
+                : "";
+        return loss.stream().map(text -> text + hint).toList();
+    }
+
     @Override
     protected void change(Survivors survivors) throws InterruptedException {
         Survivor best = survivors.found().getFirst();
         SalvagedLog.of(best.data()).keepWith(data.file());
         Path list = data.file().resolveSibling(data.name() + LossList.SUFFIX);
         survivors.salvaged().ifPresent(loss -> LossList.write(loss, list));
-        Optional<String> known = best.files().lossAfter(best.data().kept().index());
+
         long revision = data.save(best.node(), new DataSalvage(best, tools).replay(), choice.baseOf(best));
         List<String> notes = new ArrayList<>();
         survivors
@@ -89,7 +102,7 @@ final class SalvageData extends InformedStep<Survivors> {
                 .ifPresent(notes::add);
         if (best.data().part().isPresent() && survivors.salvaged().isEmpty()) {
             notes.add(SalvageReport.limitOf(best.data()));
-            known.ifPresent(loss -> notes.add("warning: " + loss));
+            knownLoss(best).forEach(loss -> notes.add("warning: " + loss));
         }
         result = notes;
     }

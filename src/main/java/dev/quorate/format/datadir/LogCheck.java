@@ -4,10 +4,10 @@ import dev.quorate.format.bolt.BoltDatabase;
 import dev.quorate.format.bolt.DamagedException;
 import dev.quorate.format.datadir.LoggedWrites.Guarantee;
 import dev.quorate.format.datadir.LoggedWrites.Write;
-import dev.quorate.format.store.Contradictions;
 import dev.quorate.format.store.DatabaseCheck;
 import dev.quorate.format.store.Integrity;
 import dev.quorate.format.store.StoredCluster;
+import dev.quorate.format.store.StoredContradictions;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -51,7 +51,8 @@ final class LogCheck {
     private int next;
 
     /** A database that has passed the {@link DatabaseCheck}. */
-    record Walked(StoredCluster cluster, AppliedChanges changes, StateCheck state, Contradictions contradictions) {
+    record Walked(
+            StoredCluster cluster, AppliedChanges changes, StateCheck state, StoredContradictions contradictions) {
 
         /** @param log as far as it has been read; only its keys can be compared by name */
         static Walked of(BoltDatabase database, StoredCluster cluster, LoggedWrites log)
@@ -84,7 +85,7 @@ final class LogCheck {
     }
 
     /**
-     * @param strict whether {@link Contradictions} from before the log count too. All members may have lived with those for years, so they
+     * @param strict whether {@link StoredContradictions} from before the log count too. All members may have lived with those for years, so they
      *     must not keep a member from starting
      * @throws DamagedException if {@code database} fails the {@link DatabaseCheck}, or disagrees with the log
      */

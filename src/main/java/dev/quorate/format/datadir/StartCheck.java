@@ -30,8 +30,10 @@ record StartCheck(DirectoryFiles files, Path snap, Path logDirectory) {
                 : Optional.of("the write-ahead log is missing from " + logDirectory);
         Optional<MemberDatabase> database = Optional.empty();
         Integrity integrity;
+        long applied = 0;
         try (BoltDatabase file = BoltDatabase.open(files.open(snap.resolve("db")))) {
             MemberDatabase found = DatabaseReader.read(file);
+            applied = found.cluster().consistentIndex();
             damage = damage.isPresent() ? damage : mismatch(reader, found);
             Optional<Integrity> skipped =
                     damage.isPresent() ? Optional.empty() : DatabaseReader.tooLarge(file, largest);
@@ -48,13 +50,19 @@ record StartCheck(DirectoryFiles files, Path snap, Path logDirectory) {
         if (integrity instanceof Integrity.Damaged(String reason)) {
             damage = both(damage, "the database " + reason);
         }
-        Optional<UsablePart> part = damage.isEmpty() ? Optional.empty() : UsablePart.of(database, reader.contents());
+        Optional<UsablePart> part = damage.isEmpty() ? Optional.empty() : usablePart(database, reader, applied);
         return log.exists()
                         || (part.isPresent()
                                 && database.filter(StartCheck::wasUsed).isPresent())
                 ? Optional.of(new DataDirectory(
                         log, database, damage, part, reader.contents().entries(), Optional.empty(), integrity))
                 : Optional.empty();
+    }
+
+    /** The start of a log does not replace a damaged database that has {@code applied} more: a salvage gets more from both. */
+    private static Optional<UsablePart> usablePart(Optional<MemberDatabase> database, LogReader reader, long applied) {
+        return UsablePart.of(database, reader.contents())
+                .filter(part -> part.last().index() >= applied);
     }
 
     /** A member that is started without data leaves a database, too. */

@@ -3,10 +3,10 @@ package dev.quorate.format.datadir;
 import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.format.bolt.DamagedException;
 import dev.quorate.format.bolt.Slice;
-import dev.quorate.format.store.Contradictions;
 import dev.quorate.format.store.KeyChangeVisitor;
 import dev.quorate.format.store.StoredChange;
 import dev.quorate.format.store.StoredCluster;
+import dev.quorate.format.store.StoredContradictions;
 import dev.quorate.format.store.StoredMessage;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -48,7 +48,8 @@ final class StateCheck extends KeyChangeVisitor {
     }
 
     /** Call it after the walk. */
-    void require(LoggedState.Proof proof, StoredCluster cluster, Contradictions database) throws DamagedException {
+    void require(LoggedState.Proof proof, StoredCluster cluster, StoredContradictions database)
+            throws DamagedException {
         expected.keySet().removeAll(found);
         requireNone(removed, proof, "still has a value that log entry %d deleted or replaced");
         requireNone(expected, proof, LogCheck.LACKS_WRITE);

@@ -109,7 +109,7 @@ final class PartialAccess {
         if (origins.stream().anyMatch(sources.unconnected()::contains)) {
             statements.add(
                     OtherLoss.OLD_ACCESS.line(
-                            "from another file, to which the log does not connect; later changes may be lost, and if root has an old password, run 'recover auth'"));
+                            "from another file, to which the log does not connect; later changes may be lost, and passwords may be old"));
         } else if (used
                 && index > 0
                 && (later > 0
@@ -152,6 +152,6 @@ final class PartialAccess {
         buckets.apply(USERS).put(Bytes.of(StoredCluster.ROOT), root.toArray());
         statements.add(
                 OtherLoss.NO_LOGIN.line(
-                        "the password of root is lost, so nobody can log in as root; after the restore, set a new password with 'recover auth'"));
+                        "the password of root is lost, so nobody can log in as root; after the restore, run 'recover auth', or for containers and pods see 'runbook locked-out'"));
     }
 }

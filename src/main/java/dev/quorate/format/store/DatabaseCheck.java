@@ -28,7 +28,8 @@ public final class DatabaseCheck {
     }
 
     /** Checks {@code database}, and passes its entries to {@code visitors} on the way. The caller judges its contradictions. */
-    public static Contradictions walk(BoltDatabase database, Visitor... visitors) throws IOException, DamagedException {
+    public static StoredContradictions walk(BoltDatabase database, Visitor... visitors)
+            throws IOException, DamagedException {
         var history = new StoredHistory();
         database.walk(Visitor.all(history, Visitor.all(visitors)));
         conclude(database, history);

@@ -16,7 +16,7 @@ public final class StoredHistory implements BoltDatabase.Visitor {
     private final ObjIntConsumer<Slice> liveChanges;
     private final StoredRevisions revisions = new StoredRevisions();
     private final LiveKeys live = new LiveKeys();
-    private final Contradictions contradictions = new Contradictions();
+    private final StoredContradictions contradictions = new StoredContradictions();
     private String bucket = "";
     private boolean amongKeys;
     private long bytes;
@@ -145,7 +145,7 @@ public final class StoredHistory implements BoltDatabase.Visitor {
     }
 
     /** Only after a walk that has visited all entries. */
-    public Contradictions contradictions() {
+    public StoredContradictions contradictions() {
         return contradictions;
     }
 

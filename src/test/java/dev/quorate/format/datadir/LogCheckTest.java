@@ -7,13 +7,17 @@ import static dev.quorate.format.datadir.Requests.put;
 import static dev.quorate.format.datadir.Requests.update;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.format.bolt.BoltDatabase;
+import dev.quorate.format.bolt.Slice;
 import dev.quorate.format.store.Integrity;
+import dev.quorate.format.store.StoredMessage;
 import dev.quorate.format.store.WrittenDatabase;
 import dev.quorate.kernel.output.ProtobufMessage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -400,6 +404,57 @@ class LogCheckTest {
         }
 
         assertThat(check()).isEqualTo(stored == 1 ? new Integrity.Sound(goesOn) : lacks(101));
+    }
+
+    @Test
+    void doesNotPreferTheStartOfALogToADamagedDatabaseThatGoesFurther() throws Exception {
+        index = 0;
+        applied(put("a", "1"), "a=7");
+        applied(put("b", "1"), "b=1");
+        applied(put("c", "1"), "c=1");
+        index += 5;
+
+        assertThat(check()).isEqualTo(lacks(1));
+        assertThat(examine(Long.MAX_VALUE).part()).isEmpty();
+    }
+
+    @Test
+    void findsWhatWasCommittedAfterALostSector() throws Exception {
+        Path file = log.entry(2, 1)
+                .state(2, 0, 1)
+                .entry(2, 2, 2000)
+                .entry(2, 3)
+                .state(2, 0, 3)
+                .end();
+        byte[] bytes = Files.readAllBytes(file);
+        Arrays.fill(bytes, 512, 1024, (byte) 0);
+        Files.write(file, bytes);
+        MemberLog readable = examine(Long.MAX_VALUE).log();
+
+        assertThat(readable.commitIndex()).isEqualTo(1);
+        assertThat(DataDirectories.local().lastCommitted(readable)).isEqualTo(3);
+    }
+
+    @Test
+    void forgetsADeletionTogetherWithThePutThatUndidIt() throws Exception {
+        var state = new LoggedState();
+        for (int entry = 1; entry < LoggedKeys.MAX_SIZE * 3 / 5; entry++) {
+            ProtobufMessage request = switch (entry) {
+                case 1 -> delete("back");
+                case 2 -> put("back", "");
+                case LoggedKeys.MAX_SIZE * 9 / 20 -> delete("gone");
+                default -> put("k" + entry, "");
+            };
+            byte[] bytes = Requests.sentBy(request, "", 0);
+            state.add(entry, StoredMessage.of(new Slice(bytes, 0, bytes.length)));
+        }
+
+        assertThat(state.keys().kept().containsKey(Bytes.of("back"))).isFalse();
+        assertThat(Stream.of("back", "gone", "gone2")
+                        .filter(key -> state.keys()
+                                .removalOf(Bytes.of(key), 2, () -> 0)
+                                .isPresent()))
+                .containsExactly("gone");
     }
 
     /** All members of a cluster can have such a key, and none of them could then be started. */

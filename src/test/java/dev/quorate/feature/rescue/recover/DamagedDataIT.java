@@ -203,6 +203,73 @@ class DamagedDataIT {
                 .contains("this snapshot was salvaged", "may be missing");
     }
 
+    @Tag("long")
+    @ParameterizedTest
+    @ValueSource(strings = {EtcdBinaries.V3_4, EtcdBinaries.V3_6})
+    void letsRootInAgainAfterItsEntryIsLost(String version) throws Exception {
+        start(version);
+        write("first");
+        program().scriptSucceeds("recover force-new-cluster --from etcd1 --yes");
+        program().scriptSucceeds("user add root:lost; user grant-role root root");
+        try (EtcdClient client = cluster.connect()) {
+            client.access().enable();
+        }
+        cluster.host("etcd1").services().stop("etcd");
+        Shell.run(home, List.of("rm", "-r", "clusters/lab/snapshots"));
+        replace("snap/db", "root\n\4root", "root\n\4soot");
+
+        assertThat(program()
+                        .scriptSucceeds("recover force-new-cluster --salvage --yes")
+                        .errorText()
+                        .lines()
+                        .toList()
+                        .getLast())
+                .contains("nobody can log in", "recover auth");
+
+        program().scriptFails("get first-7 --user root:lost");
+        program().with("NEW", "new").scriptSucceeds("recover auth --yes --new-password-env NEW");
+        assertThat(program().scriptSucceeds("get first-7 --user root:new").output())
+                .contains("vvv");
+    }
+
+    @Tag("long")
+    @Test
+    void repairsAValueWithALogThatHasLostItsEnd() throws Exception {
+        start(EtcdBinaries.V3_6);
+        write("first");
+        program().scriptSucceeds("put wanted right-value");
+        write("second");
+        program().scriptSucceeds("put large " + "x".repeat(1100));
+        write("third");
+        cluster.host("etcd1").services().stop("etcd");
+        replace("snap/db", "right-value", "wrong-value");
+        replace("wal/0000000000000000-0000000000000000.wal", "x".repeat(1100), "\0".repeat(1100));
+
+        Path aside = Files.move(member("snap/db"), home.resolve("aside"));
+        assertThat(program()
+                        .scriptSucceeds("snapshot copy %s %s --dry-run".formatted(member(""), home.resolve("out.db")))
+                        .errorText())
+                .contains("later writes are lost: ");
+        assertThat(program()
+                        .scriptSucceeds("recover force-new-cluster --dry-run")
+                        .text())
+                .contains("later writes are lost: ");
+        Files.move(aside, member("snap/db"));
+
+        assertThat(program().runScript("recover").output()).contains("--salvage");
+        program().scriptSucceeds("recover force-new-cluster --salvage --yes");
+
+        assertThat(program().scriptSucceeds("get wanted").output()).contains("right-value");
+        assertThat(cluster.missing(keys)).isEmpty();
+    }
+
+    private void replace(String file, String old, String damaged) throws IOException {
+        Files.writeString(
+                member(file),
+                Files.readString(member(file), StandardCharsets.ISO_8859_1).replace(old, damaged),
+                StandardCharsets.ISO_8859_1);
+    }
+
     /** Also deletes the snapshots, to which the log could be applied. */
     private void zeroPagesWith(String bytes) throws Exception {
         cluster.host("etcd1").services().stop("etcd");

@@ -13,7 +13,7 @@ import java.util.stream.LongStream;
  * Finds parts of a database that are each valid, but cannot be of the same commit. etcd starts with such a database and passes it on to
  * snapshots and new members, so a contradiction alone must not prevent a restore.
  */
-public final class Contradictions {
+public final class StoredContradictions {
 
     private final StoredClusterReader access = new StoredClusterReader();
     private final Set<Long> leases = new HashSet<>();
@@ -29,7 +29,7 @@ public final class Contradictions {
 
     private long compacted;
 
-    Contradictions() {}
+    StoredContradictions() {}
 
     void bucket(Slice name) {
         access.bucket(name);
