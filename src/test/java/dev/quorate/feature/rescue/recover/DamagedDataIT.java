@@ -211,6 +211,7 @@ class DamagedDataIT {
         write("first");
         program().scriptSucceeds("recover force-new-cluster --from etcd1 --yes");
         program().scriptSucceeds("user add root:lost; user grant-role root root");
+        program().scriptSucceeds("defrag --yes"); // no earlier commit is left, from which the log would restore root
         try (EtcdClient client = cluster.connect()) {
             client.access().enable();
         }
