@@ -16,6 +16,7 @@ import dev.quorate.kernel.plan.PlanListener;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.testing.LocalCluster;
 import dev.quorate.testing.StartedCluster;
+import dev.quorate.testing.etcd.EtcdBinaries;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,7 +67,7 @@ class RefusedChangesIT {
     @ParameterizedTest
     @CsvSource({
         "cluster up --option election-timeout=1, election-timeout",
-        "cluster up --file HOME/other.yaml, token",
+        "cluster up --file HOME/other.yaml, 3.4",
         "cluster upgrade 3.4.23, 3.4.23",
         "cluster downgrade 3.6.16, 3.6.16",
         "cluster grow etcd4=FREE etcd4=LOST, already used",
@@ -77,7 +78,7 @@ class RefusedChangesIT {
         Files.writeString(
                 home.resolve("other.yaml"),
                 Files.readString(directory().file())
-                        .replaceFirst("( *)election-timeout:.*", "$0\n$1auth-token: nonsense"));
+                        .replace("version: " + EtcdBinaries.V3_5, "version: " + EtcdBinaries.V3_4));
 
         assertRefused(command, reason);
     }
