@@ -23,7 +23,6 @@ class RepositoryTest {
                             "SECURITY.md",
                             "completions",
                             "docs",
-                            "examples",
                             "pom.xml",
                             "scripts",
                             "src");

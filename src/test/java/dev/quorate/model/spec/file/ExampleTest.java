@@ -13,8 +13,8 @@ class ExampleTest {
     @EnumSource
     void hasADirectoryUnderItsNameAndItsNumber(Example example) {
         assertThat(Path.of("scripts/tutorials", example.word(), "cluster.yaml")).hasContent(example.text());
-        assertThat(Path.of("examples", example.label(), "cluster.yaml")).hasContent(example.text());
-        assertThat(Path.of("examples", example.label()).toFile().list())
+        assertThat(Path.of("scripts/examples", example.label(), "cluster.yaml")).hasContent(example.text());
+        assertThat(Path.of("scripts/examples", example.label()).toFile().list())
                 .containsOnly("cluster.yaml", "tutorial.quorate");
     }
 

@@ -16,7 +16,7 @@ class PortableFileTest {
 
     private static List<PortableFile> examples() throws IOException {
         List<PortableFile> files = new ArrayList<>();
-        try (Stream<Path> all = Files.walk(Path.of("examples"))) {
+        try (Stream<Path> all = Files.walk(Path.of("scripts/examples"))) {
             all.filter(file -> file.endsWith(ClusterFile.NAME))
                     .sorted()
                     .map(ClusterFile::read)
