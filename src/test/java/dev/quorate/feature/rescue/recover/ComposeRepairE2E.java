@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.testing.hosts.ContainerCluster;
 import dev.quorate.testing.hosts.HostedCluster;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -28,11 +29,15 @@ class ComposeRepairE2E {
                     .run("recover", "--hosts", console.address(1), "--ssh-user", "ops")
                     .output();
             cluster.adopt();
-            List<String> commands = cluster.followRecover();
+            var colleague = new HostedCluster(Files.createDirectory(home.resolve("colleague")), console.hosts(), 3);
+            colleague.allowSsh();
+            List<String> repair = colleague
+                    .run("recover --repair --yes --hosts " + console.address(1))
+                    .error();
 
             assertThat(unknown).contains("cluster adopt", "member replace etcd2");
             assertThat(withoutSudo).contains("degraded").doesNotContain("no data");
-            assertThat(commands).singleElement().asString().startsWith("member replace etcd2");
+            assertThat(repair).endsWith("done: member replace etcd2", "remaining: nothing");
             assertThat(console.refused("cluster upgrade 3.7 --cluster prod --yes"))
                     .contains("change the image of one container at a time");
             console.checkRuntime(_ -> {});
