@@ -27,7 +27,11 @@ class NonsenseTitlesIT {
     private static final String LABEL = """
             package dev.quorate.kernel.plan;
 
-            public record StepLabel(String title, String target) {
+            public record StepLabel(String title, String target, String shownTarget) {
+                public StepLabel(String title, String target) {
+                    this(title, target, target);
+                }
+
                 public StepLabel {
                     char[] letters = title.toCharArray();
                     for (int index = 0; index < letters.length; index++) {
