@@ -94,7 +94,9 @@ public final class CraftedDatabase {
                 file.putInt(element, 1)
                         .putInt(element + 4, next - index - element)
                         .putInt(element + 8, index);
-                file.putInt(element + 12, 3 * PAGE - next - 1);
+                // The last bucket is empty, so it has only its headers.
+                boolean last = level == levels - 1 || next + 100 >= 3 * PAGE;
+                file.putInt(element + 12, last ? 32 : 3 * PAGE - next - 1);
             }
             at = next;
         }
