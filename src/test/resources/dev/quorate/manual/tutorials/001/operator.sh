@@ -55,7 +55,7 @@ host 3 'cp -p /etc/etcd.conf /etc/systemd/system/etcd3.service /run && sed -i /^
     systemctl daemon-reload && systemctl restart etcd3'
 earlier=$(units)
 same "different units with an earlier one" "$(wc -l <<<"$earlier")" 2
-holds "nothing to do for an earlier unit" grep -q 'already up to date' <("$QUORATE" cluster up --file "$FILE" --yes 2>&1)
+holds "nothing to do for an earlier unit" grep -q 'already up to date' <<<"$("$QUORATE" cluster up --file "$FILE" --yes 2>&1)"
 mkdir -p "$HOME/other/clusters/etcd-001" && cp -a "$PKI" "$HOME/other/clusters/etcd-001"
 holds "applying the file from another home" env QUORATE_HOME="$HOME/other" "$QUORATE" cluster up --file "$FILE" --yes
 same "units after that" "$(units)" "$earlier"
