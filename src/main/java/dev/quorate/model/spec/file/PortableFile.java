@@ -3,8 +3,10 @@ package dev.quorate.model.spec.file;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.model.nodeconfig.SettingEntry;
 import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.NodeSpec;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
@@ -21,6 +23,7 @@ public record PortableFile(String text) {
     /** Stands for a source on another machine: the hosts already have those programs. */
     private static final String PRESENT = "present";
 
+    private static final Pattern HOST = Pattern.compile("members/[^/]+/host");
     private static final Pattern LOCAL =
             Pattern.compile("name|(members/[^/]+/)?ssh/.*|members/[^/]+/(host|container/endpoint)"
                     + "|certificates/[^/]+/(import|file|key-file)|service/(kubeconfig|context)");
@@ -50,12 +53,28 @@ public record PortableFile(String text) {
 
     /** This file with the local settings and the name that {@code own} has. */
     public PortableFile withLocalOf(PortableFile own) {
-        return edited(shared(), FileSettings.of(own.text));
+        ClusterSpec spec = document().faulty();
+        ClusterSpec other = own.document().faulty();
+        // Adoption may have found a member under one of its DNS names.
+        return edited(shared(), own.withHostsOf(name -> spec.member(name)
+                .flatMap(member -> other.member(name).map(NodeSpec::address).filter(member::isAt))
+                .isPresent()));
     }
 
     /** This file with other shared settings. */
     public PortableFile with(FileSettings shared) {
-        return edited(shared, FileSettings.of(text));
+        FileSettings own = FileSettings.of(text);
+        return edited(shared, withHostsOf(name -> own.get(addressOf(name)).equals(shared.get(addressOf(name)))));
+    }
+
+    private static SettingPath addressOf(String member) {
+        return SettingPath.MEMBERS.child(member).child("address");
+    }
+
+    /** All settings, but a {@code host} only for the members that are {@code unmoved}. That of another would lead SSH to its former machine. */
+    private FileSettings withHostsOf(Predicate<String> unmoved) {
+        return FileSettings.of(text)
+                .only(path -> !HOST.matcher(String.join("/", path.keys())).matches() || unmoved.test(path.keys().get(1)));
     }
 
     private PortableFile edited(FileSettings shared, FileSettings own) {

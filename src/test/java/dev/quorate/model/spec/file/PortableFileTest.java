@@ -2,6 +2,7 @@ package dev.quorate.model.spec.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.model.spec.NodeSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,6 +49,30 @@ class PortableFileTest {
             assertThat(edited.shared()).isEqualTo(other.shared());
             assertThat(edited.text()).startsWith("# kept\n");
         }
+    }
+
+    @Test
+    void aMemberLosesItsSshHostWithItsAddress() {
+        var own = new PortableFile("""
+                name: a
+                members:
+                  - {name: m1, address: 10.0.0.1, host: first}
+                  - {name: m2, address: 10.0.0.2, host: retired}
+                """);
+        var moved = new PortableFile(own.withoutLocal("a").text().replace("10.0.0.2", "10.0.0.9"));
+
+        assertThat(List.of(own.with(moved.shared()), moved.withLocalOf(own)))
+                .allSatisfy(file -> assertThat(file.document().spec().members())
+                        .extracting(NodeSpec::sshHost)
+                        .containsExactly("first", "10.0.0.9"));
+    }
+
+    @Test
+    void aMemberThatWasFoundByItsDnsNameKeepsItsSshHost() {
+        var found = new PortableFile("name: a\nmembers: [{name: m1, address: m1.example.com, host: first}]\n");
+        var recorded = new PortableFile("name: a\nmembers: [{name: m1, address: 10.0.0.1, names: [m1.example.com]}]\n");
+
+        assertThat(recorded.withLocalOf(found).text()).contains("host: first");
     }
 
     @Test
