@@ -14,6 +14,7 @@ import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
@@ -34,7 +35,7 @@ import java.util.Optional;
 public record RejoinMembers(NodeSpec survivor, Recovery recovery, boolean asks) implements ClusterOperation {
 
     static Path journal(ClusterDirectory clusterDirectory, NodeSpec survivor) {
-        return RecoveryRecord.file(clusterDirectory).resolveSibling("rejoining-" + survivor.name());
+        return clusterDirectory.path(StateFile.REJOINING, survivor.name());
     }
 
     /** Records that only this operation is left of the recovery. */

@@ -1,11 +1,15 @@
 package dev.quorate.cluster.home;
 
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.spec.ClusterAuthority;
 import dev.quorate.model.spec.file.ClusterFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** The directory in which the console keeps the files of one cluster. */
 public record ClusterDirectory(Path directory) {
@@ -58,14 +62,40 @@ public record ClusterDirectory(Path directory) {
         return directory.resolve("lock");
     }
 
-    /** The file that marks a cluster as adopted, that is, not built by this console. */
-    public Path adopted() {
-        return directory.resolve("journal").resolve("adopted");
+    /** Contains the {@link StateFile}s. */
+    public Path journal() {
+        return directory.resolve("journal");
     }
 
-    /** The file that marks an adopted cluster whose cluster file has been compared with all hosts. */
+    public Path path(StateFile kind) {
+        return path(kind, "");
+    }
+
+    /** @param key the member or the ID, for a kind that has one file for each */
+    public Path path(StateFile kind, String key) {
+        return journal().resolve(kind.fileName() + key);
+    }
+
+    /** The existing files of one kind. */
+    public List<Path> files(StateFile kind) {
+        return kind.namesIn(journal()).stream().map(journal()::resolve).toList();
+    }
+
+    /** The existing files that {@code deletion} applies to. The record of the members is last, so that an interrupted removal is repeated. */
+    public List<Path> files(StateFile.Deletion deletion) {
+        return Stream.of(StateFile.values())
+                .filter(kind -> kind.deletion() == deletion)
+                .sorted(Comparator.comparing(StateFile.JOINED::equals))
+                .flatMap(kind -> files(kind).stream())
+                .toList();
+    }
+
+    public Path adopted() {
+        return path(StateFile.ADOPTED);
+    }
+
     public Path adoptionVerified() {
-        return directory.resolve("journal").resolve("adoption-verified");
+        return path(StateFile.ADOPTION_VERIFIED);
     }
 
     /** Records that the cluster file of an adopted cluster has been compared with all hosts. */
@@ -100,88 +130,71 @@ public record ClusterDirectory(Path directory) {
                 || store.below(ClusterAuthority.PEER_DIRECTORY).hasMemberCertificates();
     }
 
-    /** See {@link CompletedMoves}. */
     Path moves() {
-        return directory.resolve("journal").resolve("moves");
+        return path(StateFile.MOVES);
     }
 
-    /** Records a recovery until it is complete. */
     public Path recovery() {
-        return directory.resolve("journal").resolve("recovery");
+        return path(StateFile.RECOVERY);
     }
 
-    /** See {@code OwnRecovery}. It is never shared. */
     public Path ownRecovery() {
-        return recovery().resolveSibling("own-recovery");
+        return path(StateFile.OWN_RECOVERY);
     }
 
-    /** Records the places of its continuous backups. */
     public Path backups() {
-        return directory.resolve("journal").resolve("backups");
+        return path(StateFile.BACKUPS);
     }
 
-    /** Records the {@code SeenSchedule}. */
     public Path schedule() {
-        return directory.resolve("journal").resolve("schedule");
+        return path(StateFile.SCHEDULE);
     }
 
-    /** Records the {@code InstalledServices}. */
     public Path backupServices() {
-        return directory.resolve("journal").resolve("backup-services");
+        return path(StateFile.BACKUP_SERVICES);
     }
 
-    /** The cluster file that the hosts matched last: where members were before the file was changed. */
     public Path applied() {
-        return directory.resolve("journal").resolve("applied.yaml");
+        return path(StateFile.APPLIED);
     }
 
-    /** See {@code OperationJournal}. */
     public Path operations() {
-        return directory.resolve("journal").resolve("operations");
+        return path(StateFile.OPERATIONS);
     }
 
-    /** Where format 7 has a part of what is now in {@link #operations}. */
     public Path unfinished() {
-        return directory.resolve("journal").resolve("unfinished");
+        return path(StateFile.EARLIER_OPERATIONS);
     }
 
-    /** The version of the record on the hosts that this directory was last equal to. */
     public Path sharedBase() {
-        return directory.resolve("journal").resolve("shared");
+        return path(StateFile.SHARED_BASE);
     }
 
-    /** The step that a CA rotation has reached on another machine, according to the hosts. */
     public Path rotation() {
-        return directory.resolve("journal").resolve("rotation");
+        return path(StateFile.ROTATION);
     }
 
-    /** See {@code StepJournal}. */
     public Path steps() {
-        return directory.resolve("journal").resolve("steps");
+        return path(StateFile.STEPS);
     }
 
-    /** See {@link TlsSwitchRecord}. */
     public Path tlsSwitch() {
-        return directory.resolve("journal").resolve("tls-switch");
+        return path(StateFile.TLS_SWITCH);
     }
 
-    /** Records the names of the members that have joined the cluster. */
     public Path joined() {
-        return directory.resolve("journal").resolve("joined");
+        return path(StateFile.JOINED);
     }
 
-    /** Records what the cluster is: its ID, its members, and those that recoveries have left out. */
     public Path identity() {
-        return directory.resolve("journal").resolve("identity");
+        return path(StateFile.IDENTITY);
     }
 
-    /** See {@code RevisionRecord}. */
     public Path revision() {
-        return directory.resolve("journal").resolve("revision");
+        return path(StateFile.REVISION);
     }
 
-    /** The client URLs that were added to the cluster, as long as it still has one of its earlier ones. */
     public Path addedEndpoints() {
-        return joined().resolveSibling("added-endpoints");
+        return path(StateFile.ADDED_ENDPOINTS);
     }
 }

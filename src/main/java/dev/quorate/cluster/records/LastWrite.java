@@ -11,6 +11,7 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.AtomicFile;
 import dev.quorate.base.files.Sha256;
 import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberState;
 import java.io.IOException;
@@ -56,7 +57,7 @@ public record LastWrite(ClusterDirectory cluster) {
     private void update(EtcdClient client, EndpointStatus status) throws IOException, InterruptedException {
         var seen = new SeenRevision(cluster);
         Optional<RevisionRecord> lost = seen.contradicting(status.header(), Instant.MAX);
-        Path file = cluster.revision().resolveSibling("last-write");
+        Path file = cluster.path(StateFile.LAST_WRITE);
         String recorded = Files.exists(file) ? Files.readString(file) : "0";
         long revision = status.header().revision();
         if (lost.isEmpty()) {

@@ -2,6 +2,7 @@ package dev.quorate.cluster.records;
 
 import dev.quorate.base.files.AtomicFile;
 import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.state.StateFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -68,6 +69,6 @@ public record MissingDisks(List<Mount> disks) {
     }
 
     private static Path file(ClusterDirectory cluster) {
-        return cluster.revision().resolveSibling("missing-disks");
+        return cluster.path(StateFile.MISSING_DISKS);
     }
 }

@@ -10,6 +10,7 @@ import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.identity.ClusterRecord;
 import dev.quorate.cluster.identity.RecordCopies;
 import dev.quorate.cluster.records.RevisionRecord.Break;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberState;
@@ -35,7 +36,7 @@ import java.util.stream.Stream;
  */
 public record SeenRevision(ClusterDirectory cluster) {
 
-    private static final String PREFIX = "seen-";
+    private static final String PREFIX = StateFile.SEEN_REVISION.fileName();
 
     /** Earlier releases wrote only the revision. */
     private static final Pattern LINE = Pattern.compile("(\\d{1,19})(?: (\\d{1,19})(?: (fell|hidden))?)?");
@@ -179,10 +180,7 @@ public record SeenRevision(ClusterDirectory cluster) {
     }
 
     private Stream<File> files() {
-        return Stream.ofNullable(cluster.revision()
-                        .resolveSibling("")
-                        .toFile()
-                        .listFiles((_, name) -> name.matches(PREFIX + "[0-9a-f]+")))
+        return Stream.ofNullable(cluster.journal().toFile().listFiles((_, name) -> name.matches(PREFIX + "[0-9a-f]+")))
                 .flatMap(Stream::of);
     }
 
@@ -211,6 +209,6 @@ public record SeenRevision(ClusterDirectory cluster) {
     }
 
     private Path file(long clusterId) {
-        return cluster.revision().resolveSibling(PREFIX + Long.toHexString(clusterId));
+        return cluster.path(StateFile.SEEN_REVISION, Long.toHexString(clusterId));
     }
 }

@@ -3,6 +3,7 @@ package dev.quorate.cluster.shared;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.kernel.output.Quoting;
 import dev.quorate.kernel.output.Visible;
 import dev.quorate.model.spec.file.FileSettings;
@@ -10,7 +11,6 @@ import dev.quorate.model.spec.file.SettingPath;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -95,10 +95,10 @@ public record CopyComparison(LocalCopy copy, Optional<SharedRecord> base, HostRe
     /** Whether a CA rotation has gone on since this machine copied the certificate of a member. */
     public boolean outdatesLogin(SharedRecord record) {
         return Files.exists(cluster().clusterDirectory().memberKey())
-                && Stream.of(SharedFiles.RETIRED, SharedFiles.ROTATION)
-                        .anyMatch(name -> !Objects.equals(
-                                record.files().texts().get(name),
-                                uneditedFiles().texts().get(name)));
+                && Stream.of(StateFile.RETIRED_AUTHORITIES, StateFile.ROTATION)
+                        .anyMatch(kind -> !record.files()
+                                .text(kind)
+                                .equals(uneditedFiles().text(kind)));
     }
 
     /** One host must not be able to change unnoticed what this machine does on the others. */

@@ -8,6 +8,7 @@ import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.records.OperationJournal;
 import dev.quorate.cluster.records.RevisionRecord;
 import dev.quorate.cluster.records.UnfinishedOperations;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.model.spec.file.ClusterFile;
 import dev.quorate.model.spec.file.PortableFile;
 import java.io.IOException;
@@ -19,7 +20,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -45,7 +45,7 @@ public record LocalCopy(KnownCluster cluster) {
     }
 
     private Path pending() {
-        return directory().sharedBase().resolveSibling("shared-pending");
+        return directory().path(StateFile.SHARED_PENDING);
     }
 
     /** Notes that {@code record} is about to be sent to the hosts. */
@@ -60,8 +60,7 @@ public record LocalCopy(KnownCluster cluster) {
 
     /** For a cluster that was removed, so that the next one with its name begins a record of its own. */
     public void forget() {
-        List.of(directory().sharedBase(), pending(), directory().rotation(), path(SharedFiles.RETIRED))
-                .forEach(LocalCopy::delete);
+        directory().files(StateFile.Deletion.WITH_HISTORY).forEach(LocalCopy::delete);
     }
 
     /** The saved cluster file, or else the one that the command was given. */
@@ -90,8 +89,9 @@ public record LocalCopy(KnownCluster cluster) {
         Map<String, String> texts = new TreeMap<>();
         journalFiles().forEach(name -> read(path(name)).ifPresent(text -> texts.put(name, text)));
         texts.put(ClusterFile.NAME, savedFile().text());
-        texts.put(SharedFiles.OPERATIONS, OperationJournal.text(new OperationJournal(directory()).read()));
-        UnfinishedOperations.rotationStep(directory()).ifPresent(step -> texts.put(SharedFiles.ROTATION, step + "\n"));
+        texts.put(StateFile.OPERATIONS.fileName(), OperationJournal.text(new OperationJournal(directory()).read()));
+        UnfinishedOperations.rotationStep(directory())
+                .ifPresent(step -> texts.put(StateFile.ROTATION.fileName(), step + "\n"));
         return new SharedFiles(texts);
     }
 
@@ -111,14 +111,12 @@ public record LocalCopy(KnownCluster cluster) {
     }
 
     private Path path(String name) {
-        return directory().joined().resolveSibling(name);
+        return directory().journal().resolve(name);
     }
 
     private List<String> journalFiles() {
-        return Stream.of("", "moves/")
-                .flatMap(prefix -> Stream.ofNullable(path(prefix).toFile().list())
-                        .flatMap(Stream::of)
-                        .map(prefix::concat))
+        return Stream.of(StateFile.values())
+                .flatMap(kind -> kind.namesIn(directory().journal()).stream())
                 .filter(name -> SharedFiles.isShared(name, cluster.spec()))
                 .toList();
     }
@@ -136,14 +134,12 @@ public record LocalCopy(KnownCluster cluster) {
 
     /** Like {@link #update}, but the cluster file stays as it is, with what is known about its origin. */
     public void updateExceptFile(SharedRecord record) {
-        Set<String> kept = cluster.isNew()
-                ? Set.of()
-                : Set.of(SharedFiles.ADOPTED, SharedFiles.VERIFIED, SharedFiles.APPLIED, SharedFiles.JOINED);
+        boolean exists = !cluster.isNew();
+        Predicate<StateFile> kept = kind -> exists
+                && kind.trait() == StateFile.Trait.DESCRIBES_FILE
+                && !(kind == StateFile.JOINED && record.files().hasUnfinishedOperation());
         updateJournal(
-                record,
-                savedFile(),
-                name -> kept.contains(name)
-                        && !(name.equals(SharedFiles.JOINED) && record.files().hasUnfinishedOperation()));
+                record, savedFile(), name -> StateFile.named(name).filter(kept).isPresent());
     }
 
     private void updateJournal(SharedRecord record, PortableFile file, Predicate<String> kept) {
@@ -178,14 +174,15 @@ public record LocalCopy(KnownCluster cluster) {
         if (!SharedFiles.areOnlyOfRecoveries(cluster.spec())) {
             read(directory().backups())
                     .ifPresent(own -> texts.merge(
-                            SharedFiles.BACKUPS,
+                            StateFile.BACKUPS.fileName(),
                             localDestinations(own),
                             (shared, local) ->
                                     SharedFiles.lines((shared + local).lines().distinct())));
             read(directory().backupServices())
                     .ifPresent(own -> texts.put(
-                            SharedFiles.SERVICES,
-                            SharedBackups.withLocalServices(texts.getOrDefault(SharedFiles.SERVICES, ""), own)));
+                            StateFile.BACKUP_SERVICES.fileName(),
+                            SharedBackups.withLocalServices(
+                                    theirs.text(StateFile.BACKUP_SERVICES).orElse(""), own)));
         }
         return texts;
     }
@@ -193,10 +190,7 @@ public record LocalCopy(KnownCluster cluster) {
     /** Those that the record has never had. One that it no longer has was removed by a colleague. */
     private String localDestinations(String own) {
         List<String> shared = baseOf(directory()).stream()
-                .flatMap(base -> base.files()
-                        .texts()
-                        .getOrDefault(SharedFiles.BACKUPS, "")
-                        .lines())
+                .flatMap(base -> base.files().text(StateFile.BACKUPS).orElse("").lines())
                 .toList();
         return SharedFiles.lines(own.lines().filter(line -> !shared.contains(line)));
     }
@@ -204,7 +198,7 @@ public record LocalCopy(KnownCluster cluster) {
     /** For a CA rotation on this machine: drops what the hosts have said about it, and notes the CAs that it has replaced. */
     public void noteOwnRotation() {
         delete(directory().rotation());
-        Path file = path(SharedFiles.RETIRED);
+        Path file = directory().path(StateFile.RETIRED_AUTHORITIES);
         String earlier = read(file).orElse("");
         String retired = retiredAuthorities().addedTo(earlier);
         if (!retired.equals(earlier)) {

@@ -6,6 +6,7 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.Sha256;
 import dev.quorate.base.time.PointInTime;
 import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.model.pki.AuthorityRotation;
 import dev.quorate.model.pki.PkiStore;
 import java.io.IOException;
@@ -40,8 +41,8 @@ record RetiredAuthorities(ClusterDirectory directory) {
     /** A machine that has the new CA too keeps its directory, because it can continue the rotation. */
     boolean includeOwn(SharedRecord record) {
         List<String> retired = record.files()
-                .texts()
-                .getOrDefault(SharedFiles.RETIRED, "")
+                .text(StateFile.RETIRED_AUTHORITIES)
+                .orElse("")
                 .lines()
                 .toList();
         return !retired.isEmpty()

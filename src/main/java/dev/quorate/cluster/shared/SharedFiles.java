@@ -1,6 +1,7 @@
 package dev.quorate.cluster.shared;
 
 import dev.quorate.cluster.node.MemberRuntime;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.kernel.output.Visible;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
@@ -13,7 +14,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.BinaryOperator;
@@ -29,22 +29,6 @@ import java.util.stream.Stream;
  */
 public record SharedFiles(Map<String, String> texts) {
 
-    static final String APPLIED = "applied.yaml";
-    static final String JOINED = "joined";
-    static final String ADOPTED = "adopted";
-    static final String VERIFIED = "adoption-verified";
-    static final String OPERATIONS = "operations";
-    static final String RECOVERY = "recovery";
-    static final String ROTATION = "rotation";
-    static final String RETIRED = "retired-authorities";
-    static final String BACKUPS = "backups";
-    static final String SERVICES = "backup-services";
-
-    private static final String MEMBER = "[A-Za-z0-9_][A-Za-z0-9_.-]{0,200}(?<!\\.before)";
-    private static final Pattern CLUSTER_FILES = Pattern.compile("cluster\\.yaml|applied\\.yaml|moves/" + MEMBER);
-    private static final Pattern OF_RECOVERY = Pattern.compile("joined|recovery|rejoining-" + MEMBER);
-    private static final Set<String> OTHERS = Set.of(
-            ADOPTED, VERIFIED, OPERATIONS, ROTATION, RETIRED, BACKUPS, SERVICES, "tls-switch", "added-endpoints");
     private static final int MAX_FILES = 50;
     private static final int MAX_FILE_LENGTH = 64 << 10;
 
@@ -58,12 +42,28 @@ public record SharedFiles(Map<String, String> texts) {
     }
 
     static boolean isShared(String name, ClusterSpec cluster) {
-        return OF_RECOVERY.matcher(name).matches()
-                || (!areOnlyOfRecoveries(cluster) && (isClusterFile(name) || OTHERS.contains(name)));
+        return switch (kindOf(name).map(StateFile::sharing).orElse(StateFile.Sharing.NEVER)) {
+            case NEVER -> false;
+            case WITH_FILE -> !areOnlyOfRecoveries(cluster);
+            case ALWAYS -> true;
+        };
+    }
+
+    /** The cluster file is not in the journal, but is shared like the applied one. */
+    private static Optional<StateFile> kindOf(String name) {
+        return name.equals(ClusterFile.NAME) ? Optional.of(StateFile.APPLIED) : StateFile.named(name);
+    }
+
+    private static StateFile.Format formatOf(String name) {
+        return kindOf(name).map(StateFile::format).orElse(StateFile.Format.TEXT);
     }
 
     static boolean isClusterFile(String name) {
-        return CLUSTER_FILES.matcher(name).matches();
+        return formatOf(name) == StateFile.Format.CLUSTER_FILE;
+    }
+
+    Optional<String> text(StateFile kind) {
+        return Optional.ofNullable(texts.get(kind.fileName()));
     }
 
     public Optional<PortableFile> clusterFile() {
@@ -77,19 +77,22 @@ public record SharedFiles(Map<String, String> texts) {
 
     /** These files, as they were before the edits of the cluster file that have not been applied. */
     public SharedFiles asApplied() {
-        return map((name, text) -> name.equals(ClusterFile.NAME) ? texts.getOrDefault(APPLIED, text) : text);
+        return map((name, text) ->
+                name.equals(ClusterFile.NAME) ? text(StateFile.APPLIED).orElse(text) : text);
     }
 
     public boolean hasRecovery() {
-        return texts.containsKey(RECOVERY);
+        return text(StateFile.RECOVERY).isPresent();
     }
 
     public boolean hasUnfinishedOperation() {
-        return Stream.of(RECOVERY, OPERATIONS, ROTATION, "tls-switch").anyMatch(texts::containsKey);
+        return Stream.of(StateFile.values())
+                .anyMatch(kind ->
+                        kind.trait() == StateFile.Trait.UNFINISHED && text(kind).isPresent());
     }
 
     boolean isAdopted() {
-        return texts.containsKey(ADOPTED);
+        return text(StateFile.ADOPTED).isPresent();
     }
 
     /** Whether both say the same. The comments and the layout of cluster files differ between machines. */
@@ -139,28 +142,29 @@ public record SharedFiles(Map<String, String> texts) {
         boolean safe = files.only((name, _) -> isClusterFile(name)).texts.values().stream()
                 .distinct()
                 .allMatch(text -> new PortableFile(text).isSafeFor(cluster));
-        boolean complete =
-                files.texts.containsKey(JOINED) && (files.clusterFile().isPresent() || areOnlyOfRecoveries(cluster));
+        boolean complete = files.text(StateFile.JOINED).isPresent()
+                && (files.clusterFile().isPresent() || areOnlyOfRecoveries(cluster));
         return safe && complete ? Optional.of(files) : Optional.empty();
     }
 
     SharedFiles renamed(String from, String to) {
-        return map((name, text) -> name.equals(OPERATIONS) ? SharedOperations.renamed(text, from, to) : text);
+        return map((name, text) ->
+                formatOf(name) == StateFile.Format.OPERATIONS ? SharedOperations.renamed(text, from, to) : text);
     }
 
     private SharedFiles filtered(ClusterSpec cluster, String sharedName) {
         return only((name, _) -> isShared(name, cluster))
                 .map((_, text) -> lines(text.lines().map(SharedFiles::printable)))
-                .map((name, text) -> switch (name) {
-                    case JOINED -> lines(text.lines().filter(NodeSpec::isValidName));
-                    case ADOPTED -> sharedName + "\n";
+                .map((name, text) -> switch (formatOf(name)) {
+                    case MEMBER_NAMES -> lines(text.lines().filter(NodeSpec::isValidName));
+                    case CLUSTER_NAME -> sharedName + "\n";
                     case OPERATIONS -> SharedOperations.filtered(text, sharedName);
-                    case BACKUPS -> lines(text.lines().filter(SharedBackups.isShared(members())));
+                    case DESTINATIONS -> lines(text.lines().filter(SharedBackups.isShared(members())));
                     case SERVICES -> SharedBackups.services(text);
-                    default -> text;
+                    case CLUSTER_FILE, TEXT -> text;
                 })
-                .only((name, text) -> !text.isEmpty()
-                        || !Set.of(JOINED, OPERATIONS, BACKUPS, SERVICES).contains(name));
+                .only((name, text) ->
+                        !text.isEmpty() || formatOf(name) == StateFile.Format.TEXT || isClusterFile(name));
     }
 
     /** The names of the members in the cluster file. */

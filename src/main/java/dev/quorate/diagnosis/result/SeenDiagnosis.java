@@ -3,6 +3,7 @@ package dev.quorate.diagnosis.result;
 import dev.quorate.base.files.AtomicFile;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.records.RevisionRecord;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.kernel.finding.Severity;
 import dev.quorate.session.health.ClusterState;
 import java.io.IOException;
@@ -33,7 +34,7 @@ public record SeenDiagnosis(Instant checked, ClusterCondition condition, Severit
     }
 
     private static Path file(ClusterDirectory clusterDirectory) {
-        return clusterDirectory.directory().resolve("journal").resolve("diagnosis");
+        return clusterDirectory.path(StateFile.DIAGNOSIS);
     }
 
     /** Records that the members' data differs, in addition to the findings that still hold. */

@@ -8,7 +8,6 @@ import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.SnapshotTaker;
 import dev.quorate.change.stages.LeaveStages;
 import dev.quorate.change.stages.RemovalStages;
-import dev.quorate.change.step.host.KeepRecord;
 import dev.quorate.cluster.clients.AddressChange;
 import dev.quorate.cluster.clients.ClientChange;
 import dev.quorate.cluster.clients.ServiceOutage;
@@ -23,13 +22,10 @@ import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.StepOutcome;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * Removes a cluster, or one of its members, from its hosts.
@@ -71,24 +67,8 @@ record ClusterDown(
                 removal(cluster),
                 List.of(
                         Stage.of(cluster.remember(staying(cluster))).onlyIf(allReached),
-                        deleteRecords(cluster).onlyIf(allReached && member.isEmpty())));
-    }
-
-    /** They would be taken for those of the next cluster with this name. */
-    private static Stage deleteRecords(OperationContext cluster) {
-        List<Path> records = Stream.of(
-                        cluster.clusterDirectory().schedule(),
-                        cluster.clusterDirectory().backupServices(),
-                        cluster.clusterDirectory().recovery(),
-                        cluster.clusterDirectory().unfinished(),
-                        cluster.clusterDirectory().operations(),
-                        cluster.clusterDirectory().tlsSwitch(),
-                        cluster.clusterDirectory().steps(),
-                        cluster.clusterDirectory().identity())
-                .filter(Files::exists)
-                .toList();
-        return Stage.oneByOne(
-                records, file -> new KeepRecord(cluster.tools().here(), "delete record", file, Optional.empty()));
+                        Stage.of(new DeleteRecords(cluster.tools().here(), cluster.clusterDirectory()))
+                                .onlyIf(allReached && member.isEmpty())));
     }
 
     /** A single member leaves the cluster first, if other members stay. */

@@ -2,12 +2,14 @@ package dev.quorate.feature.practice.sandbox;
 
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.state.StateFile;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Deletes the files of the sandbox except its snapshots. The records and the cluster file are deleted first. If this is
@@ -42,14 +44,9 @@ record DeleteSandbox(Host host, ClusterDirectory clusterDirectory) implements St
     }
 
     private List<Path> inOrder() {
-        return List.of(
-                clusterDirectory.recovery(),
-                clusterDirectory.ownRecovery(),
-                clusterDirectory.operations(),
-                clusterDirectory.identity(),
-                clusterDirectory.joined(),
-                clusterDirectory.file(),
-                clusterDirectory.members(),
-                clusterDirectory.pki());
+        return Stream.concat(
+                        clusterDirectory.files(StateFile.Deletion.WITH_CLUSTER).stream(),
+                        Stream.of(clusterDirectory.file(), clusterDirectory.members(), clusterDirectory.pki()))
+                .toList();
     }
 }

@@ -5,6 +5,7 @@ import dev.quorate.backup.snapshot.StoredSnapshot;
 import dev.quorate.base.files.AtomicFile;
 import dev.quorate.base.files.PrivateFiles;
 import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.state.StateFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -20,7 +21,7 @@ record SavedElsewhere(ClusterDirectory cluster) {
         Path file = snapshot.toAbsolutePath().normalize();
         try {
             if (!file.startsWith(cluster.directory()) && Files.isDirectory(cluster.directory())) {
-                PrivateFiles.createDirectory(cluster.directory().resolve("journal"));
+                PrivateFiles.createDirectory(cluster.journal());
                 AtomicFile.write(record(), file.toString());
             }
         } catch (IOException _) {
@@ -42,6 +43,6 @@ record SavedElsewhere(ClusterDirectory cluster) {
     }
 
     private Path record() {
-        return cluster.directory().resolve("journal/saved-elsewhere");
+        return cluster.path(StateFile.SAVED_ELSEWHERE);
     }
 }

@@ -56,9 +56,12 @@ public record PortableFile(String text) {
         ClusterSpec spec = document().faulty();
         ClusterSpec other = own.document().faulty();
         // Adoption may have found a member under one of its DNS names.
-        return edited(shared(), own.withHostsOf(name -> spec.member(name)
-                .flatMap(member -> other.member(name).map(NodeSpec::address).filter(member::isAt))
-                .isPresent()));
+        return edited(
+                shared(),
+                own.withHostsOf(name -> spec.member(name)
+                        .flatMap(member ->
+                                other.member(name).map(NodeSpec::address).filter(member::isAt))
+                        .isPresent()));
     }
 
     /** This file with other shared settings. */
@@ -74,7 +77,8 @@ public record PortableFile(String text) {
     /** All settings, but a {@code host} only for the members that are {@code unmoved}. That of another would lead SSH to its former machine. */
     private FileSettings withHostsOf(Predicate<String> unmoved) {
         return FileSettings.of(text)
-                .only(path -> !HOST.matcher(String.join("/", path.keys())).matches() || unmoved.test(path.keys().get(1)));
+                .only(path -> !HOST.matcher(String.join("/", path.keys())).matches()
+                        || unmoved.test(path.keys().get(1)));
     }
 
     private PortableFile edited(FileSettings shared, FileSettings own) {
