@@ -12,7 +12,7 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--command=' '-c=' '--set=' '--syntax=')
         ;;
     connect)
-        flags=(--save --namespace --kube-context --kubeconfig --statefulset)
+        flags=(--save --force --namespace --kube-context --kubeconfig --statefulset)
         kinds=('--save=' '--namespace=' '--kube-context=' '--kubeconfig=file' '--statefulset=' '*=live')
         ;;
     use)
@@ -33,6 +33,7 @@ _quorate_at() { # what may stand at a place among the command words
     'context explain')
         ;;
     'context save')
+        flags=(--force)
         kinds=('1=')
         ;;
     'context delete')

@@ -13,7 +13,7 @@ function __quorate_at # what may stand at a place among the command words
             set -a __quorate_flags --command\t'runs these commands, separated by ; or newlines' --set\t'sets the variable $name; can be repeated' --keep-going\t'continues after a command fails' --echo\t'prints each command before running it' --syntax\t'script syntax version (default 2); use 1 for old scripts, in which > | & and $name are ordinary characters' --version\t'prints the version of Quorate'
             set -a __quorate_kinds '--command=' '-c=' '--set=' '--syntax='
         case connect
-            set -a __quorate_flags --save\t'saves the connection as a context with this name; the first saved context becomes the default for new consoles' --namespace\t'the Kubernetes namespace in which etcd runs as a StatefulSet' --kube-context\t'with --namespace: the context of kubectl (default: its current context)' --kubeconfig\t'with --namespace: the kubeconfig file (default: that of kubectl)' --statefulset\t'with --namespace: the StatefulSet, if several run etcd'
+            set -a __quorate_flags --save\t'saves the connection as a context with this name; the first saved context becomes the default for new consoles' --force\t'replaces a protected or managed context even if it belongs to another cluster' --namespace\t'the Kubernetes namespace in which etcd runs as a StatefulSet' --kube-context\t'with --namespace: the context of kubectl (default: its current context)' --kubeconfig\t'with --namespace: the kubeconfig file (default: that of kubectl)' --statefulset\t'with --namespace: the StatefulSet, if several run etcd'
             set -a __quorate_kinds '--save=' '--namespace=' '--kube-context=' '--kubeconfig=file' '--statefulset=' '*=live'
         case use
             set -a __quorate_flags --none\t'uses no context, only the settings from the environment'
@@ -27,6 +27,7 @@ function __quorate_at # what may stand at a place among the command words
             set -a __quorate_kinds '1=live'
         case 'context explain'
         case 'context save'
+            set -a __quorate_flags --force\t'replaces a protected or managed context even if it belongs to another cluster'
             set -a __quorate_kinds '1='
         case 'context delete'
             set -a __quorate_kinds '1=live'

@@ -12,7 +12,7 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('--command=' '-c=' '--set=' '--syntax=')
         ;;
     connect)
-        flags=('--save:saves the connection as a context with this name; the first saved context becomes the default for new consoles' '--namespace:the Kubernetes namespace in which etcd runs as a StatefulSet' '--kube-context:with --namespace: the context of kubectl (default: its current context)' '--kubeconfig:with --namespace: the kubeconfig file (default: that of kubectl)' '--statefulset:with --namespace: the StatefulSet, if several run etcd')
+        flags=('--save:saves the connection as a context with this name; the first saved context becomes the default for new consoles' '--force:replaces a protected or managed context even if it belongs to another cluster' '--namespace:the Kubernetes namespace in which etcd runs as a StatefulSet' '--kube-context:with --namespace: the context of kubectl (default: its current context)' '--kubeconfig:with --namespace: the kubeconfig file (default: that of kubectl)' '--statefulset:with --namespace: the StatefulSet, if several run etcd')
         kinds=('--save=' '--namespace=' '--kube-context=' '--kubeconfig=file' '--statefulset=' '*=live')
         ;;
     use)
@@ -33,6 +33,7 @@ _quorate_at() { # what may stand at a place among the command words
     'context explain')
         ;;
     'context save')
+        flags=('--force:replaces a protected or managed context even if it belongs to another cluster')
         kinds=('1=')
         ;;
     'context delete')

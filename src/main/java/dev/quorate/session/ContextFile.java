@@ -41,14 +41,19 @@ final class ContextFile {
 
     /** Only the endpoints, whatever else {@code lines} contain. */
     static List<Endpoint> endpoints(List<String> lines) {
-        String word = SettingName.ENDPOINTS.word() + ":";
-        return lines.stream()
-                .filter(line -> line.startsWith(word))
-                .flatMap(line -> Stream.of(line.substring(word.length()).split(",")))
+        return values(SettingName.ENDPOINTS, lines)
+                .flatMap(value -> Stream.of(value.split(",")))
                 .map(String::strip)
                 .filter(text -> !text.isEmpty())
                 .map(Endpoint::new)
                 .toList();
+    }
+
+    static Stream<String> values(SettingName name, List<String> lines) {
+        String word = name.word() + ":";
+        return lines.stream()
+                .filter(line -> line.startsWith(word))
+                .map(line -> line.substring(word.length()).strip());
     }
 
     private static SettingValues setting(String place, String line) {

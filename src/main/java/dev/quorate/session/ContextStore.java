@@ -107,9 +107,24 @@ public record ContextStore(StateDirectory stateDirectory) {
     }
 
     /** The endpoints of the cluster {@code name}, as far as its file can be read. */
-    List<Endpoint> endpoints(String name) {
+    public List<Endpoint> endpoints(String name) {
+        return ContextFile.endpoints(linesOf(name));
+    }
+
+    /** The StatefulSet of the context {@code name}, as far as its file can be read. */
+    public Optional<String> route(String name) {
+        return ContextFile.values(SettingName.STATEFULSET, linesOf(name)).findFirst();
+    }
+
+    /** Whether saving {@code context} would change nothing. */
+    public boolean has(Context context) {
+        return linesOf(context.name())
+                .equals(ContextFile.format(context.values()).lines().toList());
+    }
+
+    private List<String> linesOf(String name) {
         Path file = stateDirectory.cluster(name).resolve(FILE);
-        return Files.isReadable(file) ? ContextFile.endpoints(lines(file)) : List.of();
+        return Files.isReadable(file) ? lines(file) : List.of();
     }
 
     /** Makes later lines from a shell and later consoles start without a context. */

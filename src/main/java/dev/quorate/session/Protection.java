@@ -79,7 +79,8 @@ public final class Protection {
                 .anyMatch(other.stream().map(Protection::address).collect(Collectors.toSet())::contains);
     }
 
-    private static String address(Endpoint endpoint) {
+    /** The form in which the addresses of endpoints are compared. */
+    public static String address(Endpoint endpoint) {
         String authority = endpoint.authority().toLowerCase(Locale.ROOT);
         return authority.startsWith("localhost:") ? authority.replace("localhost", "127.0.0.1") : authority;
     }

@@ -11,6 +11,7 @@ import dev.quorate.change.operation.RandomToken;
 import dev.quorate.cluster.home.ClientSettings;
 import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.home.ContextGuard;
 import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.hosts.ClusterHosts;
@@ -55,6 +56,7 @@ public record AdoptCommands(
         StateDirectory stateDirectory,
         Connections connections,
         ClusterHosts hosts,
+        ContextGuard guard,
         ConnectionSaver saving,
         Function<String, EtcdSettings> offered,
         RevisionRecorder revisions,
@@ -151,11 +153,21 @@ public record AdoptCommands(
         Adoption adoption = RepairAdoption.foundOr(() -> new ClusterAdopter(connections, hosts).adopt(invocation));
         ClusterJoin join = ClusterJoin.of(invocation, stateDirectory, adoption.sharedRecord(hosts));
         newCluster.requireFree(invocation, join.name());
+        guardContext(
+                invocation,
+                adoption.spec().named(join.name()),
+                invocation.get(ADDRESSES).isEmpty());
         Optional<PortableFile> recorded = join.file();
         if (recorded.isPresent()) {
             join(invocation, newCluster, join, recorded.get());
         } else {
             derive(invocation, newCluster, join, adoption.named(join.name()));
+        }
+    }
+
+    private void guardContext(Invocation invocation, ClusterSpec found, boolean throughSession) {
+        if (!invocation.get(ClusterFlags.PRINT)) {
+            guard.beforeAdopting(invocation, found, throughSession, invocation.get(ClusterFlags.FORCE));
         }
     }
 
@@ -218,6 +230,7 @@ public record AdoptCommands(
             throws IOException, InterruptedException {
         String name = invocation.get(NAME).orElseThrow();
         Adoption adoption = inspect(invocation, chosen, name);
+        guardContext(invocation, adoption.spec(), !invocation.given(StatefulSetChoice.NAMESPACE));
         newCluster.write(invocation, adoption.spec(), "The cluster " + name + ", as found in Kubernetes.");
         if (!invocation.get(ClusterFlags.PRINT) && !invocation.dryRun()) {
             remember(adoption);

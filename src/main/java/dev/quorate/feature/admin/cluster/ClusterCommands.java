@@ -16,6 +16,7 @@ import dev.quorate.change.view.DriftView;
 import dev.quorate.change.view.PlanHash;
 import dev.quorate.change.view.PlanView;
 import dev.quorate.cluster.home.ClusterChoice;
+import dev.quorate.cluster.home.ContextGuard;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
@@ -198,6 +199,7 @@ public record ClusterCommands(MemberChanges changes, CommandSpec.Handler status)
         } else if (invocation.get(START_ONLY)) {
             changes.operations().get().run(invocation, cluster.asRunning(), new StartStoppedMembers(this::arrive));
         } else {
+            ContextGuard.of(changes.contexts().get()).beforeBuilding(invocation, cluster);
             apply(invocation, cluster, orderOf(cluster));
         }
     }

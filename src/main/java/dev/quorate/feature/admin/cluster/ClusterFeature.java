@@ -6,6 +6,7 @@ import dev.quorate.change.operation.RandomToken;
 import dev.quorate.change.operation.SnapshotTaker;
 import dev.quorate.change.runner.MemberChanges;
 import dev.quorate.cluster.home.ClusterChoice;
+import dev.quorate.cluster.home.ContextGuard;
 import dev.quorate.feature.Feature;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.feature.admin.cluster.lint.SystemResolver;
@@ -68,6 +69,7 @@ public record ClusterFeature(
                 shared.stateDirectory(),
                 shared.connections(),
                 cluster -> shared.clusterHosts().open(cluster),
+                ContextGuard.of(shared.clusterContexts()),
                 this::saveConnection,
                 choice::connectionTo,
                 cluster -> shared.operations().recordRevision(cluster),

@@ -5,6 +5,8 @@ import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
+import dev.quorate.cluster.home.ContextGuard;
+import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.output.Quoting;
 import dev.quorate.model.spec.StatefulSetSpec;
 import dev.quorate.session.ConnectionFlags;
@@ -35,24 +37,31 @@ public record ClusterConnector(
      *
      * @param save name of the context to save the connection as; empty to save none
      */
-    Connected connect(String endpoints, Optional<String> save) throws Exception {
+    Connected connect(Invocation invocation, String endpoints, Optional<String> save) throws Exception {
 
         SettingValues options = sessions.current().layers().line().only(Part.CONNECTION);
         return connect(
+                invocation,
                 resolver.connectedTo(sessions.standing(), options.with(SettingName.ENDPOINTS, endpoints)),
                 endpoints,
                 save);
     }
 
     /** @param endpoints as the operator has typed them */
-    Connected connect(Session next, String endpoints, Optional<String> save) throws Exception {
+    Connected connect(Invocation invocation, Session next, String endpoints, Optional<String> save) throws Exception {
         Optional<Context> context = save.map(name -> resolver.contextOf(next, name));
         connections.forgetPassword(next);
         Session asking =
                 resolver.overlay(next, sessions.current().layers().line().only(Part.TIMING));
         ClusterState state;
         try {
-            state = sessions.under(asking, () -> answering(asking, next, endpoints));
+            state = sessions.under(asking, () -> {
+                ClusterState found = answering(asking, next, endpoints);
+                if (context.isPresent()) {
+                    new ContextGuard(contexts, sessions, connections).beforeSaving(invocation, context.get());
+                }
+                return found;
+            });
         } catch (OperatorException e) {
             throw sessions.stayed(e.failure().refusal().isAboutLogin() ? withLoginHint(e) : e);
         }

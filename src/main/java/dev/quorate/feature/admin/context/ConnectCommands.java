@@ -4,6 +4,7 @@ import dev.quorate.adapter.etcd.EndpointList;
 import dev.quorate.adoption.StatefulSetChoice;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.cluster.home.ContextGuard;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
@@ -43,6 +44,7 @@ public record ConnectCommands(ClusterConnector connector, StatefulSetChoice stat
                 .arguments(ENDPOINTS)
                 .flags(
                         SAVE,
+                        ContextGuard.FORCE,
                         StatefulSetChoice.NAMESPACE,
                         StatefulSetChoice.CONTEXT,
                         StatefulSetChoice.KUBECONFIG,
@@ -57,7 +59,7 @@ public record ConnectCommands(ClusterConnector connector, StatefulSetChoice stat
         Optional<StatefulSetChoice.Chosen> chosen = statefulSets.inNamespace(invocation);
         Connected connected = chosen.isPresent()
                 ? connect(invocation, chosen.get(), save)
-                : connector.connect(String.join(",", invocation.get(ENDPOINTS)), save);
+                : connector.connect(invocation, String.join(",", invocation.get(ENDPOINTS)), save);
         invocation.print(connected.view());
         connector.warning().ifPresent(invocation::note);
         connected.note().ifPresent(invocation::note);
@@ -67,7 +69,7 @@ public record ConnectCommands(ClusterConnector connector, StatefulSetChoice stat
             throws Exception {
         invocation.note("found the " + chosen.definition().spec().described());
         try {
-            return connector.connect(chosen.session(), "", save);
+            return connector.connect(invocation, chosen.session(), "", save);
         } finally {
             chosen.definition().secretsNote().ifPresent(invocation::note);
         }

@@ -2,6 +2,7 @@ package dev.quorate.feature.admin.context;
 
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.cluster.home.ContextGuard;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.ChangeTarget;
 import dev.quorate.kernel.command.CommandGroup;
@@ -27,7 +28,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** {@code use} and {@code context …}. */
-public record ContextCommands(Sessions sessions, SessionResolver resolver, ContextStore contexts)
+public record ContextCommands(Sessions sessions, SessionResolver resolver, ContextStore contexts, ContextGuard guard)
         implements CommandGroup {
 
     private static final String GROUP = "Session";
@@ -71,6 +72,7 @@ public record ContextCommands(Sessions sessions, SessionResolver resolver, Conte
                 declare("context save", "Saves the current connection as a context")
                         .example("context save staging")
                         .arguments(NEW_NAME)
+                        .flags(ContextGuard.FORCE)
                         .runsUnlessDryRun(this::save),
                 declare("context delete", "Deletes a saved context; its history, PKI and cluster file are kept")
                         .example("context delete staging")
@@ -168,8 +170,9 @@ public record ContextCommands(Sessions sessions, SessionResolver resolver, Conte
         }
     }
 
-    private void save(Invocation invocation) {
+    private void save(Invocation invocation) throws InterruptedException {
         Context context = resolver.contextOf(sessions.current(), invocation.get(NEW_NAME));
+        guard.beforeSaving(invocation, context);
         Optional<String> start = contexts.saveForLater(context);
         sessions.change(resolver.savedAs(sessions.standing(), sessions.current(), context));
         invocation.note("saved the context %s (%s) and switched to it"

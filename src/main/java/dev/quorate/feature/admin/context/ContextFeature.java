@@ -1,5 +1,6 @@
 package dev.quorate.feature.admin.context;
 
+import dev.quorate.cluster.home.ContextGuard;
 import dev.quorate.feature.Feature;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.kernel.command.CommandGroup;
@@ -15,7 +16,11 @@ public record ContextFeature(SharedServices shared) implements Feature {
                         new ClusterConnector(
                                 shared.sessions(), shared.resolver(), shared.contexts(), shared.connections()),
                         shared.statefulSets()),
-                new ContextCommands(shared.sessions(), shared.resolver(), shared.contexts()),
+                new ContextCommands(
+                        shared.sessions(),
+                        shared.resolver(),
+                        shared.contexts(),
+                        ContextGuard.of(shared.clusterContexts())),
                 new IdentityCommands(new SessionIdentity(shared.sessions(), shared.connections(), shared.clock())),
                 new ProtectionCommands(shared.sessions(), shared.contexts(), shared.protection()),
                 new SettingCommands(shared.sessions(), shared.resolver(), shared.connections()));

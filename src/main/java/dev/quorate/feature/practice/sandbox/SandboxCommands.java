@@ -7,6 +7,7 @@ import dev.quorate.change.runner.OperationRunner;
 import dev.quorate.change.step.member.StartMember;
 import dev.quorate.change.step.member.StopMember;
 import dev.quorate.change.view.PlanHash;
+import dev.quorate.cluster.home.ContextGuard;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.RunningCluster;
@@ -102,7 +103,9 @@ public record SandboxCommands(
         SandboxRequest request = new SandboxRequest(invocation.get(MEMBERS), invocation.get(ETCD_VERSION));
         Checks.of(new MemberCountCheck()).pass(request, invocation::note);
         sandbox.get().download(request).ifPresent(invocation::note);
-        run(invocation, sandbox.get().wanted(request, !invocation.dryRun()), new SandboxUp(this::arrive));
+        KnownCluster cluster = sandbox.get().wanted(request, !invocation.dryRun());
+        ContextGuard.of(contexts.get()).beforeBuilding(invocation, cluster);
+        run(invocation, cluster, new SandboxUp(this::arrive));
     }
 
     private void arrive(Invocation invocation, KnownCluster cluster) throws InterruptedException {

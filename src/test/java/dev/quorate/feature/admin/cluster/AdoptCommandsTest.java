@@ -7,6 +7,7 @@ import dev.quorate.adapter.etcd.Tunnels;
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adoption.StatefulSetChoice;
+import dev.quorate.cluster.home.ContextGuard;
 import dev.quorate.cluster.hosts.ClusterHosts;
 import dev.quorate.cluster.statefulset.StatefulSetTunnels;
 import dev.quorate.kernel.output.OutputFormat;
@@ -14,9 +15,13 @@ import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.file.ClusterFile;
 import dev.quorate.session.Connections;
+import dev.quorate.session.Context;
 import dev.quorate.session.ContextStore;
+import dev.quorate.session.Protection;
 import dev.quorate.session.SessionResolver;
 import dev.quorate.session.Sessions;
+import dev.quorate.session.SettingName;
+import dev.quorate.session.SettingValues;
 import dev.quorate.session.StateDirectory;
 import dev.quorate.testing.FakeCluster;
 import dev.quorate.testing.FakeHost;
@@ -24,6 +29,7 @@ import dev.quorate.testing.FakeInvocation;
 import dev.quorate.testing.Lines;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -74,6 +80,20 @@ class AdoptCommandsTest {
     }
 
     @Test
+    void takesTheNameOfAnotherProtectedClusterOnlyByForce() throws Exception {
+        cluster.answering(URL, 1, 1, 7);
+        var contexts = new ContextStore(new StateDirectory(home));
+        contexts.save(new Context("old", SettingValues.NONE.with(SettingName.ENDPOINTS, "10.0.9.9:2379")));
+        new Protection(contexts, Clock.systemUTC()).protect("old");
+
+        assertThatThrownBy(() -> run("cluster", "adopt", "old")).hasMessageContaining("a protected cluster");
+        assertThat(home.resolve("clusters/old/cluster.yaml")).doesNotExist();
+
+        run("cluster", "adopt", "old", "--force");
+        assertThat(saved).containsExactly("old");
+    }
+
+    @Test
     void saysWhatItNeedsFirst() {
         assertThatThrownBy(() -> run("cluster", "adopt", "old")).hasMessageContaining("no endpoint responded");
         cluster.answering(URL, 1, 1, 7);
@@ -92,6 +112,7 @@ class AdoptCommandsTest {
                                 quorateHome,
                                 connections,
                                 this::open,
+                                new ContextGuard(new ContextStore(quorateHome), sessions, connections),
                                 (_, name, _) -> saved.add(name),
                                 _ -> connections.settings(),
                                 _ -> {},

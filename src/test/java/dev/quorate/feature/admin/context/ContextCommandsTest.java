@@ -8,10 +8,14 @@ import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.etcd.Tunnels;
 import dev.quorate.adoption.StatefulSetChoice;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.cluster.home.ContextGuard;
+import dev.quorate.cluster.home.JoinedMembers;
+import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.statefulset.StatefulSetTunnels;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.output.OutputFormat;
+import dev.quorate.model.spec.file.ClusterFile;
 import dev.quorate.session.Connections;
 import dev.quorate.session.Context;
 import dev.quorate.session.ContextStore;
@@ -72,7 +76,8 @@ class ContextCommandsTest {
                                         sessions,
                                         resolver,
                                         _ -> connections.client())),
-                        new ContextCommands(sessions, resolver, contexts),
+                        new ContextCommands(
+                                sessions, resolver, contexts, new ContextGuard(contexts, sessions, connections)),
                         new ProtectionCommands(sessions, contexts, protection),
                         new SettingCommands(sessions, resolver, connections))
                 .stream()
@@ -347,6 +352,62 @@ class ContextCommandsTest {
         run("use", "-");
 
         assertThat(sessions.standing().endpointList()).isEqualTo(URL);
+    }
+
+    @Test
+    void pointsAProtectedContextAtAnotherClusterOnlyByForce() throws Exception {
+        save("prod", "p:2379");
+        run("protect", "prod");
+
+        assertThatThrownBy(() -> run("connect", URL, "--save", "prod")).hasMessageContaining("a protected cluster");
+        run("connect", URL, "p:2379");
+        assertThatThrownBy(() -> run("context", "save", "prod")).hasMessageContaining("10.0.0.1:2379 belongs");
+        assertThat(contexts.endpoints("prod")).containsExactly(new Endpoint("p:2379"));
+
+        run("connect", URL, "--save", "prod", "--force");
+        assertThat(contexts.endpoints("prod")).containsExactly(new Endpoint(URL));
+    }
+
+    @Test
+    void aManagedClusterKeepsItsNameWithoutAContextButMayGetANewEndpoint() throws Exception {
+        KnownCluster prod = described("10.0.0.7");
+        JoinedMembers.keep(prod.clusterDirectory(), prod.spec());
+
+        assertThatThrownBy(() -> run("connect", URL, "--save", "prod")).hasMessageContaining("a managed cluster");
+
+        cluster.member(7, "etcd7", "http://10.0.0.7:2379");
+        run("connect", URL, "--save", "prod");
+        assertThat(contexts.endpoints("prod")).containsExactly(new Endpoint(URL));
+    }
+
+    @Test
+    void aNewClusterCannotTakeAProtectedContext() throws Exception {
+        save("prod", URL);
+        run("protect", "prod");
+        var guard = new ContextGuard(contexts, sessions, connections);
+
+        guard.requireName(described("10.0.0.1"));
+        assertThatThrownBy(() -> guard.requireName(described("10.0.0.7"))).hasMessageContaining("a protected cluster");
+    }
+
+    @Test
+    void onlyThePromptAsksBeforeAnOrdinaryContextIsReplaced() throws Exception {
+        save("dev", "d:2379");
+        sessions.change(resolver.forConsole(SettingValues.NONE));
+        FakeInvocation declined =
+                line("connect", URL, "--save", "dev").atTerminal().typing("no");
+
+        assertThatThrownBy(() -> declined.command().handler().run(declined)).hasMessage("nothing was changed");
+        assertThat(contexts.endpoints("dev")).containsExactly(new Endpoint("d:2379"));
+
+        sessions.script(() -> run("connect", URL, "--save", "dev"));
+        assertThat(contexts.endpoints("dev")).containsExactly(new Endpoint(URL));
+    }
+
+    private KnownCluster described(String address) {
+        Path file = home.resolve("clusters/prod/cluster.yaml");
+        ClusterFile.write(file, "name: prod\nmembers: [{name: etcd7, address: %s}]\n".formatted(address), true);
+        return KnownCluster.of(ClusterFile.read(file), contexts.stateDirectory());
     }
 
     private final class Person implements PasswordPrompt {
