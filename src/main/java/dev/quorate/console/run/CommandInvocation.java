@@ -3,6 +3,7 @@ package dev.quorate.console.run;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.job.CommandNotes;
+import dev.quorate.base.job.Tolerated;
 import dev.quorate.console.line.Binder;
 import dev.quorate.console.line.CommandCatalog;
 import dev.quorate.console.line.ParsedCommand;
@@ -61,7 +62,8 @@ public final class CommandInvocation implements Invocation, ParsedValues {
 
     /** Runs the line's command, which is one of {@code catalog}. */
     void runIn(CommandCatalog catalog) throws Exception {
-        try (var _ = new CommandNotes(this::note)) {
+        try (var _ = new CommandNotes(this::note);
+                var _ = new Tolerated(debug() ? this::note : _ -> {})) {
             catalog.execute(parsed.command(), this);
         }
     }
