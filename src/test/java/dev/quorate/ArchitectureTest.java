@@ -295,7 +295,7 @@ class ArchitectureTest {
                         AttachedJob AuditTrail AuthTrial AuthWatchdog BoundedCalls Certificate ChangeCopier ChangeFeed
                         Checkpoint ClusterMonitor EncryptedKeys EndpointSurvey EtcdctlRun FollowCommand HealthWatch
                         HostKeyCheck JournalTail JournalMerger BackgroundProcessMain KeyChanges KeyEdit KeyFile KeyRestore
-                        LeaseSession LeaveGuard LoadChecks Lookups SessionValues OperationRunner PasteGuard
+                        LeaseSession LeaveGuard LoadChecks Lookups SessionValues OperationRun OperationRunner PasteGuard
                         PresentedKey PrivateKeys QuorateApplication RepeatedCommand ReplRunner RunningWatch ScriptRun
                         SelfCheck ShellOutput SigningRequest SnapshotChoice SnapshotCopier SnapshotKeys SnapshotRestorer
                         OpenedSnapshot SeriesSnapshots PackedFile

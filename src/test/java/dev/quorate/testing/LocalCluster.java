@@ -63,7 +63,7 @@ import java.util.stream.IntStream;
  * {@snippet :
  * try (LocalCluster cluster = LocalCluster.of(directory, 3)) {
  *     cluster.up();
- *     cluster.operations().change(cluster.known(), new RestartMembers(names, false), PlanListener.NONE);
+ *     TestRuns.change(cluster.operations(), cluster.known(), new RestartMembers(names, false), PlanListener.NONE);
  * }
  * }
  */
@@ -172,7 +172,7 @@ public final class LocalCluster implements AutoCloseable {
     public PlanReport up() {
         KnownCluster known = known();
         ClusterFile.write(known.clusterDirectory().file(), known.document().text(), true);
-        PlanReport report = operations.change(known, new ClusterUp(PlanOptions.NONE), PlanListener.NONE);
+        PlanReport report = TestRuns.change(operations, known, new ClusterUp(PlanOptions.NONE), PlanListener.NONE);
         report.requireClear();
         known.recordApplied();
         return report;
@@ -190,7 +190,7 @@ public final class LocalCluster implements AutoCloseable {
 
     /** How a client reaches it. */
     public EtcdSettings settings() {
-        return operations.connection(known());
+        return operations.access().connection(known());
     }
 
     public ClusterState state() throws InterruptedException {

@@ -52,6 +52,6 @@ public record MemberChanges(
         if (invocation.dryRun()) {
             return;
         }
-        contexts.get().update(changed.name(), operations.get().connection(changed), invocation::note);
+        contexts.get().update(changed.name(), operations.get().access().connection(changed), invocation::note);
     }
 }

@@ -11,55 +11,84 @@ import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.OperationTools;
 import dev.quorate.cluster.home.KnownCluster;
-import dev.quorate.cluster.home.SavedConnection;
 import dev.quorate.cluster.hosts.ClusterHosts;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.UsableHints;
 import dev.quorate.cluster.records.ExistingMembers;
-import dev.quorate.kernel.plan.CheckPreconditions;
+import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.plan.Plan;
 import dev.quorate.kernel.plan.PlanListener;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.PlanRunner;
-import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.NodeSpec;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/**
- * Finds out what an operation would do, on hosts that cannot be changed.
- *
- * @param lock of the change that follows if the operator agrees; empty in a dry run
- * @param copy empty if no operator is shown the plan
- * @param forCommand false if the plan is only shown, and not as the dry run of the command that would run it
- */
-record OperationPreview(
-        ClusterHosts hosts,
-        OperationTools tools,
-        SavedConnection saved,
-        Optional<LockRequest> lock,
-        Optional<CopyCheck> copy,
-        boolean forCommand) {
+/** Finds out what an operation would do, on hosts that cannot be changed. */
+public record OperationPreview(ClusterConnector access) {
 
-    PlanReport of(KnownCluster cluster, ClusterOperation operation, String timestamp) {
+    /**
+     * What the preview checks besides the plan.
+     *
+     * @param lock of the change that follows if the operator agrees; empty in a dry run
+     * @param copy empty if no operator is shown the plan
+     * @param forCommand false if the plan is only shown, and not as the dry run of the command that would run it
+     */
+    record Checks(
+            Optional<LockRequest> lock, Optional<CopyCheck> copy, UnfinishedCheck unfinished, boolean forCommand) {}
+
+    /** Returns what {@code operation} would do. */
+    public PlanReport of(KnownCluster cluster, ClusterOperation operation) {
+        return onlyShown(cluster, operation, Optional.empty());
+    }
+
+    /** Like {@link #of(KnownCluster, ClusterOperation)}, but refuses a copy that is out of date, as the operation itself would. */
+    public PlanReport of(Invocation invocation, KnownCluster cluster, ClusterOperation operation) {
+        return onlyShown(cluster, operation, Optional.of(access.copyCheck(invocation, cluster, operation.isRepair())));
+    }
+
+    /**
+     * Prints the plan of {@code operation} and its hash, for a command that only shows plans.
+     *
+     * @param whole whether to show new files in full, and each host separately
+     * @throws OperatorException if a host could not be inspected or a step is refused
+     */
+    public void show(Invocation invocation, KnownCluster cluster, ClusterOperation operation, boolean whole) {
+        try (var operator = new OperatorDialogue(RunRequest.of(invocation, cluster, operation), access)) {
+            operator.showLocation();
+            operator.showPlan(of(invocation, cluster, operation), whole);
+        }
+    }
+
+    private PlanReport onlyShown(KnownCluster cluster, ClusterOperation operation, Optional<CopyCheck> copy) {
+        var checks = new Checks(Optional.empty(), copy, new UnfinishedCheck(operation, cluster), false);
+        return of(cluster, operation, access.tools().timestamp(), checks);
+    }
+
+    PlanReport of(KnownCluster cluster, ClusterOperation operation, String timestamp, Checks checks) {
         PlanReport found;
         try {
-            found = inspect(cluster, operation, timestamp, ReadOnlyHost::new);
+            found = inspect(cluster, operation, timestamp, checks, ReadOnlyHost::new);
         } catch (OperatorException e) {
-            if (lock.isEmpty() || !e.failure().refusal().sparesVolume()) {
+            if (checks.lock().isEmpty() || !e.failure().refusal().sparesVolume()) {
                 throw e;
             }
             // Without those files, not even the steps are known.
-            found = inspect(cluster, operation, timestamp, ReadOnlyHost::beforeChange);
+            found = inspect(cluster, operation, timestamp, checks, ReadOnlyHost::beforeChange);
         }
         return found.withHints(UsableHints.of(cluster.spec())::in);
     }
 
     private PlanReport inspect(
-            KnownCluster cluster, ClusterOperation operation, String timestamp, UnaryOperator<Host> view) {
-        try (ClusterHosts.Hosts open = hosts.open(cluster.spec());
+            KnownCluster cluster,
+            ClusterOperation operation,
+            String timestamp,
+            Checks checks,
+            UnaryOperator<Host> view) {
+        OperationTools tools = access.tools();
+        try (ClusterHosts.Hosts open = access.hosts().open(cluster.spec());
                 CachedClients clients = CachedClients.forDryRun(tools.clients())) {
             Function<NodeSpec, Host> readOnly = member -> view.apply(open.of(member));
 
@@ -69,8 +98,8 @@ record OperationPreview(
             List<NodeLayout> wanted =
                     HostSurvey.except(HostSurvey.spared(open, cluster, operation), cluster.layouts(readOnly));
             HostSurvey reached = HostSurvey.reach(runner, cluster, operation, wanted, PlanListener.NONE);
-            lock.ifPresent(request -> request.requireFree(readOnly, reached::isFit));
-            copy.ifPresent(check -> {
+            checks.lock().ifPresent(request -> request.requireFree(readOnly, reached::isFit));
+            checks.copy().ifPresent(check -> {
                 check.require(reached.fit());
                 ExistingMembers.learn(cluster, reached.fit());
             });
@@ -81,21 +110,10 @@ record OperationPreview(
             }
             OperationTools reading =
                     tools.with(ReachedMembers.of(cluster.spec(), clients)).reading();
-            var context = new OperationContext(cluster, members, survey.fit(), readOnly, reading, saved, timestamp);
-            new UnfinishedCheck(operation, cluster).require(survey.fit(), reading, forCommand);
+            var context =
+                    new OperationContext(cluster, members, survey.fit(), readOnly, reading, access.saved(), timestamp);
+            checks.unfinished().require(survey.fit(), reading, checks.forCommand());
             return survey.before(runner.preview(plan(operation, context), PlanListener.NONE));
-        }
-    }
-
-    /** @throws OperatorException if one of {@link ClusterOperation#prerequisites} is refused */
-    static void requirePrerequisites(ClusterOperation operation, OperationContext context) {
-        try {
-            if (new CheckPreconditions(context.name(), List.of(operation.prerequisites(context))).inspect()
-                    instanceof StepState.Blocked refusal) {
-                throw refusal.failure();
-            }
-        } catch (InterruptedException e) {
-            throw new Interruption(e);
         }
     }
 

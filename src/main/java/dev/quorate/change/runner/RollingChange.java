@@ -53,11 +53,11 @@ public final class RollingChange {
     public PlanReport run(Invocation invocation, KnownCluster cluster, ClusterOperation operation, boolean last)
             throws Exception {
         if (cluster.isNew() || invocation.dryRun()) {
-            return operations.run(invocation, cluster, operation, LockKind.CHANGE, _ -> StepGate.OPEN);
+            return operations.run(RunRequest.of(invocation, cluster, operation));
         }
         PlanReport report = runRecorded(invocation, cluster, operation);
         if (last) {
-            operations.withRecords(cluster, this::finish);
+            operations.access().withRecords(cluster, this::finish);
         }
         return report;
     }
@@ -67,10 +67,10 @@ public final class RollingChange {
         AtomicBoolean begun = new AtomicBoolean();
         LockKind kind = order.resumed() ? LockKind.RESUMED : LockKind.ROLLING;
         try {
-            return operations.run(invocation, cluster, operation, kind, context -> {
+            return operations.run(RunRequest.of(invocation, cluster, operation).rolling(kind, context -> {
                 begun.set(true);
                 return new Gate(invocation, context);
-            });
+            }));
         } catch (Stop stop) {
             if (stop.failure.refusal() == Refusal.PAUSED) {
                 OperationRecorder.pause(cluster.clusterDirectory());
@@ -80,7 +80,7 @@ public final class RollingChange {
             if (!recorded.isEmpty()
                     && !begun.get()
                     && e.failure().refusal() == Refusal.NOT_CONFIRMED
-                    && operations.withRecords(cluster, this::pause)) {
+                    && operations.access().withRecords(cluster, this::pause)) {
                 invocation.note(
                         ("%s is paused. To continue, run 'cluster resume %2$s'. To cancel the remaining steps, run"
                                         + " 'cluster abort %2$s'.")

@@ -18,7 +18,6 @@ import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.cluster.records.UnfinishedOperation.Kind;
 import dev.quorate.cluster.records.UnfinishedOperations;
 import dev.quorate.kernel.command.Invocation;
-import dev.quorate.kernel.plan.PlanReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -127,14 +126,6 @@ record UnfinishedCheck(ClusterOperation operation, KnownCluster cluster) {
         List<UnfinishedOperation> own = operation.records(cluster);
         return UnfinishedOperations.of(cluster.clusterDirectory()).stream()
                 .filter(other -> own.stream().noneMatch(other::isSameAs));
-    }
-
-    /** A plan that has left a host out is not complete. */
-    PlanReport endAfter(PlanReport report) {
-        if (report.obstacles().none()) {
-            end();
-        }
-        return report;
     }
 
     /** Called when the operation is complete. */

@@ -168,7 +168,8 @@ public record EvidenceCollector(
                 .toList();
         try (var load = Pending.of(true, () -> endpoints.load(assessed, answering, compared, clock));
                 var unfinished = Pending.of(
-                        true, () -> operations.unfinished(assessed.known().orElseThrow(), answering));
+                        true,
+                        () -> operations.access().unfinished(assessed.known().orElseThrow(), answering));
                 var closer = HostAnswers.ask(broken, working, layout -> files.of(layout, answer(found, layout)))) {
             Map<String, HostReply<MemberFindings>> findings = closer.within(TIMEOUT);
             var list = new MemberMatching(endpoints, layouts);

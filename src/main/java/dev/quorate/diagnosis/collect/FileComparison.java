@@ -40,7 +40,7 @@ record FileComparison(Set<String> members, boolean onlySecrets) implements Clust
         Map<String, List<HostFact>> facts = new LinkedHashMap<>();
         for (StepOutcome outcome : members.isEmpty()
                 ? List.<StepOutcome>of()
-                : operations.preview(cluster, this).outcomes()) {
+                : operations.preview().of(cluster, this).outcomes()) {
             facts.computeIfAbsent(outcome.step().target(), _ -> new ArrayList<>())
                     .addAll(facts(outcome));
         }

@@ -9,7 +9,7 @@ public final class CommandRestart extends RuntimeException {
     private static final int MAX_RUNS = 3;
 
     /** {@code handler}, run again when it throws this. */
-    static CommandSpec.Handler around(CommandSpec.Handler handler) {
+    public static CommandSpec.Handler around(CommandSpec.Handler handler) {
         return invocation -> {
             for (int runs = 0; runs < MAX_RUNS; runs++) {
                 try {

@@ -21,6 +21,7 @@ import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.StepOutcome;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.testing.LocalCluster;
+import dev.quorate.testing.TestRuns;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -134,7 +135,8 @@ class AbortRecoveryIT {
         };
 
         OperatorException refusal = catchThrowableOfType(
-                OperatorException.class, () -> cluster.operations().change(cluster.known(), force, regainingData));
+                OperatorException.class,
+                () -> TestRuns.change(cluster.operations(), cluster.known(), force, regainingData));
 
         assertThat(refusal).hasMessageContaining("the cluster is not lost");
         assertThat(force.explained(cluster.known(), refusal).failure().hint())
@@ -226,7 +228,7 @@ class AbortRecoveryIT {
                 }
             }
         };
-        assertThatThrownBy(() -> cluster.operations().change(cluster.known(), recovery, interruption))
+        assertThatThrownBy(() -> TestRuns.change(cluster.operations(), cluster.known(), recovery, interruption))
                 .isInstanceOf(Interruption.class);
         return RecoveryRecord.read(cluster.known().clusterDirectory()).orElseThrow();
     }

@@ -23,6 +23,7 @@ import dev.quorate.kernel.plan.PlanListener;
 import dev.quorate.session.StateDirectory;
 import dev.quorate.testing.FailingCommand;
 import dev.quorate.testing.LocalCluster;
+import dev.quorate.testing.TestRuns;
 import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.IndependentClient;
 import io.etcd.jetcd.cluster.Member;
@@ -184,8 +185,11 @@ final class FailedCommands {
     }
 
     private void run(ClusterOperation operation, ClusterHosts through) {
-        LocalCluster.operations(stateDirectory, through, System.getenv(), saved)
-                .change(cluster.get(), operation, PlanListener.NONE)
+        TestRuns.change(
+                        LocalCluster.operations(stateDirectory, through, System.getenv(), saved),
+                        cluster.get(),
+                        operation,
+                        PlanListener.NONE)
                 .requireClear();
     }
 

@@ -27,6 +27,7 @@ import dev.quorate.session.StateDirectory;
 import dev.quorate.session.health.MemberState;
 import dev.quorate.testing.FailingCommand;
 import dev.quorate.testing.LocalCluster;
+import dev.quorate.testing.TestRuns;
 import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import java.io.IOException;
@@ -202,11 +203,12 @@ class LargeRecoveryIT {
     private void restore(Path snapshot, FailingCommand fault) {
         var recovery = new Recovery(PlanOptions.NONE.asRecovery(), BUMP, "other", Set.of(), Clock.systemUTC());
         var state = new StateDirectory(home);
-        LocalCluster.operations(state, fault.among(LocalCluster.hosts(state)), System.getenv(), Optional.empty())
-                .change(
-                        cluster.known(),
-                        new RestoreCluster(cluster.known(), VerifiedSnapshot.of(snapshot), recovery),
-                        PlanListener.NONE);
+        TestRuns.change(
+                LocalCluster.operations(
+                        state, fault.among(LocalCluster.hosts(state)), System.getenv(), Optional.empty()),
+                cluster.known(),
+                new RestoreCluster(cluster.known(), VerifiedSnapshot.of(snapshot), recovery),
+                PlanListener.NONE);
     }
 
     @Tag("long")
@@ -234,11 +236,11 @@ class LargeRecoveryIT {
         loseTheQuorum(EtcdBinaries.V3_5);
         interruptAfter(step -> step.title().equals("add member"));
         ForceNewCluster force = force();
-        cluster.operations().preview(cluster.known(), force);
+        cluster.operations().preview().of(cluster.known(), force);
         cluster.close();
         cluster.host("etcd2").files().delete(cluster.layout("etcd2").node().logDirectory());
 
-        assertThatThrownBy(() -> cluster.operations().change(cluster.known(), force, PlanListener.NONE))
+        assertThatThrownBy(() -> TestRuns.change(cluster.operations(), cluster.known(), force, PlanListener.NONE))
                 .hasMessageContaining("can no longer be continued");
     }
 
@@ -315,7 +317,7 @@ class LargeRecoveryIT {
                 }
             }
         };
-        assertThatThrownBy(() -> cluster.operations().change(cluster.known(), force(), interruption))
+        assertThatThrownBy(() -> TestRuns.change(cluster.operations(), cluster.known(), force(), interruption))
                 .isInstanceOf(Interruption.class);
         return notes;
     }

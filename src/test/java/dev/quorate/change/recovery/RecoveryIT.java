@@ -25,6 +25,7 @@ import dev.quorate.kernel.plan.StepOutcome;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.session.health.MemberState;
 import dev.quorate.testing.LocalCluster;
+import dev.quorate.testing.TestRuns;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.SteadyWriter;
 import java.io.IOException;
@@ -73,8 +74,7 @@ class RecoveryIT {
             }
             long before = clusterId(cluster);
 
-            cluster.operations()
-                    .change(cluster.known(), restore(cluster, snapshot), PlanListener.NONE)
+            TestRuns.change(cluster.operations(), cluster.known(), restore(cluster, snapshot), PlanListener.NONE)
                     .requireClear();
 
             assertThat(cluster.missing(List.of("kept", "later"))).containsExactly("later");
@@ -142,7 +142,7 @@ class RecoveryIT {
                 save(client, file);
             }
 
-            cluster.operations().change(cluster.known(), restore(cluster, file), PlanListener.NONE);
+            TestRuns.change(cluster.operations(), cluster.known(), restore(cluster, file), PlanListener.NONE);
             var huge = new VerifiedSnapshot(
                     file,
                     VerifiedSnapshot.of(file).sha256(),
@@ -155,7 +155,8 @@ class RecoveryIT {
                     List.of());
             var again = new RestoreCluster(cluster.known(), huge, recovery());
             assertThat(cluster.operations()
-                            .preview(cluster.known(), again)
+                            .preview()
+                            .of(cluster.known(), again)
                             .obstacles()
                             .targets())
                     .isEmpty();
@@ -163,7 +164,8 @@ class RecoveryIT {
             loseAllButTheBest(cluster, "var");
 
             assertThat(cluster.operations()
-                            .preview(cluster.known(), new RestoreCluster(cluster.known(), huge, recovery()))
+                            .preview()
+                            .of(cluster.known(), new RestoreCluster(cluster.known(), huge, recovery()))
                             .obstacles()
                             .targets())
                     .containsExactlyInAnyOrder("etcd1", "etcd2", "etcd3");
@@ -180,11 +182,11 @@ class RecoveryIT {
                 client.keys().put(PutRequest.of(Bytes.of("kept"), Bytes.of("1")));
             }
             cluster.changed(spec -> spec.withMembers(both));
-            assertThatThrownBy(() -> cluster.operations()
-                            .change(
-                                    cluster.known(),
-                                    new ClusterUp(PlanOptions.NONE),
-                                    new Killing("start member"::equals)))
+            assertThatThrownBy(() -> TestRuns.change(
+                            cluster.operations(),
+                            cluster.known(),
+                            new ClusterUp(PlanOptions.NONE),
+                            new Killing("start member"::equals)))
                     .isInstanceOf(ConsoleKilled.class);
             assertThat(cluster.etcd()
                             .polling()
@@ -220,8 +222,7 @@ class RecoveryIT {
                 save(client, file);
             }
 
-            cluster.operations()
-                    .change(cluster.known(), restore(cluster, file), PlanListener.NONE)
+            TestRuns.change(cluster.operations(), cluster.known(), restore(cluster, file), PlanListener.NONE)
                     .requireClear();
 
             assertThat(cluster.state().alarms()).isEmpty();
@@ -229,8 +230,8 @@ class RecoveryIT {
     }
 
     private static void force(LocalCluster cluster, PlanListener listener) {
-        cluster.operations()
-                .change(
+        TestRuns.change(
+                        cluster.operations(),
                         cluster.known(),
                         new ForceNewCluster("lab", recovery(), Optional.empty(), Optional.empty()),
                         listener)
@@ -301,8 +302,7 @@ class RecoveryIT {
         Set<String> killedAfter = new LinkedHashSet<>();
         while (true) {
             try {
-                cluster.operations()
-                        .change(cluster.known(), operation, new Killing(killedAfter::add))
+                TestRuns.change(cluster.operations(), cluster.known(), operation, new Killing(killedAfter::add))
                         .requireClear();
                 return killedAfter;
             } catch (ConsoleKilled e) {

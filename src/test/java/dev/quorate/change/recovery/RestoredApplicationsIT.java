@@ -15,6 +15,7 @@ import dev.quorate.format.datadir.DataDirectories;
 import dev.quorate.kernel.plan.PlanListener;
 import dev.quorate.kernel.plan.StepOutcome;
 import dev.quorate.testing.LocalCluster;
+import dev.quorate.testing.TestRuns;
 import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import java.nio.file.Files;
@@ -219,8 +220,7 @@ class RestoredApplicationsIT {
                 }
             }
         };
-        operation.begin(cluster.known());
-        assertThatThrownBy(() -> cluster.operations().change(cluster.known(), operation, interruption))
+        assertThatThrownBy(() -> TestRuns.change(cluster.operations(), cluster.known(), operation, interruption))
                 .isInstanceOf(Interruption.class);
     }
 

@@ -312,7 +312,7 @@ class OperationRunnerTest {
     void aPlanThatIsOnlyShownHasTheHashOfTheDryRun() throws Exception {
         FakeInvocation invocation = line();
 
-        runner().show(invocation, cluster, new RaiseFlag(true), true);
+        runner().preview().show(invocation, cluster, new RaiseFlag(true), true);
 
         assertThat(PlanHashes.in(invocation.written())).isEqualTo(hashOf(new RaiseFlag(true)));
         assertThat(invocation.notes()).containsExactly("Pass --approve to the command 'cluster flag'.");

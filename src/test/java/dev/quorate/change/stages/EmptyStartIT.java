@@ -46,7 +46,7 @@ class EmptyStartIT {
         cluster.allowEmptyStart("etcd1");
         ServiceStatus before = node("etcd1").status();
 
-        PlanReport found = cluster.operations().preview(cluster.known(), new ClusterUp(PlanOptions.NONE));
+        PlanReport found = cluster.operations().preview().of(cluster.known(), new ClusterUp(PlanOptions.NONE));
         DriftView drift = DriftView.of(found, cluster.known().spec(), false);
         assertThat(drift.agrees()).isTrue();
         assertThat(found.settled()).isFalse();

@@ -24,6 +24,7 @@ import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.ConfigurationSpec;
 import dev.quorate.testing.LocalCluster;
 import dev.quorate.testing.StartedCluster;
+import dev.quorate.testing.TestRuns;
 import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import java.net.InetAddress;
@@ -68,7 +69,7 @@ class RollingFilesIT {
         set(Setting.SNAPSHOT_COUNT, "12345");
         List<Long> written = new ArrayList<>();
 
-        cluster.operations().change(cluster.known(), new ClusterUp(PlanOptions.NONE), new PlanListener() {
+        TestRuns.change(cluster.operations(), cluster.known(), new ClusterUp(PlanOptions.NONE), new PlanListener() {
             @Override
             public void stepApplying(Step step) {
                 if (step.isPausePoint()) {
@@ -96,7 +97,7 @@ class RollingFilesIT {
         List<Long> waiting = new ArrayList<>();
         cluster.running(EtcdBinaries.V3_5_OLD);
 
-        cluster.operations().change(cluster.known(), new ClusterUp(PlanOptions.NONE), new PlanListener() {
+        TestRuns.change(cluster.operations(), cluster.known(), new ClusterUp(PlanOptions.NONE), new PlanListener() {
             @Override
             public void stepApplying(Step step) {
                 if (step.isPausePoint() && waiting.isEmpty()) {
@@ -155,7 +156,8 @@ class RollingFilesIT {
         set(Setting.AUTH_TOKEN, "nonsense");
 
         assertThat(cluster.operations()
-                        .preview(cluster.known(), new ClusterUp(PlanOptions.NONE))
+                        .preview()
+                        .of(cluster.known(), new ClusterUp(PlanOptions.NONE))
                         .outcomes())
                 .filteredOn(outcome -> outcome.step() instanceof TrialStart)
                 .singleElement()

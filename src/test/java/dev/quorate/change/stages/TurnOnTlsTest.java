@@ -152,7 +152,8 @@ class TurnOnTlsTest {
         KnownCluster larger = edited(
                 SECURE, limited.replace("configuration:", "  - {name: etcd3, address: 10.0.0.3}\nconfiguration:"));
 
-        assertThat(new ClusterUp(PlanOptions.NONE).clientChanges(operations.offline(larger)))
+        assertThat(new ClusterUp(PlanOptions.NONE)
+                        .clientChanges(operations.access().offline(larger)))
                 .hasAtLeastOneElementOfType(AddressChange.class)
                 .hasAtLeastOneElementOfType(LimitChange.class);
     }
@@ -174,7 +175,7 @@ class TurnOnTlsTest {
         OperationRunner operations = LocalCluster.operations(state, LocalCluster.hosts(state), System.getenv());
 
         assertThatThrownBy(() -> TurnOnTls.orElse(new ClusterUp(PlanOptions.NONE), cluster, TurnOnTls.Reconnection.NONE)
-                        .plan(operations.offline(cluster)))
+                        .plan(operations.access().offline(cluster)))
                 .hasMessageContaining(reason);
     }
 

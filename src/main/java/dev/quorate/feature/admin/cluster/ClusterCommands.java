@@ -136,14 +136,19 @@ public record ClusterCommands(MemberChanges changes, CommandSpec.Handler status)
 
     private KnownCluster asServed(Invocation invocation) throws InterruptedException {
         KnownCluster cluster = changes.choice().cluster(invocation);
-        return changes.operations().get().inActualPhase(invocation, cluster).asServed();
+        return changes.operations()
+                .get()
+                .access()
+                .inActualPhase(invocation, cluster)
+                .asServed();
     }
 
     private void plan(Invocation invocation) throws InterruptedException {
         KnownCluster cluster = asServed(invocation);
         cluster.remarks().forEach(invocation::note);
         if (invocation.get(OFFLINE)) {
-            PlanReport report = new OfflinePlan(changes.operations().get().offline(cluster)).report();
+            PlanReport report =
+                    new OfflinePlan(changes.operations().get().access().offline(cluster)).report();
             invocation.print(
                     PlanView.of(report, cluster.spec(), invocation.get(FULL) ? PlanDetail.FULL : PlanDetail.NORMAL));
             invocation.note("No host was contacted. This plan assumes empty hosts, and has no hash for --approve.");
@@ -151,6 +156,7 @@ public record ClusterCommands(MemberChanges changes, CommandSpec.Handler status)
         }
         changes.operations()
                 .get()
+                .preview()
                 .show(invocation, cluster, preview(cluster, options(invocation)), invocation.get(FULL));
     }
 
@@ -165,7 +171,7 @@ public record ClusterCommands(MemberChanges changes, CommandSpec.Handler status)
     private void drift(Invocation invocation) throws InterruptedException {
         KnownCluster cluster = asServed(invocation);
         PlanReport report =
-                changes.operations().get().preview(invocation, cluster, preview(cluster, PlanOptions.COMPARISON));
+                changes.operations().get().preview().of(invocation, cluster, preview(cluster, PlanOptions.COMPARISON));
         DriftView drift = DriftView.of(report, cluster.spec(), invocation.get(FULL));
         invocation.print(drift);
         drift.remark().ifPresent(invocation::note);
@@ -247,7 +253,7 @@ public record ClusterCommands(MemberChanges changes, CommandSpec.Handler status)
                     "specify the original file with --file; or, to apply this file instead, run 'cluster"
                             + " abort' and then 'cluster up'");
         }
-        KnownCluster actual = changes.operations().get().inActualPhase(invocation, cluster);
+        KnownCluster actual = changes.operations().get().access().inActualPhase(invocation, cluster);
         ClusterOperation up =
                 TurnOnTls.orElse(new ClusterUp(options(invocation), this::arrive), actual, this::reconnect);
         new RollingChange(changes.operations().get(), order).run(invocation, actual.asServed(), up, true);
@@ -257,13 +263,13 @@ public record ClusterCommands(MemberChanges changes, CommandSpec.Handler status)
         List<String> notes = new ArrayList<>();
         changes.contexts()
                 .get()
-                .update(cluster.name(), changes.operations().get().connection(cluster), notes::add);
+                .update(cluster.name(), changes.operations().get().access().connection(cluster), notes::add);
         return notes;
     }
 
     private void arrive(Invocation invocation, KnownCluster cluster) throws Exception {
         String name = cluster.spec().name();
-        changes.contexts().get().use(name, changes.operations().get().connection(cluster), invocation::note);
+        changes.contexts().get().use(name, changes.operations().get().access().connection(cluster), invocation::note);
         status.run(invocation);
     }
 

@@ -72,7 +72,7 @@ public record ClusterFeature(
                 ContextGuard.of(shared.clusterContexts()),
                 this::saveConnection,
                 choice::connectionTo,
-                cluster -> shared.operations().recordRevision(cluster),
+                cluster -> shared.operations().access().recordRevision(cluster),
                 cluster -> RepairRehearsal.warnings(shared.operations(), cluster),
                 shared.statefulSets(),
                 invocation -> new CopyUpdater(shared.memberChanges(snapshots), shared.clusterHosts()).run(invocation));

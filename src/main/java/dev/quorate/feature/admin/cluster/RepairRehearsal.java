@@ -18,7 +18,7 @@ record RepairRehearsal() implements ClusterOperation {
     /** What to tell the operator about {@code cluster}. */
     static List<String> warnings(OperationRunner operations, KnownCluster cluster) {
         return CheckRepairable.problems(
-                        operations.preview(cluster, new RepairRehearsal()).outcomes())
+                        operations.preview().of(cluster, new RepairRehearsal()).outcomes())
                 .stream()
                 .map(problem -> "warning: %s: %s; %s".formatted(problem.member(), problem.what(), problem.remedy()))
                 .toList();

@@ -9,6 +9,7 @@ import dev.quorate.change.journal.ChangeRecords;
 import dev.quorate.change.journal.RollingFlags;
 import dev.quorate.change.runner.MemberChanges;
 import dev.quorate.change.runner.OperationRunner;
+import dev.quorate.change.runner.ShareJournal;
 import dev.quorate.change.view.PlanHash;
 import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.cluster.home.KnownCluster;
@@ -85,7 +86,7 @@ record RollingCommands(
 
     private KnownCluster current(Invocation invocation, boolean urgent) throws InterruptedException {
         KnownCluster cluster = choice.cluster(invocation);
-        operations.get().requireCurrentCopy(invocation, cluster, urgent);
+        operations.get().access().requireCurrentCopy(invocation, cluster, urgent);
         return cluster;
     }
 
@@ -95,12 +96,16 @@ record RollingCommands(
         List<UnfinishedOperation> ended =
                 local.stream().filter(UnfinishedOperation::endsByAbort).toList();
         if (ended.isEmpty()
-                || operations.get().withRecords(cluster, ChangeRecords::open).isPresent()) {
+                || operations
+                        .get()
+                        .access()
+                        .withRecords(cluster, ChangeRecords::open)
+                        .isPresent()) {
             afterAbort(invocation, set(invocation, cluster, ChangeRecord.State.ABORTED));
         }
         if (!invocation.dryRun()) {
             new OperationJournal(cluster.clusterDirectory()).remove(UnfinishedOperation::endsByAbort);
-            operations.get().shareJournal(invocation, cluster);
+            ShareJournal.run(operations.get(), invocation, cluster);
         }
         local.forEach(each -> invocation.note(each.endsByAbort() ? abandoned(each, invocation) : each.note()));
     }
@@ -127,7 +132,7 @@ record RollingCommands(
 
     private ChangeOrder set(Invocation invocation, KnownCluster cluster, ChangeRecord.State state)
             throws InterruptedException {
-        return operations.get().withRecords(cluster, records -> {
+        return operations.get().access().withRecords(cluster, records -> {
             ChangeRecord change = open(records, cluster);
             if (!invocation.dryRun()) {
                 records.set(change, state);
@@ -138,7 +143,7 @@ record RollingCommands(
 
     private void resume(Invocation invocation) throws Exception {
         KnownCluster cluster = current(invocation, false);
-        ChangeRecord change = operations.get().withRecords(cluster, records -> open(records, cluster));
+        ChangeRecord change = operations.get().access().withRecords(cluster, records -> open(records, cluster));
         invocation.note("%s was %s by %s"
                 .formatted(
                         change.order().title(),

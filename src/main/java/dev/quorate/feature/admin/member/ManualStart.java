@@ -5,6 +5,7 @@ import dev.quorate.adapter.etcd.PeerUrls;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.runner.RunRequest;
 import dev.quorate.change.stages.ClusterUp;
 import dev.quorate.change.step.member.RemoveStartGuard;
 import dev.quorate.cluster.home.ClusterDirectory;
@@ -12,6 +13,7 @@ import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.feature.SharedServices;
+import dev.quorate.kernel.command.CommandRestart;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanListener;
@@ -26,7 +28,7 @@ import java.util.Optional;
 /** After {@code member add}, the operator starts the member without data. If its host has a drop-in against that, it is removed. */
 record ManualStart(SharedServices shared) {
     /** The member has been added by then, so a host that cannot be changed is only a warning. */
-    void allow(Invocation invocation, PeerUrls urls) {
+    void allow(Invocation invocation, PeerUrls urls) throws Exception {
         Optional<String> context = shared.sessions().current().cluster();
         if (context.filter(name -> Files.exists(
                         new ClusterDirectory(shared.stateDirectory().cluster(name)).identity()))
@@ -34,23 +36,27 @@ record ManualStart(SharedServices shared) {
             return;
         }
         try {
-            KnownCluster cluster = shared.clusterChoice().current();
-            List<NodeSpec> hosts = cluster.spec().members().stream()
-                    .filter(member -> urls.list().stream().anyMatch(url -> member.isAt(new Endpoint(url).host())))
-                    .toList();
-            if (MemberRuntime.of(cluster.spec()).installation().installsOnHosts()
-                    && !hosts.isEmpty()
-                    && shared.operations()
-                                    .change(cluster, new RemoveDropIn(hosts), PlanListener.NONE)
-                                    .changes()
-                            > 0) {
-                invocation.note(
-                        "the new member is now allowed to start without data; after it has joined, run 'cluster guard %s'"
-                                .formatted(cluster.spec().name()));
-            }
+            // Only this part may begin again, because the member must not be added twice.
+            CommandRestart.around(_ -> removeDropIn(invocation, urls)).run(invocation);
         } catch (OperatorException e) {
             invocation.note("warning: the host may refuse to start the new member without data; if so, the journal on"
                     + " the host shows what to delete: " + e.failure().what());
+        }
+    }
+
+    private void removeDropIn(Invocation invocation, PeerUrls urls) throws Exception {
+        KnownCluster cluster = shared.clusterChoice().current();
+        List<NodeSpec> hosts = cluster.spec().members().stream()
+                .filter(member -> urls.list().stream().anyMatch(url -> member.isAt(new Endpoint(url).host())))
+                .toList();
+        if (!MemberRuntime.of(cluster.spec()).installation().installsOnHosts() || hosts.isEmpty()) {
+            return;
+        }
+        RunRequest removal = RunRequest.of(invocation, cluster, new RemoveDropIn(hosts));
+        if (shared.operations().run(removal.reportingTo(PlanListener.NONE)).changes() > 0) {
+            invocation.note(
+                    "the new member is now allowed to start without data; after it has joined, run 'cluster guard %s'"
+                            .formatted(cluster.spec().name()));
         }
     }
 
@@ -58,6 +64,11 @@ record ManualStart(SharedServices shared) {
         @Override
         public String name() {
             return "member add";
+        }
+
+        @Override
+        public boolean isRepair() {
+            return true;
         }
 
         @Override

@@ -105,7 +105,7 @@ record MemberCommands(Connections connections, boolean asEtcdctl, ManualStart st
         invocation.print(new MemberListView(membership().list(linearizable), invocation.hex()));
     }
 
-    private void add(Invocation invocation) throws InterruptedException {
+    private void add(Invocation invocation) throws Exception {
         PeerUrls urls = PeerUrls.parse(invocation.get(PEER_URLS));
         boolean learner = invocation.get(LEARNER);
         new VoteGuard(connections).beforeAdding(invocation, invocation.get(NEW_NAME), learner, urls);

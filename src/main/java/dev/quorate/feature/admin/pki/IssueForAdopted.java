@@ -69,7 +69,7 @@ record IssueForAdopted(String name, SharedServices shared, PassphraseSource pass
     @Override
     public void done(Invocation invocation, KnownCluster cluster, PlanReport report) {
         shared.clusterContexts()
-                .update(cluster.spec().name(), shared.operations().connection(cluster), invocation::note);
+                .update(cluster.spec().name(), shared.operations().access().connection(cluster), invocation::note);
     }
 
     /** Like {@link InstallCertificates}, which follows it. */

@@ -52,7 +52,10 @@ record RotationRun(SharedServices shared, Invocation invocation, KnownCluster cl
             boolean mayBeDone = invocation.dryRun() || (resumed && !pauses && step.equals(steps.getFirst()));
             if (mayBeDone
                     && !last
-                    && shared.operations().preview(invocation, cluster, step).settled()) {
+                    && shared.operations()
+                            .preview()
+                            .of(invocation, cluster, step)
+                            .settled()) {
                 invocation.note(
                         "step %d of 3 is already done".formatted(step.phase().number()));
                 continue;
@@ -73,7 +76,7 @@ record RotationRun(SharedServices shared, Invocation invocation, KnownCluster cl
         return new ApiServerPause(
                 cluster.spec().name(),
                 cluster.pki(shared.clock()),
-                () -> shared.clients().connect(shared.operations().connection(cluster)),
+                () -> shared.clients().connect(shared.operations().access().connection(cluster)),
                 shared.clock());
     }
 

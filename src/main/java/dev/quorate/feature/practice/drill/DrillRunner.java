@@ -11,9 +11,11 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.PointInTime;
 import dev.quorate.base.time.Sleeper;
 import dev.quorate.change.runner.OperationRunner;
+import dev.quorate.change.runner.RunRequest;
 import dev.quorate.change.view.PlanHash;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.kernel.command.Invocation;
+import dev.quorate.kernel.plan.PlanListener;
 import dev.quorate.session.EndpointQuery;
 import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
@@ -72,7 +74,8 @@ record DrillRunner(OperationRunner operations, EtcdClientFactory clients, Clock 
             invocation.note("would save a snapshot and start a drill that is chosen at random");
         } else {
             invocation.note("saving a snapshot and breaking the sandbox; the steps are not shown");
-            operations.runSilently(invocation, cluster, new StartDrill(cluster, record, tools));
+            RunRequest start = RunRequest.of(invocation, cluster, new StartDrill(cluster, record, tools));
+            operations.run(start.reportingTo(PlanListener.NONE)).requireClear();
         }
         return record;
     }
@@ -141,7 +144,7 @@ record DrillRunner(OperationRunner operations, EtcdClientFactory clients, Clock 
     }
 
     private DrillChecks checks(KnownCluster cluster) {
-        return new DrillChecks(clients, operations.connection(cluster), cluster);
+        return new DrillChecks(clients, operations.access().connection(cluster), cluster);
     }
 
     /** Judges a cluster by what its members answer, however it was repaired. */

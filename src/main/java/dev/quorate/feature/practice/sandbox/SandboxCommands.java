@@ -109,7 +109,7 @@ public record SandboxCommands(
     }
 
     private void arrive(Invocation invocation, KnownCluster cluster) throws InterruptedException {
-        contexts.get().use(Sandbox.NAME, operations.get().connection(cluster), invocation::note);
+        contexts.get().use(Sandbox.NAME, operations.get().access().connection(cluster), invocation::note);
         status(invocation);
         invocation.note(
                 "The sandbox is ready. To store and read a key, run 'put greeting hello' and then 'get greeting'.");

@@ -271,6 +271,7 @@ final class AssessedClusters {
         EtcdClient client;
         try {
             settings = other.map(cluster -> shared.operations()
+                            .access()
                             .connection(cluster)
                             .withTimeouts(sessions.current().etcd().timeouts()))
                     .orElseGet(shared.connections()::settings);

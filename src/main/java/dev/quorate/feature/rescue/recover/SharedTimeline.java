@@ -36,7 +36,7 @@ public record SharedTimeline(SharedServices shared) {
         if (cluster.isEmpty()) {
             return own;
         }
-        String console = shared.operations().console(cluster.get());
+        String console = shared.operations().access().console(cluster.get());
         Deque<AuditEntry> others = changes(cluster.get(), notes).stream()
                 .filter(change ->
                         !change.console().equals(console) && !change.time().isBefore(since))

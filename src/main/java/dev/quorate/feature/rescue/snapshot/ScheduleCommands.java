@@ -5,6 +5,7 @@ import dev.quorate.backup.schedule.InstalledServices;
 import dev.quorate.backup.schedule.ScheduleStatus;
 import dev.quorate.backup.schedule.SeenSchedule;
 import dev.quorate.change.runner.OperationRunner;
+import dev.quorate.change.runner.ShareJournal;
 import dev.quorate.change.schedule.SnapshotSchedule;
 import dev.quorate.change.view.PlanHash;
 import dev.quorate.cluster.home.ClusterChoice;
@@ -104,7 +105,7 @@ record ScheduleCommands(
                     cluster,
                     Optional.of(ScheduleArguments.schedule(invocation, cluster.name(), everyMember)));
         }
-        operations.get().shareJournal(invocation, cluster);
+        ShareJournal.run(operations.get(), invocation, cluster);
     }
 
     private void installAgent(Invocation invocation, KnownCluster cluster) throws Exception {
@@ -124,7 +125,7 @@ record ScheduleCommands(
     private void remove(Invocation invocation) throws Exception {
         KnownCluster cluster = cluster(invocation);
         agents(cluster).around(invocation, () -> change(invocation, cluster, Optional.empty()));
-        operations.get().shareJournal(invocation, cluster);
+        ShareJournal.run(operations.get(), invocation, cluster);
     }
 
     private InstalledBackupAgents agents(KnownCluster cluster) {

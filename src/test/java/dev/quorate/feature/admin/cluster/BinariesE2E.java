@@ -13,6 +13,7 @@ import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.EtcdSpec;
 import dev.quorate.model.spec.EtcdSpec.Source;
+import dev.quorate.testing.TestRuns;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.Shell;
 import dev.quorate.testing.hosts.TestHosts;
@@ -105,8 +106,11 @@ class BinariesE2E {
     }
 
     private void up(ClusterSpec spec, PlanOptions options) {
-        TestClusters.build(home, SshQuestions.nobody())
-                .change(TestClusters.known(home, spec), new ClusterUp(options), PlanListener.NONE);
+        TestRuns.change(
+                TestClusters.build(home, SshQuestions.nobody()),
+                TestClusters.known(home, spec),
+                new ClusterUp(options),
+                PlanListener.NONE);
     }
 
     private ClusterSpec spec(EtcdVersion version, Source source) {

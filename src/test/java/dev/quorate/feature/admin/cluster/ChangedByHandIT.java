@@ -16,6 +16,7 @@ import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.pki.AuthorityRotation;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.testing.LocalCluster;
+import dev.quorate.testing.TestRuns;
 import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.IndependentClient;
 import java.nio.file.Files;
@@ -114,8 +115,11 @@ class ChangedByHandIT {
 
     private void upWithOutage() {
         KnownCluster known = cluster.known();
-        cluster.operations()
-                .change(known, new ClusterUp(PlanOptions.NONE.withOutage(true)), PlanListener.NONE)
+        TestRuns.change(
+                        cluster.operations(),
+                        known,
+                        new ClusterUp(PlanOptions.NONE.withOutage(true)),
+                        PlanListener.NONE)
                 .requireClear();
         known.recordApplied();
     }

@@ -13,6 +13,7 @@ import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.StepOutcome;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.EtcdSpec;
+import dev.quorate.testing.TestRuns;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.hosts.TestHosts;
 import java.nio.file.Path;
@@ -124,7 +125,10 @@ class CutOffE2E {
         ClusterSpec wanted = spec.withEtcd(spec.etcd()
                 .withSource(new EtcdSpec.Source.File(EtcdBinaries.etcd(version).getParent()))
                 .withVersion(EtcdVersion.parse(version).orElseThrow()));
-        return TestClusters.build(home, SshQuestions.nobody(), limits)
-                .change(TestClusters.known(home, wanted), new ClusterUp(PlanOptions.NONE), listener);
+        return TestRuns.change(
+                TestClusters.build(home, SshQuestions.nobody(), limits),
+                TestClusters.known(home, wanted),
+                new ClusterUp(PlanOptions.NONE),
+                listener);
     }
 }

@@ -14,6 +14,7 @@ import dev.quorate.model.spec.ConfigurationSpec.Ports;
 import dev.quorate.model.spec.FirewallSpec;
 import dev.quorate.model.spec.FirewallSpec.Kind;
 import dev.quorate.testing.LocalCluster;
+import dev.quorate.testing.TestRuns;
 import dev.quorate.testing.hosts.TestHosts;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -64,9 +65,12 @@ class FirewallE2E {
         KnownCluster cluster = TestClusters.known(home, spec);
         OperationRunner operations = TestClusters.build(home, SshQuestions.nobody());
 
-        operations.change(cluster, new ClusterUp(PlanOptions.NONE), PlanListener.NONE);
+        TestRuns.change(operations, cluster, new ClusterUp(PlanOptions.NONE), PlanListener.NONE);
 
-        assertThat(operations.preview(cluster, new ClusterUp(PlanOptions.NONE)).settled())
+        assertThat(operations
+                        .preview()
+                        .of(cluster, new ClusterUp(PlanOptions.NONE))
+                        .settled())
                 .isTrue();
         var client = reach("etcd4", MEMBERS);
         var collector = reach("etcd5", MEMBERS);
@@ -80,7 +84,8 @@ class FirewallE2E {
                 .as("a stranger")
                 .containsOnly("22 open, 2379 held back, 2380 held back, 2381 held back");
         assertThat(peer.join()).as("a peer").containsOnly("22 open, 2379 open, 2380 open, 2381 held back");
-        operations.change(
+        TestRuns.change(
+                operations,
                 cluster,
                 new ClusterDown(spec, Optional.empty(), false, LocalCluster::save, _ -> {}),
                 PlanListener.NONE);

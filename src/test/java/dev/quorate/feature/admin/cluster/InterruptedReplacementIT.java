@@ -23,6 +23,7 @@ import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberState;
 import dev.quorate.testing.Interruptions;
 import dev.quorate.testing.LocalCluster;
+import dev.quorate.testing.TestRuns;
 import dev.quorate.testing.etcd.SteadyWriter;
 import java.nio.file.Path;
 import java.util.List;
@@ -50,8 +51,7 @@ class InterruptedReplacementIT {
             try (SteadyWriter writer = new SteadyWriter(cluster.settings(), "replaced-")) {
                 interruptions.runToTheEnd(listener -> {
                     KnownCluster known = cluster.known();
-                    cluster.operations()
-                            .change(known, replacement(known.member("etcd2")), listener)
+                    TestRuns.change(cluster.operations(), known, replacement(known.member("etcd2")), listener)
                             .requireClear();
                 });
                 assertThat(cluster.missing(writer.end())).isEmpty();
@@ -83,8 +83,8 @@ class InterruptedReplacementIT {
             }
             KnownCluster known = cluster.known();
 
-            assertThatThrownBy(() -> cluster.operations()
-                            .change(known, replacement(known.member("etcd2")), PlanListener.NONE)
+            assertThatThrownBy(() -> TestRuns.change(
+                                    cluster.operations(), known, replacement(known.member("etcd2")), PlanListener.NONE)
                             .requireClear())
                     .hasMessageContaining("is still a learner, so etcd2 would not be able to rejoin");
             assertThat(id(cluster)).isEqualTo(before);
@@ -142,8 +142,8 @@ class InterruptedReplacementIT {
     private static void move(LocalCluster cluster, MemberMigration migration, String member, PlanListener listener) {
         KnownCluster before = kept(cluster);
         KnownCluster after = migration.to(before, member);
-        cluster.operations()
-                .change(
+        TestRuns.change(
+                        cluster.operations(),
                         after,
                         new ReplaceMember(
                                 "member replace",

@@ -12,6 +12,7 @@ import dev.quorate.kernel.plan.PlanListener;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.testing.LocalCluster;
 import dev.quorate.testing.StartedCluster;
+import dev.quorate.testing.TestRuns;
 import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.IndependentClient;
 import java.nio.file.Files;
@@ -86,7 +87,7 @@ class LeavingMembersIT {
                 }
             }
         };
-        assertThatThrownBy(() -> cluster.operations().change(cluster.known(), shrink, killed))
+        assertThatThrownBy(() -> TestRuns.change(cluster.operations(), cluster.known(), shrink, killed))
                 .hasMessageContaining("killed");
         stop("etcd2");
 

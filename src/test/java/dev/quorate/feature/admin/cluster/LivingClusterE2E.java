@@ -26,6 +26,7 @@ import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.session.health.ClusterProbe;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.testing.LocalCluster;
+import dev.quorate.testing.TestRuns;
 import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.hosts.TestHosts;
@@ -141,7 +142,7 @@ class LivingClusterE2E {
                     "printf '[Service]\\nLimitNOFILE=4000\\n' >$0; systemctl daemon-reload; systemctl restart etcd; rm $0",
                     dropIn);
         }
-        build().withRecords(TestClusters.known(home, spec), records -> {
+        build().access().withRecords(TestClusters.known(home, spec), records -> {
             SystemdReload.on(records.members().getFirst());
             return records;
         });
@@ -156,7 +157,7 @@ class LivingClusterE2E {
         };
         Waits.await("all members").until(() -> state(spec).votes().healthy() == 3);
 
-        build().change(TestClusters.known(home, spec), new ClusterUp(PlanOptions.NONE), run.and(reloading));
+        TestRuns.change(build(), TestClusters.known(home, spec), new ClusterUp(PlanOptions.NONE), run.and(reloading));
 
         assertThat(run.changed(RESTART)).as("%s", run).containsExactlyInAnyOrder("etcd1", "etcd3");
         assertThat(up(spec).changes()).isZero();
@@ -250,10 +251,11 @@ class LivingClusterE2E {
         long id = member(spec, "etcd2").id();
         NodeSpec leaving = spec.member("etcd2").orElseThrow();
 
-        build().change(
-                        TestClusters.known(home, spec),
-                        new ClusterDown(spec, Optional.of(leaving), false, LocalCluster::save, _ -> {}),
-                        PlanListener.NONE);
+        TestRuns.change(
+                build(),
+                TestClusters.known(home, spec),
+                new ClusterDown(spec, Optional.of(leaving), false, LocalCluster::save, _ -> {}),
+                PlanListener.NONE);
         assertThat(state(spec).votes().voters()).isEqualTo(3);
         RecordedSteps run = up(spec);
 
@@ -281,7 +283,7 @@ class LivingClusterE2E {
             }
         };
         try {
-            build().change(TestClusters.known(home, spec), new ClusterUp(PlanOptions.NONE), breaking);
+            TestRuns.change(build(), TestClusters.known(home, spec), new ClusterUp(PlanOptions.NONE), breaking);
             return false;
         } catch (BrokenOff e) {
             return true;
@@ -322,7 +324,7 @@ class LivingClusterE2E {
     }
 
     private static PlanReport inspect(ClusterSpec spec) {
-        return build().preview(TestClusters.known(home, spec), new ClusterUp(PlanOptions.NONE));
+        return build().preview().of(TestClusters.known(home, spec), new ClusterUp(PlanOptions.NONE));
     }
 
     private static List<String> restarted(PlanReport report) {
@@ -334,21 +336,23 @@ class LivingClusterE2E {
 
     private static RecordedSteps up(ClusterSpec spec) {
         RecordedSteps recorded = new RecordedSteps();
-        build().change(TestClusters.known(home, spec), new ClusterUp(PlanOptions.NONE), recorded);
+        TestRuns.change(build(), TestClusters.known(home, spec), new ClusterUp(PlanOptions.NONE), recorded);
         return recorded;
     }
 
     private static RecordedSteps restart(ClusterSpec spec, String... members) {
         RecordedSteps recorded = new RecordedSteps();
-        build().change(
-                        TestClusters.known(home, spec),
-                        new RestartMembers(Set.of(members), RestartRules.DEFAULT),
-                        recorded);
+        TestRuns.change(
+                build(),
+                TestClusters.known(home, spec),
+                new RestartMembers(Set.of(members), RestartRules.DEFAULT),
+                recorded);
         return recorded;
     }
 
     private static ClusterState state(ClusterSpec spec) throws InterruptedException {
-        try (EtcdClient client = new GrpcClients().connect(build().connection(TestClusters.known(home, spec)))) {
+        try (EtcdClient client =
+                new GrpcClients().connect(build().access().connection(TestClusters.known(home, spec)))) {
             return (ClusterState) ClusterProbe.probe(client, Duration.ofSeconds(10));
         }
     }

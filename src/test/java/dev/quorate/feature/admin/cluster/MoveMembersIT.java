@@ -14,6 +14,7 @@ import dev.quorate.session.health.MemberState;
 import dev.quorate.testing.Interruptions;
 import dev.quorate.testing.LocalCluster;
 import dev.quorate.testing.StartedCluster;
+import dev.quorate.testing.TestRuns;
 import dev.quorate.testing.TimeBounds;
 import dev.quorate.testing.etcd.SteadyWriter;
 import java.nio.file.Path;
@@ -89,8 +90,8 @@ class MoveMembersIT {
         try (SteadyWriter writer = SteadyWriter.impatient(cluster.settings(), "moved/" + System.nanoTime() + "/")) {
             cluster.changed(change);
             Interruptions interruptions = new Interruptions();
-            interruptions.runToTheEnd(listener -> cluster.operations()
-                    .change(cluster.known(), new ClusterUp(PlanOptions.NONE), listener)
+            interruptions.runToTheEnd(listener -> TestRuns.change(
+                            cluster.operations(), cluster.known(), new ClusterUp(PlanOptions.NONE), listener)
                     .requireClear());
             assertThat(interruptions.steps()).isNotEmpty();
             assertThat(cluster.up().changes()).isZero();

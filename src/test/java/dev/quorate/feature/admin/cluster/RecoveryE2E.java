@@ -25,6 +25,7 @@ import dev.quorate.model.spec.ConfigurationSpec.Listening;
 import dev.quorate.model.spec.ConfigurationSpec.Reach;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.testing.LocalCluster;
+import dev.quorate.testing.TestRuns;
 import dev.quorate.testing.hosts.TestHosts;
 import java.nio.file.Path;
 import java.util.List;
@@ -143,10 +144,11 @@ class RecoveryE2E {
     void whatIsTakenDownWholeLeavesNothingToTheNextAccount() {
         ClusterSpec spec = spec("9000");
 
-        PlanReport done = build().change(
-                        TestClusters.known(home, spec),
-                        new ClusterDown(spec, Optional.empty(), false, LocalCluster::save, _ -> {}),
-                        PlanListener.NONE);
+        PlanReport done = TestRuns.change(
+                build(),
+                TestClusters.known(home, spec),
+                new ClusterDown(spec, Optional.empty(), false, LocalCluster::save, _ -> {}),
+                PlanListener.NONE);
 
         assertThat(done.obstacles().none()).isTrue();
         for (String host : List.of("etcd1", "etcd2", "etcd3")) {
@@ -162,10 +164,11 @@ class RecoveryE2E {
 
     private static void takeOff(String member) {
         ClusterSpec spec = spec("7000");
-        build().change(
-                        TestClusters.known(home, spec),
-                        new ClusterDown(spec, spec.member(member), false, LocalCluster::save, _ -> {}),
-                        PlanListener.NONE);
+        TestRuns.change(
+                build(),
+                TestClusters.known(home, spec),
+                new ClusterDown(spec, spec.member(member), false, LocalCluster::save, _ -> {}),
+                PlanListener.NONE);
     }
 
     private static ClusterSpec spec(String snapshotCount) {
@@ -218,11 +221,12 @@ class RecoveryE2E {
     }
 
     private static PlanReport inspect(ClusterSpec spec) {
-        return build().preview(TestClusters.known(home, spec), new ClusterUp(PlanOptions.NONE));
+        return build().preview().of(TestClusters.known(home, spec), new ClusterUp(PlanOptions.NONE));
     }
 
     private static PlanReport up(ClusterSpec spec) {
-        return build().change(TestClusters.known(home, spec), new ClusterUp(PlanOptions.NONE), PlanListener.NONE);
+        return TestRuns.change(
+                build(), TestClusters.known(home, spec), new ClusterUp(PlanOptions.NONE), PlanListener.NONE);
     }
 
     private static Map<String, StepState> states(PlanReport report, String step) {
@@ -249,6 +253,6 @@ class RecoveryE2E {
 
     private static EtcdClient connect() {
         ClusterSpec spec = spec("8000");
-        return new GrpcClients().connect(build().connection(TestClusters.known(home, spec)));
+        return new GrpcClients().connect(build().access().connection(TestClusters.known(home, spec)));
     }
 }

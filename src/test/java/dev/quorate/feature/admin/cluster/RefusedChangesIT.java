@@ -16,6 +16,7 @@ import dev.quorate.kernel.plan.PlanListener;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.testing.LocalCluster;
 import dev.quorate.testing.StartedCluster;
+import dev.quorate.testing.TestRuns;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -121,8 +122,8 @@ class RefusedChangesIT {
                 }
             }
         };
-        assertThatThrownBy(() -> cluster.operations()
-                        .change(larger, ClusterUp.growing(members.in(larger), PlanOptions.NONE), killed))
+        assertThatThrownBy(() -> TestRuns.change(
+                        cluster.operations(), larger, ClusterUp.growing(members.in(larger), PlanOptions.NONE), killed))
                 .hasMessageContaining("killed");
         cluster.changed(_ -> larger.spec());
 

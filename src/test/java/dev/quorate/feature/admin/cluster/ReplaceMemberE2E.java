@@ -32,6 +32,7 @@ import dev.quorate.model.spec.file.ClusterText;
 import dev.quorate.session.health.MemberState;
 import dev.quorate.testing.LocalCluster;
 import dev.quorate.testing.RuntimeContract;
+import dev.quorate.testing.TestRuns;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.IndependentClient;
 import dev.quorate.testing.etcd.SteadyWriter;
@@ -130,7 +131,7 @@ class ReplaceMemberE2E {
         NodeSpec member = cluster().member("etcd2");
         var replacement = new ReplaceMember("member replace", member, member, OPTIONS, LocalCluster::save);
 
-        PlanReport done = build().change(cluster(), replacement, PlanListener.NONE);
+        PlanReport done = TestRuns.change(build(), cluster(), replacement, PlanListener.NONE);
 
         assertThat(done.outcomes())
                 .filteredOn(outcome -> outcome.before() instanceof StepState.Needed)
@@ -194,7 +195,7 @@ class ReplaceMemberE2E {
     }
 
     private static X509Certificate served(String member) {
-        try (EtcdClient client = new GrpcClients().connect(build().connection(cluster()))) {
+        try (EtcdClient client = new GrpcClients().connect(build().access().connection(cluster()))) {
             return client.serverCertificate(new Endpoint("https://" + hosts.address(member) + ":2379"))
                     .orElseThrow();
         }
@@ -203,18 +204,18 @@ class ReplaceMemberE2E {
     private static void assertKeepsWrites(Runnable change) throws Exception {
         List<String> written;
         try (SteadyWriter writer =
-                new SteadyWriter(build().connection(cluster()), "while-changed/" + System.nanoTime() + "/")) {
+                new SteadyWriter(build().access().connection(cluster()), "while-changed/" + System.nanoTime() + "/")) {
             change.run();
             written = writer.end();
         }
         assertThat(written).isNotEmpty();
-        assertThat(IndependentClient.missing(build().connection(cluster()), written))
+        assertThat(IndependentClient.missing(build().access().connection(cluster()), written))
                 .isEmpty();
     }
 
     /** The worst member to lose: the others elect another leader while the change begins. */
     private static void makeLeader(String name) throws InterruptedException {
-        try (EtcdClient client = new GrpcClients().connect(build().connection(cluster()))) {
+        try (EtcdClient client = new GrpcClients().connect(build().access().connection(cluster()))) {
             MemberState leader = RunningCluster.probe(client).leader().orElseThrow();
             if (!leader.member().name().equals(name)) {
                 long next = client.membership().list(true).members().stream()
@@ -235,13 +236,14 @@ class ReplaceMemberE2E {
     }
 
     private static void change(KnownCluster cluster, ClusterOperation operation) {
-        PlanReport done = build().change(cluster, operation, PlanListener.NONE);
+        PlanReport done = TestRuns.change(build(), cluster, operation, PlanListener.NONE);
 
         assertThat(done.obstacles().none()).isTrue();
     }
 
     private static void assertSettled() {
-        assertThat(build().preview(cluster(), new ClusterUp(OPTIONS)).settled()).isTrue();
+        assertThat(build().preview().of(cluster(), new ClusterUp(OPTIONS)).settled())
+                .isTrue();
     }
 
     private static KnownCluster cluster() {
@@ -262,7 +264,7 @@ class ReplaceMemberE2E {
     }
 
     private static List<Member> members() {
-        try (EtcdClient client = new GrpcClients().connect(build().connection(cluster()))) {
+        try (EtcdClient client = new GrpcClients().connect(build().access().connection(cluster()))) {
             return client.membership().list(true).members();
         }
     }

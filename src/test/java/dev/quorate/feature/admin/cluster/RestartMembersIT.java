@@ -13,6 +13,7 @@ import dev.quorate.kernel.plan.StepOutcome;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.testing.LocalCluster;
 import dev.quorate.testing.StartedCluster;
+import dev.quorate.testing.TestRuns;
 import dev.quorate.testing.TimeBounds;
 import dev.quorate.testing.etcd.SteadyWriter;
 import java.nio.file.Path;
@@ -101,8 +102,7 @@ class RestartMembersIT {
 
     private static void restart(RestartRules rules, PlanListener listener) {
         KnownCluster known = cluster.known();
-        cluster.operations()
-                .change(known, new RestartMembers(ALL, rules), listener)
+        TestRuns.change(cluster.operations(), known, new RestartMembers(ALL, rules), listener)
                 .requireClear();
     }
 

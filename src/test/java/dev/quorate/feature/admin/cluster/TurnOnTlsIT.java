@@ -17,6 +17,7 @@ import dev.quorate.model.spec.TlsSwitch;
 import dev.quorate.model.spec.file.ClusterFile;
 import dev.quorate.testing.Interruptions;
 import dev.quorate.testing.LocalCluster;
+import dev.quorate.testing.TestRuns;
 import dev.quorate.testing.etcd.SteadyWriter;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -184,7 +185,7 @@ class TurnOnTlsIT {
     private void run(LocalCluster cluster, PlanListener listener) {
         KnownCluster known = cluster.known();
         ClusterOperation up = TurnOnTls.orElse(new ClusterUp(PlanOptions.NONE), known, changed -> {
-            EtcdSettings settings = cluster.operations().connection(changed);
+            EtcdSettings settings = cluster.operations().access().connection(changed);
             console()
                     .commandSucceeds("connect %s --save lab --cacert %s --cert %s --key %s"
                             .formatted(
@@ -194,7 +195,7 @@ class TurnOnTlsIT {
                                     settings.tls().key().orElseThrow()));
             return List.of();
         });
-        cluster.operations().change(known, up, listener).requireClear();
+        TestRuns.change(cluster.operations(), known, up, listener).requireClear();
     }
 
     private static Optional<TlsSwitch.Phase> phase(LocalCluster cluster) {

@@ -334,6 +334,7 @@ class UnfitHostsE2E {
 
     private PlanReport inspect(SshQuestions questions) {
         return TestClusters.build(home, questions)
-                .preview(TestClusters.known(home, spec), new ClusterUp(PlanOptions.NONE));
+                .preview()
+                .of(TestClusters.known(home, spec), new ClusterUp(PlanOptions.NONE));
     }
 }

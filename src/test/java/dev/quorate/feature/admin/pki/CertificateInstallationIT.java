@@ -26,6 +26,7 @@ import dev.quorate.model.spec.ClusterCertificates;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.testing.LocalCluster;
 import dev.quorate.testing.StartedCluster;
+import dev.quorate.testing.TestRuns;
 import dev.quorate.testing.TimeBounds;
 import dev.quorate.testing.etcd.SteadyWriter;
 import java.nio.file.Files;
@@ -181,7 +182,7 @@ class CertificateInstallationIT {
                 new InstallCertificates(RestartRules.DEFAULT, Optional.empty()),
                 rotate(Phase.TRUST_BOTH),
                 new ClusterUp(PlanOptions.NONE))) {
-            assertThatThrownBy(() -> cluster.operations().change(other, operation, PlanListener.NONE))
+            assertThatThrownBy(() -> TestRuns.change(cluster.operations(), other, operation, PlanListener.NONE))
                     .hasMessageContaining("is not the CA that is in use on etcd1, etcd2, etcd3");
         }
 
@@ -211,8 +212,8 @@ class CertificateInstallationIT {
 
     private static void run(ClusterOperation operation) {
         KnownCluster known = cluster.known();
-        operation.begin(known);
-        cluster.operations().change(known, operation, PlanListener.NONE).requireClear();
+        TestRuns.change(cluster.operations(), known, operation, PlanListener.NONE)
+                .requireClear();
     }
 
     /** Runs {@code operation}, and returns how many members had two CAs on their disks when each restart began. */
@@ -233,7 +234,7 @@ class CertificateInstallationIT {
                 }
             }
         };
-        cluster.operations().change(known, operation, counting).requireClear();
+        TestRuns.change(cluster.operations(), known, operation, counting).requireClear();
         return counts;
     }
 

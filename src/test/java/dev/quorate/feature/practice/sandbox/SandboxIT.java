@@ -124,7 +124,7 @@ class SandboxIT {
     }
 
     private PlanReport preview() {
-        return console.operations().preview(console.sandbox().required(), new ClusterUp(PlanOptions.NONE));
+        return console.operations().preview().of(console.sandbox().required(), new ClusterUp(PlanOptions.NONE));
     }
 
     @Test
@@ -304,6 +304,8 @@ class SandboxIT {
 
     private EtcdClient connect() {
         return new GrpcClients()
-                .connect(console.operations().connection(console.sandbox().required()));
+                .connect(console.operations()
+                        .access()
+                        .connection(console.sandbox().required()));
     }
 }

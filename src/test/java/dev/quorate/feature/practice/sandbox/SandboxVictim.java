@@ -4,6 +4,7 @@ import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.kernel.plan.PlanListener;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.StepOutcome;
+import dev.quorate.testing.TestRuns;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -55,7 +56,7 @@ public final class SandboxVictim {
         SandboxConsole console = new SandboxConsole(Path.of(arguments[0]), SandboxIT.ENVIRONMENT);
         KnownCluster cluster = console.sandbox().wanted(new SandboxRequest(Optional.of(3), Optional.empty()), false);
         console.sandbox().keep(cluster);
-        console.operations().change(cluster, new SandboxUp((_, _) -> {}), killer(arguments[1]));
+        TestRuns.change(console.operations(), cluster, new SandboxUp((_, _) -> {}), killer(arguments[1]));
         System.exit(0);
     }
 

@@ -87,7 +87,7 @@ public record UpgradeCommands(
         MemberOwner.require(OwnerTask.CHANGE_VERSION, cluster.spec());
         Direction direction = order.kind() == ChangeOrder.Kind.UPGRADE ? Direction.UP : Direction.DOWN;
         EtcdVersion target = UpgradePath.version(order.arguments().getFirst());
-        try (EtcdClient client = clients.connect(operations.get().connection(cluster))) {
+        try (EtcdClient client = clients.connect(operations.get().access().connection(cluster))) {
             RunningVersions running = RunningVersions.probe(client);
             EtcdVersion from = running.from(direction);
             requireDirection(from, target, direction);

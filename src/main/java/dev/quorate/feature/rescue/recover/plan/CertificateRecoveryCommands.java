@@ -106,7 +106,8 @@ public record CertificateRecoveryCommands(SharedServices shared, ClusterChoice c
         boolean hadOtherLogin = cluster.clusterDirectory().hasCertificatesFromElsewhere();
         shared.operations().run(invocation, cluster, recovery);
         if (!invocation.dryRun() && (hadOtherLogin || invocation.get(NEW_CA))) {
-            shared.clusterContexts().update(cluster.name(), shared.operations().connection(cluster), invocation::note);
+            shared.clusterContexts()
+                    .update(cluster.name(), shared.operations().access().connection(cluster), invocation::note);
         }
     }
 }

@@ -214,7 +214,8 @@ record RecoveryCommands(SharedServices shared, ClusterChoice choice) implements 
     }
 
     private boolean isHealthy(KnownCluster cluster) throws InterruptedException {
-        try (EtcdClient client = shared.clients().connect(shared.operations().connection(cluster))) {
+        try (EtcdClient client =
+                shared.clients().connect(shared.operations().access().connection(cluster))) {
             return ClusterProbe.probe(client, RunningCluster.PROBE_TIMEOUT) instanceof ClusterState state
                     && state.members().stream().allMatch(MemberState::healthy);
         }
@@ -225,7 +226,8 @@ record RecoveryCommands(SharedServices shared, ClusterChoice choice) implements 
         boolean moves = cluster.hasNewAddresses() || cluster.changesTls();
         shared.operations().run(invocation, cluster, recovery);
         if (moves && !invocation.dryRun()) {
-            shared.clusterContexts().update(cluster.name(), shared.operations().connection(cluster), invocation::note);
+            shared.clusterContexts()
+                    .update(cluster.name(), shared.operations().access().connection(cluster), invocation::note);
         }
     }
 

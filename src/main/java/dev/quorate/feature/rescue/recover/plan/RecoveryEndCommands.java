@@ -3,6 +3,7 @@ package dev.quorate.feature.rescue.recover.plan;
 import dev.quorate.change.recovery.AbortRecovery;
 import dev.quorate.change.recovery.FenceCluster;
 import dev.quorate.change.recovery.RecoveryRecord;
+import dev.quorate.change.runner.ShareJournal;
 import dev.quorate.change.view.PlanHash;
 import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.cluster.home.KnownCluster;
@@ -57,10 +58,10 @@ record RecoveryEndCommands(SharedServices shared, ClusterChoice choice) implemen
             shared.operations().run(invocation, cluster, new AbortRecovery(record.get()));
         } else if (Files.exists(cluster.clusterDirectory().recovery()) && !invocation.dryRun()) {
             RecoveryRecord.delete(cluster.clusterDirectory());
-            shared.operations().shareJournal(invocation, cluster);
+            ShareJournal.run(shared.operations(), invocation, cluster);
             invocation.note("the recovery record was damaged and has been deleted; no data was moved");
         } else {
-            shared.operations().requireCurrentCopy(invocation, cluster, true);
+            shared.operations().access().requireCurrentCopy(invocation, cluster, true);
             invocation.note("this machine has no record of an unfinished recovery of %s".formatted(cluster.name()));
         }
     }

@@ -13,6 +13,7 @@ import dev.quorate.feature.admin.cluster.upgrade.VersionHop.Direction;
 import dev.quorate.kernel.plan.PlanListener;
 import dev.quorate.testing.Interruptions;
 import dev.quorate.testing.LocalCluster;
+import dev.quorate.testing.TestRuns;
 import dev.quorate.testing.TimeBounds;
 import dev.quorate.testing.etcd.EtcdBinaries;
 import dev.quorate.testing.etcd.SteadyWriter;
@@ -100,8 +101,8 @@ class ChangeVersionIT {
         EtcdVersion before = cluster.known().spec().etcd().version();
         Optional<VersionStep> step = VersionSteps.known().between(before, wanted);
         cluster.running(version);
-        cluster.operations()
-                .change(
+        TestRuns.change(
+                        cluster.operations(),
                         cluster.known(),
                         new ChangeVersion(new VersionHop(wanted, direction), step, RULES, LocalCluster::save),
                         listener)

@@ -1,0 +1,220 @@
+package dev.quorate.change.runner;
+
+import dev.quorate.adapter.etcd.CachedClients;
+import dev.quorate.adapter.remote.Host;
+import dev.quorate.base.concurrent.Lazy;
+import dev.quorate.base.concurrent.ParallelWork;
+import dev.quorate.base.failure.FailureException;
+import dev.quorate.change.clients.RefusalGate;
+import dev.quorate.change.journal.StepJournal;
+import dev.quorate.change.operation.ClusterOperation;
+import dev.quorate.change.operation.MemberAccess;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.operation.OperationTools;
+import dev.quorate.cluster.home.ClusterLock;
+import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.node.UsableHints;
+import dev.quorate.cluster.records.ExistingMembers;
+import dev.quorate.kernel.plan.CheckPreconditions;
+import dev.quorate.kernel.plan.Plan;
+import dev.quorate.kernel.plan.PlanListener;
+import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.PlanRunner;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.kernel.plan.StepGate;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.session.audit.PlanAudit;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The phases of one run of an operation, and what they share. {@link OperationRunner} has their order and its reasons. */
+final class OperationRun implements AutoCloseable {
+
+    private final RunRequest request;
+    private final KnownCluster cluster;
+    private final ClusterOperation operation;
+    private final ClusterConnector access;
+    private final OperationTools tools;
+    private final String timestamp;
+    private final OperatorDialogue operator;
+    private final LockRequest lock;
+    private final HeldHosts held;
+    private final CopyCheck copy;
+    private final UnfinishedCheck unfinished;
+    private final ClusterFileSaver file;
+    private final DownMembers down;
+    private final Lazy<PlanAudit> audit;
+
+    OperationRun(RunRequest request, ClusterConnector access) {
+        this.request = request;
+        this.cluster = request.cluster();
+        this.operation = request.operation();
+        this.access = access;
+        this.tools = access.tools();
+        this.timestamp = tools.timestamp();
+        this.operator = new OperatorDialogue(request, access);
+        LockKind kind = operation.isRecovery() ? LockKind.RECOVERY : request.lock();
+        this.lock = new LockRequest(request.invocation(), cluster, operation.name(), kind, tools);
+        this.held = new HeldHosts(access.hosts(), cluster);
+        this.copy = access.copyCheck(request.invocation(), cluster, operation.isRepair());
+        this.unfinished = new UnfinishedCheck(operation, cluster);
+        this.file = new ClusterFileSaver(cluster, operation);
+        this.down = new DownMembers(cluster, operation, request.lock());
+        this.audit = new Lazy<>(() -> access.auditor().plan(request.cluster().name()));
+    }
+
+    void announce() {
+        if (!request.talksToOperator()) {
+            return;
+        }
+        if (operation.asks()) {
+            PlanConfirmation.requireApprovable(request.invocation().command());
+        }
+        operator.showLocation();
+        unfinished.mention(request.invocation());
+    }
+
+    PlanReport showDryRun() {
+        PlanReport found = preview(Optional.empty());
+        operator.showDryRun(found, SideEffects.of(found, unfinished.ended()));
+        return found;
+    }
+
+    PlanReport withDirectoryLocked(ClusterLock.Work<PlanReport> phases) throws Exception {
+        try (operator) {
+            return ClusterLock.during(cluster.clusterDirectory(), operation.name(), tools.clock(), phases);
+        }
+    }
+
+    /** Returns the preview if it has found nothing to do. */
+    Optional<PlanReport> confirm() {
+        return operator.confirm(() -> preview(Optional.of(lock)));
+    }
+
+    private PlanReport preview(Optional<LockRequest> wanted) {
+        var checks = new OperationPreview.Checks(wanted, Optional.of(copy), unfinished, true);
+        return new OperationPreview(access).of(cluster, operation, timestamp, checks);
+    }
+
+    PlanReport completeWithoutChange(PlanReport settled) {
+        file.save();
+        operation.begin(cluster);
+        complete(settled);
+        operator.nothingToDo(settled);
+        return settled;
+    }
+
+    HostSurvey connectAndLockHosts() {
+        MemberAccess.require(operation, cluster);
+        Set<NodeSpec> spared = HostSurvey.spared(held.hosts(), cluster, operation);
+        HostSurvey reached = HostSurvey.reach(
+                planRunner(), cluster, operation, HostSurvey.except(spared, members()), operator.listener());
+        held.take(lock, copy, operation, member -> !spared.contains(member) && locks(member, reached));
+        ExistingMembers.learn(cluster, reached.fit());
+        return reached;
+    }
+
+    /**
+     * An operation on some hosts locks the others too, or two such operations would not meet. A recovery does not wait for hosts
+     * that it leaves out.
+     */
+    private boolean locks(NodeSpec member, HostSurvey reached) {
+        return reached.covers(member) ? reached.isFit(member) : !operation.isRecovery();
+    }
+
+    boolean hasLockedHosts() {
+        return held.isTaken();
+    }
+
+    void requireNothingToWaitFor(HostSurvey reached) {
+        unfinished.require(reached.fit(), tools, true);
+    }
+
+    void requirePrerequisites(HostSurvey reached) throws InterruptedException {
+        Stage prerequisites = operation.prerequisites(context(reached, tools));
+        if (new CheckPreconditions(cluster.name(), List.of(prerequisites)).inspect()
+                instanceof StepState.Blocked refusal) {
+            throw refusal.failure();
+        }
+    }
+
+    void begin() {
+        file.saveIfFirst();
+        operation.begin(cluster);
+    }
+
+    HostSurvey checkHosts(HostSurvey reached) {
+        return reached.check(planRunner(), operation, members(), operator.listener())
+                .require(member -> operation.needs(member, cluster));
+    }
+
+    PlanReport runSteps(HostSurvey checked) {
+        try (CachedClients clients = new CachedClients(tools.clients())) {
+            OperationContext context = context(checked, tools.with(ReachedMembers.of(cluster.spec(), clients)));
+            return checked.before(() -> runPlan(context));
+        }
+    }
+
+    private PlanReport runPlan(OperationContext context) {
+        Plan plan = OperationPreview.plan(operation, context);
+        PlanListener listener = audit.get().and(operator.listener());
+        RefusalGate clients = RefusalGate.of(operation, context, listener);
+        OperationRecorder recorder = new OperationRecorder(operation, context);
+        operation.clientChanges(context).forEach(change -> change.begin(context.clusterDirectory()));
+        // The gates that can refuse a step come first, so that nothing is recorded for a step that does not run.
+        StepGate gates = held.lock()
+                .and(request.gate().apply(context))
+                .then(clients)
+                .then(file::before)
+                .then(recorder)
+                .then(held.recording());
+        try {
+            PlanListener all = recorder.and(request.talksToOperator() ? listener.and(down) : listener);
+            PlanReport report = planRunner().run(plan, all, operator.questions(), gates);
+            clients.finish();
+            return report;
+        } catch (FailureException e) {
+            down.inspect(context.reached());
+            throw recorder.after(e);
+        }
+    }
+
+    /** A plan that has left a host out is not complete. */
+    PlanReport complete(PlanReport report) {
+        file.after(report);
+        if (report.obstacles().none()) {
+            unfinished.end();
+            new StepJournal(cluster.clusterDirectory(), operation.name()).clear();
+            held.done();
+        }
+        return report;
+    }
+
+    FailureException explained(FailureException failure) {
+        return down.addedTo(operation.explained(cluster, failure)).withHint(UsableHints.of(cluster.spec())::in);
+    }
+
+    @Override
+    public void close() {
+        held.close();
+    }
+
+    private OperationContext context(HostSurvey survey, OperationTools used) {
+        return new OperationContext(cluster, members(), survey.fit(), this::host, used, access.saved(), timestamp);
+    }
+
+    private List<NodeLayout> members() {
+        return cluster.layouts(this::host);
+    }
+
+    private Host host(NodeSpec member) {
+        return audit.get().audited(held.hosts().of(member));
+    }
+
+    private PlanRunner planRunner() {
+        return new PlanRunner(tools.clock(), ParallelWork.HOSTS);
+    }
+}

@@ -1,0 +1,33 @@
+package dev.quorate.testing;
+
+import dev.quorate.base.failure.Interruption;
+import dev.quorate.change.operation.ClusterOperation;
+import dev.quorate.change.runner.OperationRunner;
+import dev.quorate.change.runner.RunRequest;
+import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.kernel.output.OutputFormat;
+import dev.quorate.kernel.plan.PlanListener;
+import dev.quorate.kernel.plan.PlanReport;
+import java.util.List;
+
+/** Runs operations for tests that watch or interrupt their steps: with the locks, the checks and the shared record, but without an operator. */
+public final class TestRuns {
+
+    private TestRuns() {}
+
+    public static PlanReport change(
+            OperationRunner runner, KnownCluster cluster, ClusterOperation operation, PlanListener listener) {
+        CommandSpec command = CommandSpec.named("change", "Runs an operation").runs(_ -> {});
+        var invocation = new FakeInvocation(Lines.bind(List.of(command), List.of("change")), OutputFormat.SIMPLE);
+        try {
+            return runner.run(RunRequest.of(invocation, cluster, operation).reportingTo(listener));
+        } catch (RuntimeException e) {
+            throw e;
+        } catch (InterruptedException e) {
+            throw new Interruption(e);
+        } catch (Exception e) {
+            throw new AssertionError(e);
+        }
+    }
+}
