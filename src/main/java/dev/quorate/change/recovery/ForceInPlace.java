@@ -9,6 +9,7 @@ import dev.quorate.change.recovery.clients.ClientWarnings;
 import dev.quorate.change.recovery.clients.PresentState;
 import dev.quorate.change.stages.RecordCluster;
 import dev.quorate.change.step.host.CheckBinaries;
+import dev.quorate.change.step.host.CheckHostIdentity;
 import dev.quorate.change.step.host.PrepareLogDirectory;
 import dev.quorate.change.step.member.StopMember;
 import dev.quorate.cluster.advice.Loss;
@@ -65,6 +66,7 @@ public record ForceInPlace(KnownCluster cluster, NodeSpec survivor, Recovery rec
         List<Node> nodes = OperationContext.nodes(context.reached());
         return List.of(
                 recovery.excluded(context).check(),
+                CheckHostIdentity.of(context, context.reached()),
                 Stage.of(new CheckBinaries(member.node())),
                 Stage.of(new CheckInPlace(
                         cluster, member.node(), nodes, context.all().size())),

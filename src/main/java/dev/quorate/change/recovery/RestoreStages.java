@@ -9,6 +9,7 @@ import dev.quorate.change.stages.HostPreparation;
 import dev.quorate.change.stages.JoinStages;
 import dev.quorate.change.stages.RecordCluster;
 import dev.quorate.change.stages.RemovalStages;
+import dev.quorate.change.step.host.CheckHostIdentity;
 import dev.quorate.change.step.host.PrepareLogDirectory;
 import dev.quorate.change.step.member.DeletedDatabases;
 import dev.quorate.change.step.member.StartMember;
@@ -49,12 +50,14 @@ final class RestoreStages {
     private final HostRestoreTools tools;
     private final ApiServers apiServers;
     private final List<ExcludedMember> excluded;
+    private final Stage identifyHosts;
 
     /** @param given the cluster as it is on record */
     RestoreStages(OperationContext given, Recovery recovery) {
         this.recovery = recovery;
         this.record = recovery.record();
         this.excluded = recovery.excluded(given).members();
+        this.identifyHosts = CheckHostIdentity.of(given, given.reached());
         this.cluster = new OperationContext(
                 given.cluster(),
                 founders(given),
@@ -190,6 +193,7 @@ final class RestoreStages {
         List<Stage> later = List.of(stopMembers(), emptyJoining());
         return Stage.sequence(
                 cluster.inspectedTogether(List.of(
+                        identifyHosts,
                         CheckPreconditions.of(cluster.name(), cluster.inspectedTogether(later)),
                         preparation.checkAuthority())),
                 List.of(

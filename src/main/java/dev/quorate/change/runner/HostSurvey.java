@@ -1,9 +1,11 @@
 package dev.quorate.change.runner;
 
 import dev.quorate.adapter.remote.OnDemandHost;
+import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.MemberAccess;
+import dev.quorate.change.step.host.CheckHostIdentity;
 import dev.quorate.change.step.host.CheckOtherEtcd;
 import dev.quorate.change.step.host.ReachHost;
 import dev.quorate.cluster.home.KnownCluster;
@@ -37,6 +39,9 @@ import java.util.stream.Collectors;
  * @param members whose hosts are inspected, in the order of the cluster file
  */
 record HostSurvey(List<NodeLayout> members, List<Stage> stages, List<StepOutcome> outcomes) {
+
+    private static final String UNREACHABLE =
+            "skipped because the host cannot be reached, so nothing is changed there. If it comes back, run 'cluster up'";
 
     HostSurvey {
         members = List.copyOf(members);
@@ -87,11 +92,13 @@ record HostSurvey(List<NodeLayout> members, List<Stage> stages, List<StepOutcome
      */
     HostSurvey check(PlanRunner runner, ClusterOperation operation, List<NodeLayout> all, PlanListener listener) {
         Set<String> unreachable = obstacles().targets();
-        HostSurvey needed =
-                new HostSurvey(of(specs(members), all), stages, outcomes).without(operation::succeedsWithout);
+        HostSurvey needed = new HostSurvey(of(specs(members), all), stages, outcomes)
+                .without(operation::succeedsWithout, _ -> UNREACHABLE);
         stages.forEach(stage -> new Telling(listener).stageFinished(stage, needed.outcomes(), Duration.ZERO));
         Function<Stage, PlanReport> inspect = inspection(runner, operation, listener);
-        return needed.with(
+        return needed.with(inspect, CheckHostIdentity::byAddresses, "")
+                .without(operation::succeedsWithout, failure -> "skipped because " + failure.what())
+                .with(
                         inspect,
                         layout -> layout.runtime().definitions().checkOtherEtcd(layout),
                         "search for another etcd")
@@ -141,26 +148,28 @@ record HostSurvey(List<NodeLayout> members, List<Stage> stages, List<StepOutcome
     }
 
     /** Leaves out the hosts that failed and are {@code optional}, with a warning in place of the failure. */
-    private HostSurvey without(Predicate<NodeSpec> optional) {
+    private HostSurvey without(Predicate<NodeSpec> optional, Function<Failure, String> warning) {
         Set<String> out = members.stream()
                 .filter(layout -> optional.test(layout.member()))
                 .map(layout -> layout.host().name())
                 .filter(obstacles().targets()::contains)
                 .collect(Collectors.toSet());
-        StepState warning = StepState.done(
-                "skipped",
-                List.of(
-                        "skipped because the host cannot be reached, so nothing is changed there. If it comes back, run 'cluster up'"));
         return new HostSurvey(
                 members.stream()
                         .filter(layout -> !out.contains(layout.host().name()))
                         .toList(),
                 stages,
                 outcomes.stream()
-                        .map(outcome -> out.contains(outcome.step().target())
-                                ? new StepOutcome(outcome.step(), warning, false, Optional.empty(), outcome.took())
-                                : outcome)
+                        .map(outcome -> out.contains(outcome.step().target()) ? skipped(outcome, warning) : outcome)
                         .toList());
+    }
+
+    private static StepOutcome skipped(StepOutcome outcome, Function<Failure, String> warning) {
+        StepState state = StepState.done(
+                "skipped",
+                outcome.failure().map(thrown -> warning.apply(thrown.failure())).stream()
+                        .toList());
+        return new StepOutcome(outcome.step(), state, false, Optional.empty(), outcome.took());
     }
 
     /**

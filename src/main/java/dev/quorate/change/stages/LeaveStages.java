@@ -4,6 +4,7 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.SnapshotTaker;
+import dev.quorate.change.step.host.CheckHostIdentity;
 import dev.quorate.change.step.member.IfReachable;
 import dev.quorate.change.step.member.IfReachable.Reach;
 import dev.quorate.change.step.member.MoveDataAside;
@@ -114,6 +115,7 @@ public record LeaveStages(
         SaveSnapshot snapshot =
                 SaveSnapshot.before("removing-" + member.name(), cluster, staying, snapshots, removalOf(member));
         return Stage.sequence(
+                ifReachable(reach, List.of(CheckHostIdentity.of(cluster, List.of(leaving)))),
                 List.of(
                         Stage.of(leaving.runtime()
                                 .definitions()

@@ -2,6 +2,7 @@ package dev.quorate.change.stages;
 
 import dev.quorate.change.journal.ChangeRecords;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.step.host.CheckHostIdentity;
 import dev.quorate.change.step.host.RemoveFiles;
 import dev.quorate.change.step.host.RemoveFirewallRules;
 import dev.quorate.change.step.host.RemoveGroup;
@@ -86,9 +87,11 @@ public record RemovalStages(OperationContext cluster, List<NodeLayout> leaving, 
                                 .orElse(Stage.NONE)));
     }
 
-    /** Refuses before any member is stopped if its data cannot be moved or deleted. */
+    /** Refuses before any member is stopped if its host is another machine, or if its data cannot be moved or deleted. */
     public Stage checkData() {
-        return CheckPreconditions.of(cluster.name(), List.of(Stage.parallel(leaving, this::removeData)));
+        return CheckPreconditions.of(
+                cluster.name(),
+                List.of(CheckHostIdentity.of(cluster, leaving), Stage.parallel(leaving, this::removeData)));
     }
 
     private static List<Path> programs(NodeLayout layout) {

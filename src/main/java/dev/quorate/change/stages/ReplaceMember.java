@@ -6,6 +6,7 @@ import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.operation.SnapshotTaker;
+import dev.quorate.change.step.host.CheckHostIdentity;
 import dev.quorate.change.step.member.CheckRejoin;
 import dev.quorate.change.step.member.CheckRoomToJoin;
 import dev.quorate.change.step.member.DisarmStaleAlarm;
@@ -161,7 +162,10 @@ public record ReplaceMember(
                 ownWrites);
         return Stage.sequence(
                 cluster.inspectedTogether(Stage.sequence(
-                        List.of(checkJoin(cluster), Stage.of(rejoin).onlyIf(leaves)),
+                        List.of(
+                                CheckHostIdentity.of(cluster, joining.reached()).onlyIf(old.equals(member)),
+                                checkJoin(cluster),
+                                Stage.of(rejoin).onlyIf(leaves)),
                         List.of(FenceMember.reached(cluster), stages.importAuthority(), staying.checkAuthority()),
                         leaves ? check(cluster, joining, install) : List.of())),
                 preparation.here(),

@@ -284,4 +284,12 @@ public record DataDirectory(
                 .orElse(kept().index() - consistentIndex());
         return revision() + Math.max(0, later);
     }
+
+    /** The entry of its member in its own member list. */
+    public Optional<Member> ownEntry() {
+        return database().stream()
+                .flatMap(found -> found.cluster().members().stream())
+                .filter(member -> member.id() == memberId())
+                .findFirst();
+    }
 }

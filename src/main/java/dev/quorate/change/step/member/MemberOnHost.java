@@ -147,7 +147,7 @@ public record MemberOnHost(NodeLayout layout) {
                 && known().noneMatch(each -> places(each.settings().list(Setting.INITIAL_ADVERTISE_PEER_URLS))
                         .equals(peers));
         Optional<DataDirectory> data = name.isPresent() || moved ? layout.node().readData() : Optional.empty();
-        Optional<Member> own = data.flatMap(MemberOnHost::ownEntry);
+        Optional<Member> own = data.flatMap(DataDirectory::ownEntry);
         if (own.isEmpty()) {
             return Optional.empty();
         }
@@ -177,13 +177,6 @@ public record MemberOnHost(NodeLayout layout) {
             }
         }
         return edited;
-    }
-
-    private static Optional<Member> ownEntry(DataDirectory data) {
-        return data.database().stream()
-                .flatMap(database -> database.cluster().members().stream())
-                .filter(member -> member.id() == data.memberId())
-                .findFirst();
     }
 
     /** Without their schemes, which change when TLS is turned on. */

@@ -1,0 +1,140 @@
+package dev.quorate.change.step.host;
+
+import dev.quorate.adapter.etcd.Member;
+import dev.quorate.adapter.x509.HostRules;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.cluster.node.JoiningMember;
+import dev.quorate.cluster.node.Listeners;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.kernel.plan.CheckStep;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.session.health.MemberState;
+import java.util.List;
+import java.util.Optional;
+
+/** Refuses if SSH leads to another machine than that of the member; see {@link HostIdentity}. */
+public final class CheckHostIdentity implements CheckStep {
+
+    private final NodeLayout layout;
+
+    /** Empty if only the addresses are compared. */
+    private final Optional<Probe> cluster;
+
+    /** Asks the cluster, without the machine in question. */
+    @FunctionalInterface
+    interface Probe {
+        List<Member> responding() throws InterruptedException;
+    }
+
+    CheckHostIdentity(NodeLayout layout, Optional<Probe> cluster) {
+        this.layout = layout;
+        this.cluster = cluster;
+    }
+
+    /** The quick check, for any work on the host of an existing member. */
+    public static Optional<Step> byAddresses(NodeLayout layout) {
+        return layout.joined() && mayLeadElsewhere(layout)
+                ? Optional.of(new CheckHostIdentity(layout, Optional.empty()))
+                : Optional.empty();
+    }
+
+    /** The whole check, before {@code members} are removed or their data is touched. */
+    public static Stage of(OperationContext cluster, List<NodeLayout> members) {
+        return Stage.parallel(
+                members.stream().filter(CheckHostIdentity::mayLeadElsewhere).toList(),
+                layout -> new CheckHostIdentity(withHistory(layout, cluster), Optional.of(() -> responding(cluster))));
+    }
+
+    private static boolean mayLeadElsewhere(NodeLayout layout) {
+        NodeSpec member = layout.member();
+        boolean byAddress = member.sshHost().equals(member.address()) && HostRules.isAddress(member.address());
+        return layout.runtime().site().hasSshHosts() && !byAddress;
+    }
+
+    private static NodeLayout withHistory(NodeLayout layout, OperationContext cluster) {
+        return layout.after(cluster.all().stream()
+                .filter(known -> known.member().equals(layout.member()))
+                .findFirst()
+                .flatMap(NodeLayout::former));
+    }
+
+    private static List<Member> responding(OperationContext cluster) throws InterruptedException {
+        try {
+            return cluster.etcd().tryProbe().stream()
+                    .flatMap(state -> state.members().stream())
+                    .filter(member -> member.status().isPresent())
+                    .map(MemberState::member)
+                    .toList();
+        } catch (OperatorException e) {
+            // Tolerated.failure("ask which members respond", e);
+            return List.of();
+        }
+    }
+
+    @Override
+    public StepLabel label() {
+        return new StepLabel("identify host", layout.host().name());
+    }
+
+    @Override
+    public StepState inspect() throws InterruptedException {
+        return judge(new HostIdentity(layout, HostAddresses.of(layout.host()), this::writer));
+    }
+
+    StepState judge(HostIdentity identity) throws InterruptedException {
+        if (identity.isProven()) {
+            return StepState.done("has the member's address");
+        }
+        Optional<String> addresses = identity.contradictionOfAddresses();
+        if (addresses.isPresent()) {
+            return refusal(addresses.get(), "correct the member's address");
+        }
+        Optional<String> data = cluster.isPresent() ? identity.contradictionOfData() : Optional.empty();
+        if (data.isPresent()) {
+            return refusal(
+                    data.get(), "stop etcd there and rename " + layout.node().dataDirectory());
+        }
+        if (cluster.isPresent() && runsElsewhere(cluster.get())) {
+            return refusal("does not run etcd, although the member responds", "run the member as its service");
+        }
+        return StepState.done("no sign of another machine");
+    }
+
+    private Optional<Member> writer() throws InterruptedException {
+        try {
+            return layout.node().readData().flatMap(DataDirectory::ownEntry);
+        } catch (OperatorException e) {
+            // Tolerated.failure("read the data of " + layout.name(), e);
+            return Optional.empty();
+        }
+    }
+
+    /** The machine is asked twice, because the member may have started meanwhile. */
+    private boolean runsElsewhere(Probe probe) throws InterruptedException {
+        var member = new JoiningMember(layout.node());
+        return !runsHere()
+                && member.among(probe.responding()).filter(member::isWhere).isPresent()
+                && !runsHere();
+    }
+
+    private boolean runsHere() throws InterruptedException {
+        Node node = layout.node();
+        return node.status().alive() || node.listenAddresses().stream().anyMatch(Listeners.of(node.host())::taken);
+    }
+
+    private StepState refusal(String contradiction, String otherwise) {
+        NodeSpec member = layout.member();
+        return StepState.blocked(
+                "the SSH host \"%s\" is not the host of %s (%s): that machine %s"
+                        .formatted(member.sshHost(), member.name(), member.address(), contradiction),
+                "correct the setting \"host\" of %s in the cluster file, or the entry for \"%s\" in your SSH configuration. If it is the right machine, %s"
+                        .formatted(member.name(), member.sshHost(), otherwise));
+    }
+}

@@ -1,0 +1,137 @@
+package dev.quorate.change.step.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.adapter.etcd.Member;
+import dev.quorate.adapter.remote.ServiceStatus;
+import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.MemberSettings;
+import dev.quorate.model.spec.file.ClusterDocument;
+import dev.quorate.testing.FakeHost;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class CheckHostIdentityTest {
+
+    private static final String FILE = """
+        name: prod
+        members:
+          - {name: etcd1, address: 192.0.2.1}
+          - {name: etcd2, address: 192.0.2.2, host: alias}
+        configuration:
+          tls: {clients: none, peers: none}
+        """;
+    private static final String BEHIND_NAT = FILE + "  listen: {clients: everywhere, peers: everywhere}\n";
+    private static final Member ETCD1 = member("etcd1", "192.0.2.1");
+    private static final Member ETCD2 = member("etcd2", "192.0.2.2");
+
+    private final FakeHost host = new FakeHost("etcd2");
+    private Optional<Member> data = Optional.empty();
+    private List<Member> responding = List.of();
+
+    @Test
+    void acceptsTheMachineWithTheAddressWhateverDataItHas() throws InterruptedException {
+        data = Optional.of(ETCD1);
+
+        assertThat(refusal(layout(FILE), "127.0.0.1\n192.0.2.2")).isEmpty();
+    }
+
+    @Test
+    void refusesAMachineOnWhichTheMemberCouldNotListen() throws InterruptedException {
+        assertThat(refusal(layout(FILE), "192.0.2.9")).contains("\"alias\"", "does not have the address 192.0.2.2");
+    }
+
+    @Test
+    void refusesTheMachineOfAnotherMember() throws InterruptedException {
+        assertThat(refusal(layout(BEHIND_NAT), "192.0.2.1")).contains("has the address of etcd1");
+    }
+
+    @Test
+    void recognisesAMachineThatHasLostItsAddressByItsData() throws InterruptedException {
+        data = Optional.of(ETCD2);
+
+        assertThat(refusal(layout(FILE), "192.0.2.9")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "192.0.2.9\nany"})
+    void concludesNothingFromUnknownOrFloatingAddresses(String addresses) throws InterruptedException {
+        assertThat(refusal(layout(FILE), addresses)).isEmpty();
+    }
+
+    @Test
+    void acceptsAReinstalledMachineBehindNatOrWithAName() throws InterruptedException {
+        responding = List.of(ETCD1);
+        data = Optional.of(member("default", "localhost"));
+
+        assertThat(refusal(layout(BEHIND_NAT), "10.0.0.2")).isEmpty();
+        assertThat(refusal(layout(BEHIND_NAT.replace("192.0.2.2", "b.example")), "10.0.0.2"))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"etcd1, 192.0.2.1", "etcd2, 192.0.2.9"})
+    void refusesTheDataOfAnotherPlaceBehindNat(String name, String address) throws InterruptedException {
+        data = Optional.of(member(name, address));
+
+        assertThat(refusal(layout(BEHIND_NAT), "10.0.0.2")).contains("has the data of " + name, address);
+    }
+
+    @Test
+    void refusesAnIdleMachineWhileTheMemberResponds() throws InterruptedException {
+        responding = List.of(ETCD1, ETCD2);
+        NodeLayout layout = layout(BEHIND_NAT);
+
+        assertThat(refusal(layout, "10.0.0.2")).contains("does not run etcd");
+        host.withService(layout.node().service(), ServiceStatus.State.RUNNING);
+        assertThat(refusal(layout, "10.0.0.2")).isEmpty();
+    }
+
+    @Test
+    void acceptsANewAddressForTheSameMachineBehindNat() throws InterruptedException {
+        data = Optional.of(ETCD2);
+        NodeLayout moved = layout(BEHIND_NAT.replace("192.0.2.2", "192.0.2.9"))
+                .after(Optional.of(layout(BEHIND_NAT).node()));
+
+        assertThat(refusal(moved, "10.0.0.2")).isEmpty();
+    }
+
+    @Test
+    void acceptsAnAliasThatAlreadyLeadsToTheTargetOfAMove() throws InterruptedException {
+        ClusterSpec target = layout(FILE.replace("192.0.2.2", "192.0.2.9")).spec();
+        var leaving = new NodeLayout(target, layout(FILE).member(), host, MemberSettings.State.NEW, false);
+
+        assertThat(refusal(leaving, "192.0.2.9")).isEmpty();
+    }
+
+    @Test
+    void asksNoHostThatIsReachedAtTheMembersAddress() {
+        assertThat(CheckHostIdentity.byAddresses(layout(FILE))).isPresent();
+        assertThat(CheckHostIdentity.byAddresses(layout(FILE.replace(", host: alias", ""))))
+                .isEmpty();
+    }
+
+    private NodeLayout layout(String file) {
+        ClusterSpec spec = ClusterDocument.parse(Path.of("cluster.yaml"), file).spec();
+        return new NodeLayout(spec, spec.members().getLast(), host, MemberSettings.State.NEW, true);
+    }
+
+    private String refusal(NodeLayout layout, String addresses) throws InterruptedException {
+        host.answering(HostAddresses.SCRIPT.reads().line(), addresses);
+        StepState state = new CheckHostIdentity(layout, Optional.of(() -> responding))
+                .judge(new HostIdentity(layout, HostAddresses.of(host), () -> data));
+        return state instanceof StepState.Blocked blocked ? blocked.reason() : "";
+    }
+
+    private static Member member(String name, String address) {
+        return new Member(
+                1, name, List.of("http://" + address + ":2380"), List.of("http://" + address + ":2379"), false);
+    }
+}
