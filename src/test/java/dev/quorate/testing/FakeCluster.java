@@ -59,6 +59,7 @@ public final class FakeCluster extends FakePages {
     private Duration allowance = Duration.ZERO;
     private List<Member> before = List.of();
     private int delay;
+    private boolean permitted = true;
     private boolean quorum = true;
     private String version = "3.5.16";
     private @Nullable Failure loginRefused;
@@ -317,10 +318,8 @@ public final class FakeCluster extends FakePages {
             if (!call.getName().equals("range")) {
                 throw unforeseen();
             }
-            if (!quorum) {
-                FakeDelays.freeze();
-            }
-            return new RangeResponse(answer(endpoints.getFirst()).header(), List.of(), false, 0);
+            requirePermission();
+if (!quorum) { FakeDelays.freeze(); } return new RangeResponse(answer(endpoints.getFirst()).header(), List.of(), false, 0);
         });
     }
 
@@ -334,6 +333,7 @@ public final class FakeCluster extends FakePages {
 
             @Override
             public HashKv hashKv(Endpoint endpoint, long revision) {
+requirePermission();
                 return new HashKv(status(endpoint).header(), hashes.getOrDefault(endpoint.text(), 0), -1, revision);
             }
 
@@ -373,6 +373,18 @@ public final class FakeCluster extends FakePages {
 
     private static OperatorException refused(Refusal reason) {
         return new OperatorException(new Failure("etcdserver: refused", Hint.NONE, ExitCode.ERROR, reason));
+    }
+
+    /** The user may see the members and their status, but neither keys nor hashes. */
+    public FakeCluster withoutPermissions() {
+        permitted = false;
+        return this;
+    }
+
+    private void requirePermission() {
+        if (!permitted) {
+            throw new OperatorException(new Failure("permission denied", Hint.NONE, ExitCode.ERROR, Refusal.NOT_PERMITTED));
+        }
     }
 
     private EndpointStatus answer(Endpoint endpoint) {

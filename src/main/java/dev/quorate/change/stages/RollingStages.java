@@ -6,6 +6,7 @@ import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.step.host.PrepareLogDirectory;
 import dev.quorate.change.step.host.UnlessAllocated;
 import dev.quorate.change.step.member.ExpectedVotes;
+import dev.quorate.change.step.member.LoginCheck;
 import dev.quorate.change.step.member.RestartMember;
 import dev.quorate.change.step.member.RestartRules;
 import dev.quorate.change.step.member.TrialSettings;
@@ -34,6 +35,7 @@ final class RollingStages {
     private final EtcdSource source;
     private final List<MemberSteps> members;
     private final boolean atOnce;
+    private final LoginCheck login;
     private final Lazy<List<RollingMember>> inspected;
 
     /** @param members those that are already in the cluster or that start a new one */
@@ -42,6 +44,7 @@ final class RollingStages {
         this.source = source;
         this.members = List.copyOf(members);
         this.atOnce = cluster.cluster().isNew() || options.comparing();
+        this.login = atOnce ? LoginCheck.NONE : new LoginCheck(_ -> true, !options.recovering());
         this.inspected = new Lazy<>(() -> RollingMember.all(this.members, this::inspect));
     }
 
@@ -192,7 +195,7 @@ final class RollingStages {
         return Stage.oneByOne(staying, member -> {
             List<RestartCause> causes = new ArrayList<>(member.restartCauses());
             causes.add(of(member).asFound());
-            var restart = new RestartMember(member.layout().node(), causes, cluster.etcd(), expected, rules);
+            var restart = new RestartMember(member.layout().node(), causes, cluster.etcd(), expected, rules.with(login));
             return atOnce ? restart : of(member).restart(files(member), restart, member::changedFiles);
         });
     }

@@ -104,6 +104,10 @@ public record AddMember(MemberIdentity newcomer, RunningCluster cluster, boolean
     }
 
     private StepState judgeVotes(ClusterState state) {
+        Optional<StepState.Blocked> login = LoginCheck.refusalOfMemberChange(cluster, state);
+        if (login.isPresent()) {
+            return login.get();
+        }
         QuorumPolicy.Decision join = QuorumPolicy.mayJoin(state, newcomer.learns());
         if (!join.allowed()) {
             return join.refusal();

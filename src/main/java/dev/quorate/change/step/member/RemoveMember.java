@@ -44,7 +44,11 @@ public record RemoveMember(MemberIdentity leaving, RunningCluster cluster) imple
                         .orElse(StepState.done("not a member"));
             }
             ClusterState state = cluster.afterElection(client);
-            QuorumPolicy.Decision leave =
+            Optional<StepState.Blocked> login = LoginCheck.refusalOfMemberChange(cluster, state);
+        if (login.isPresent()) {
+            return login.get();
+        }
+        QuorumPolicy.Decision leave =
                     QuorumPolicy.mayLeave(state, found.get().id());
             if (!leave.allowed()
                     && leaving.managed().isEmpty()

@@ -116,9 +116,11 @@ public final class RestartMember extends InformedStep<StepState> implements Retu
 
     private StepState judgeVotes(String why) throws InterruptedException {
         Optional<ClusterState> state = probe();
-        return state.isPresent()
-                ? judge(state.get(), why)
-                : StepState.needed(why + "; no member is responding", List.of("restart " + node.service()));
+        if (state.isEmpty()) {
+            return StepState.needed(why + "; no member is responding", List.of("restart " + node.service()));
+        }
+        Optional<StepState.Blocked> login = rules.login().refusalOfRestart(cluster, state.get(), node.name(), rules.outage());
+        return login.isPresent() ? login.get() : judge(state.get(), why);
     }
 
     /** The state of the cluster. Empty if no member answers and an outage is allowed, because then there already is one. */

@@ -25,6 +25,7 @@ public record WriteReadCheck(String cluster, List<Node> nodes, EtcdClientFactory
         implements Step {
 
     private static final KeyRange KEYS = KeyRange.prefix(Bytes.of(ProveWrites.PREFIX));
+    static final RangeRequest READ = RangeRequest.of(KEYS);
     private static final long NEVER_WRITTEN = 1;
 
     public WriteReadCheck {
@@ -68,6 +69,6 @@ public record WriteReadCheck(String cluster, List<Node> nodes, EtcdClientFactory
     }
 
     private static RangeResponse read(EtcdClient client, Endpoint endpoint) {
-        return client.at(endpoint).keys().range(RangeRequest.of(KEYS));
+        return client.at(endpoint).keys().range(READ);
     }
 }

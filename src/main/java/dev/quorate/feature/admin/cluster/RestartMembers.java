@@ -9,6 +9,7 @@ import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.stages.ClusterUp;
 import dev.quorate.change.step.host.KeepRecord;
 import dev.quorate.change.step.member.ExpectedVotes;
+import dev.quorate.change.step.member.LoginCheck;
 import dev.quorate.change.step.member.RestartMember;
 import dev.quorate.change.step.member.RestartRules;
 import dev.quorate.cluster.home.KnownCluster;
@@ -71,7 +72,7 @@ record RestartMembers(Set<String> members, RestartRules rules, boolean resumed) 
                 Stage.of(record),
                 Stage.oneByOne(
                         chosen,
-                        node -> new RestartMember(node, List.of(record.order(node)), cluster.etcd(), expected, rules)),
+                        node -> new RestartMember(node, List.of(record.order(node)), cluster.etcd(), expected, rules.with(new LoginCheck(members::contains, false)))),
                 Stage.of(cluster.awaitHealthy()),
                 Stage.parallel(
                         chosen,
