@@ -319,7 +319,10 @@ public final class FakeCluster extends FakePages {
                 throw unforeseen();
             }
             requirePermission();
-if (!quorum) { FakeDelays.freeze(); } return new RangeResponse(answer(endpoints.getFirst()).header(), List.of(), false, 0);
+            if (!quorum) {
+                FakeDelays.freeze();
+            }
+            return new RangeResponse(answer(endpoints.getFirst()).header(), List.of(), false, 0);
         });
     }
 
@@ -333,7 +336,7 @@ if (!quorum) { FakeDelays.freeze(); } return new RangeResponse(answer(endpoints.
 
             @Override
             public HashKv hashKv(Endpoint endpoint, long revision) {
-requirePermission();
+                requirePermission();
                 return new HashKv(status(endpoint).header(), hashes.getOrDefault(endpoint.text(), 0), -1, revision);
             }
 
@@ -383,7 +386,8 @@ requirePermission();
 
     private void requirePermission() {
         if (!permitted) {
-            throw new OperatorException(new Failure("permission denied", Hint.NONE, ExitCode.ERROR, Refusal.NOT_PERMITTED));
+            throw new OperatorException(
+                    new Failure("permission denied", Hint.NONE, ExitCode.ERROR, Refusal.NOT_PERMITTED));
         }
     }
 

@@ -195,7 +195,8 @@ final class RollingStages {
         return Stage.oneByOne(staying, member -> {
             List<RestartCause> causes = new ArrayList<>(member.restartCauses());
             causes.add(of(member).asFound());
-            var restart = new RestartMember(member.layout().node(), causes, cluster.etcd(), expected, rules.with(login));
+            var restart =
+                    new RestartMember(member.layout().node(), causes, cluster.etcd(), expected, rules.with(login));
             return atOnce ? restart : of(member).restart(files(member), restart, member::changedFiles);
         });
     }

@@ -130,8 +130,7 @@ final class StepRun {
             case StepState.Needed(String why, var changes) ->
                 failed(
                         open,
-                        OperatorException.of(
-                                ExitCode.ERROR, "the step ran, but did not have the expected effect: " + why));
+                        OperatorException.of(ExitCode.ERROR, "the step ran, but the check afterwards found:  " + why));
             case StepState.UnknownUntil(String earlier, String why, var changes) ->
                 failed(
                         open,
@@ -145,7 +144,14 @@ final class StepRun {
 
     private static String stillOpen(StepState.UnknownUntil later) {
         return later.why().isEmpty()
-                ? "this step depends on the step '" + later.step() + "', which did not have the expected effect"
+                ? "the step '%s' has not provided what this step needs%s"
+                        .formatted(
+                                later.step(),
+                                later.changes().stream()
+                                        .map(Change::text)
+                                        .reduce((first, next) -> first + ", " + next)
+                                        .map(": "::concat)
+                                        .orElse(""))
                 : "%s, but the step '%s' must be done first".formatted(later.why(), later.step());
     }
 

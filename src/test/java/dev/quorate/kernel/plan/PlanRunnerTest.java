@@ -67,8 +67,7 @@ class PlanRunnerTest {
 
         assertThatThrownBy(() -> runner.run(plan(Stage.of(step)), PlanListener.NONE))
                 .isInstanceOf(OperatorException.class)
-                .hasMessage(
-                        "cannot set the stone on a: the step ran, but did not have the expected effect: is missing");
+                .hasMessage("cannot set the stone on a: the step ran, but the check afterwards found:  is missing");
     }
 
     @Test
@@ -276,7 +275,7 @@ class PlanRunnerTest {
         Step step = step("a", StepState.unknownUntil("find the stone"));
 
         assertThatThrownBy(() -> runner.run(plan(Stage.of(step)), PlanListener.NONE))
-                .hasMessageContaining("this step depends on the step 'find the stone'");
+                .hasMessageContaining("the step 'find the stone' has not provided");
         assertThat(events).containsExactly("look a");
     }
 

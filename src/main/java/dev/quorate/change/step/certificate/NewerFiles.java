@@ -30,6 +30,8 @@ final class NewerFiles {
     private final Map<Pair, Certificate> renewed = new LinkedHashMap<>();
     private final List<Path> newerKeys = new ArrayList<>();
 
+    private final Map<Path, String> losses = new LinkedHashMap<>();
+
     private NewerFiles(HostCertificates member) {
         this.member = member;
     }
@@ -71,6 +73,11 @@ final class NewerFiles {
         boolean supersedes = renewal.supersedes(found.get(), stored);
         // The tool that built an adopted cluster makes new keys as a matter of routine.
         boolean retires = !member.layout().adopted() && renewal.retiresKey(found.get(), stored);
+        if (retires) {
+            losses.put(pair.certificate(), "its key was replaced from another machine");
+        } else if (lacksName(stored, found.get().leaf(), authority)) {
+            losses.put(pair.certificate(), "the copy on this machine lacks a name or an address");
+        }
         if ((supersedes || retires) && member.canStandFor(pair, found.get(), stored)) {
             if (supersedes) {
                 renewed.put(pair, found.get().leaf());
@@ -78,6 +85,24 @@ final class NewerFiles {
                 newerKeys.add(pair.key());
             }
         }
+    }
+
+    /** Only a name that the cluster file still asks for counts. */
+    private boolean lacksName(Certificate stored, Certificate found, ClusterAuthority authority) {
+        return authority.requests().stream()
+                .filter(request -> authority
+                        .store(member.store())
+                        .find(request.name())
+                        .filter(own -> own.certificate().equals(stored))
+                        .isPresent())
+                .flatMap(request -> request.names().stream())
+                .anyMatch(
+                        name -> found.names().contains(name) && !stored.names().contains(name));
+    }
+
+    /** Why the stored certificate must not replace {@code target}, even if it is signed again. */
+    Optional<String> lostByReplacing(Path target) {
+        return Optional.ofNullable(losses.get(target));
     }
 
     private List<Certificate> trustedAfterwards(ClusterAuthority authority) {

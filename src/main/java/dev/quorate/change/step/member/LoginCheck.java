@@ -30,7 +30,8 @@ public record LoginCheck(Predicate<String> restarted, boolean readsKeys) {
     private static final EtcdVersion ONLY_ROOT_MOVES_LEADER = new EtcdVersion(3, 6, 0);
 
     /** @param outage whether members may be restarted although their state is unknown */
-    Optional<StepState.Blocked> refusalOfRestart(RunningCluster cluster, ClusterState state, String member, boolean outage) {
+    Optional<StepState.Blocked> refusalOfRestart(
+            RunningCluster cluster, ClusterState state, String member, boolean outage) {
         if (!restarted.test(member)) {
             return Optional.empty();
         }
@@ -41,7 +42,8 @@ public record LoginCheck(Predicate<String> restarted, boolean readsKeys) {
                 .filter(leader -> needsRootToMove(leader, state))
                 .flatMap(_ -> unlessRoot(cluster, state, "move the leadership"))
                 .or(() -> readsKeys && state.quorum()
-                        ? unlessPermitted(cluster, client -> client.keys().range(WriteReadCheck.READ), "read a key at the end")
+                        ? unlessPermitted(
+                                cluster, client -> client.keys().range(WriteReadCheck.READ), "read a key at the end")
                         : Optional.empty());
     }
 
@@ -57,7 +59,9 @@ public record LoginCheck(Predicate<String> restarted, boolean readsKeys) {
     /** Every release of etcd lets only root add or remove a member. */
     static Optional<StepState.Blocked> refusalOfMemberChange(RunningCluster cluster, ClusterState state) {
         String purpose = "change the members";
-        return state.refusal().flatMap(failure -> blocked(failure, purpose)).or(() -> unlessRoot(cluster, state, purpose));
+        return state.refusal()
+                .flatMap(failure -> blocked(failure, purpose))
+                .or(() -> unlessRoot(cluster, state, purpose));
     }
 
     /**
@@ -68,10 +72,12 @@ public record LoginCheck(Predicate<String> restarted, boolean readsKeys) {
         return state.leader()
                 .filter(MemberState::healthy)
                 .flatMap(MemberState::endpoint)
-                .flatMap(leader -> unlessPermitted(cluster, client -> client.maintenance().hashKv(leader, Long.MAX_VALUE), purpose));
+                .flatMap(leader -> unlessPermitted(
+                        cluster, client -> client.maintenance().hashKv(leader, Long.MAX_VALUE), purpose));
     }
 
-    private static Optional<StepState.Blocked> unlessPermitted(RunningCluster cluster, Consumer<EtcdClient> request, String purpose) {
+    private static Optional<StepState.Blocked> unlessPermitted(
+            RunningCluster cluster, Consumer<EtcdClient> request, String purpose) {
         try (EtcdClient client = cluster.connect()) {
             request.accept(client);
             return Optional.empty();
@@ -84,8 +90,11 @@ public record LoginCheck(Predicate<String> restarted, boolean readsKeys) {
         if (!failure.refusal().isAboutLogin()) {
             return Optional.empty();
         }
-        return Optional.of(new StepState.Blocked(
-                "authentication is enabled, and this change needs a login that may %s (%s)".formatted(purpose, failure.what()),
-                Hint.repeat("run the command again as a user with the root role: add --user NAME, and in a script --password-file FILE")));
+        return Optional.of(
+                new StepState.Blocked(
+                        "authentication is enabled, and this change needs a login that may %s (%s)"
+                                .formatted(purpose, failure.what()),
+                        Hint.repeat(
+                                "run the command again as a user with the root role: add --user NAME, and in a script --password-file FILE")));
     }
 }

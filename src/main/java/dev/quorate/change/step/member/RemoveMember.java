@@ -45,10 +45,10 @@ public record RemoveMember(MemberIdentity leaving, RunningCluster cluster) imple
             }
             ClusterState state = cluster.afterElection(client);
             Optional<StepState.Blocked> login = LoginCheck.refusalOfMemberChange(cluster, state);
-        if (login.isPresent()) {
-            return login.get();
-        }
-        QuorumPolicy.Decision leave =
+            if (login.isPresent()) {
+                return login.get();
+            }
+            QuorumPolicy.Decision leave =
                     QuorumPolicy.mayLeave(state, found.get().id());
             if (!leave.allowed()
                     && leaving.managed().isEmpty()

@@ -119,7 +119,8 @@ public final class RestartMember extends InformedStep<StepState> implements Retu
         if (state.isEmpty()) {
             return StepState.needed(why + "; no member is responding", List.of("restart " + node.service()));
         }
-        Optional<StepState.Blocked> login = rules.login().refusalOfRestart(cluster, state.get(), node.name(), rules.outage());
+        Optional<StepState.Blocked> login =
+                rules.login().refusalOfRestart(cluster, state.get(), node.name(), rules.outage());
         return login.isPresent() ? login.get() : judge(state.get(), why);
     }
 

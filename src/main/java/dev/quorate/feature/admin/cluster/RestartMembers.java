@@ -72,7 +72,12 @@ record RestartMembers(Set<String> members, RestartRules rules, boolean resumed) 
                 Stage.of(record),
                 Stage.oneByOne(
                         chosen,
-                        node -> new RestartMember(node, List.of(record.order(node)), cluster.etcd(), expected, rules.with(new LoginCheck(members::contains, false)))),
+                        node -> new RestartMember(
+                                node,
+                                List.of(record.order(node)),
+                                cluster.etcd(),
+                                expected,
+                                rules.with(new LoginCheck(members::contains, false)))),
                 Stage.of(cluster.awaitHealthy()),
                 Stage.parallel(
                         chosen,

@@ -1,8 +1,10 @@
 package dev.quorate.feature.admin.pki;
 
+import dev.quorate.adapter.x509.PassphraseSource;
 import dev.quorate.change.certificate.CertificateInstallation;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.step.certificate.OutdatedCertificates;
 import dev.quorate.change.step.member.RestartRules;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.records.UnfinishedOperation;
@@ -15,7 +17,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Installs renewed certificates on the hosts. Members are restarted only if the authority they trust was renewed too. */
-record InstallCertificates(RestartRules rules, Optional<PendingRenewal> renewal) implements ClusterOperation {
+record InstallCertificates(RestartRules rules, Optional<PendingRenewal> renewal, PassphraseSource passphrases)
+        implements ClusterOperation {
 
     @Override
     public String name() {
@@ -24,13 +27,16 @@ record InstallCertificates(RestartRules rules, Optional<PendingRenewal> renewal)
 
     @Override
     public List<Stage> plan(OperationContext cluster) {
-        CertificateInstallation installation = CertificateInstallation.ofRenewed(cluster, this::awaited);
+        var outdated = OutdatedCertificates.of(cluster.current(), cluster.pki(), awaited(), passphrases);
+        CertificateInstallation installation =
+                CertificateInstallation.ofRenewed(cluster, () -> outdated.awaitedWith(awaited()));
         return Stage.sequence(
                 List.of(
                         Stage.of(renewal.map(
                                         pending -> pending.step(cluster.spec().name())))
                                 .onlyIf(!awaited().isEmpty()),
-                        cluster.checkAuthority()),
+                        cluster.checkAuthority(),
+                        outdated.issue()),
                 installation.inTurn(installation.start(), rules),
                 List.of(
                         installation.record(),

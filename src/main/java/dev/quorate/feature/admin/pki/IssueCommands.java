@@ -25,6 +25,7 @@ import dev.quorate.session.passphrase.SudoFlags;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** Commands that create certificates: {@code pki issue}, {@code pki request} and {@code pki renew}. */
@@ -194,7 +195,7 @@ record IssueCommands(
         if (stores.isOfKubeadm(invocation)) {
             kubeadm.get().renew(invocation, choice(invocation));
         } else if (invocation.get(INSTALL)) {
-            installer.install(invocation, selects(invocation) ? Optional.of(renewal(invocation)) : Optional.empty());
+            installer.install(invocation, selects(invocation) ? renewalToInstall(invocation) : Optional.empty());
         } else {
             renewHere(invocation);
         }
@@ -243,6 +244,15 @@ record IssueCommands(
                 || invocation.get(ALL)
                 || invocation.get(AUTHORITY)
                 || invocation.given(PkiFlags.WITHIN);
+    }
+
+    /** The installation issues the certificates of members that this machine lacks. */
+    private Optional<PendingRenewal> renewalToInstall(Invocation invocation) {
+        PkiStore store = stores.withAuthority(invocation);
+        Set<String> absent = stores.absentOfMembers(invocation);
+        return choice(invocation)
+                .only(name -> !absent.contains(name))
+                .map(choice -> new PendingRenewal(invocation, store, choice, passphrases, stores.clock()));
     }
 
     private PendingRenewal renewal(Invocation invocation) {

@@ -1,5 +1,6 @@
 package dev.quorate.feature.admin.pki;
 
+import dev.quorate.adapter.x509.PassphraseSource;
 import dev.quorate.change.journal.ChangeOrder;
 import dev.quorate.change.step.member.RestartRules;
 import dev.quorate.cluster.home.ClusterChoice;
@@ -36,9 +37,9 @@ public record PkiFeature(SharedServices shared) implements Feature {
     private void install(Invocation invocation, Optional<PendingRenewal> renewal) throws Exception {
         ClusterChoice choice = shared.clusterChoice();
         new ClusterCertificates(choice.current().spec()).requireUsed();
-        InstallCertificates install = new InstallCertificates(RestartRules.DEFAULT, renewal);
-        new IssueForAdopted(install.name(), shared, shared.passphrases().once(invocation))
-                .runIfNeeded(invocation, choice.current());
+        PassphraseSource passphrases = shared.passphrases().once(invocation);
+        InstallCertificates install = new InstallCertificates(RestartRules.DEFAULT, renewal, passphrases);
+        new IssueForAdopted(install.name(), shared, passphrases).runIfNeeded(invocation, choice.current());
         shared.operations().run(invocation, choice.current(), install);
     }
 

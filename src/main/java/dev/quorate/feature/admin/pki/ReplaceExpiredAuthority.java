@@ -5,6 +5,7 @@ import dev.quorate.change.certificate.CertificateInstallation;
 import dev.quorate.change.certificate.StoreStep;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.step.certificate.OutdatedCertificates;
 import dev.quorate.change.step.member.RestartRules;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.records.UnfinishedOperation;
@@ -53,8 +54,9 @@ record ReplaceExpiredAuthority(Clock clock, PassphraseSource passphrases, boolea
     public List<Stage> plan(OperationContext cluster) {
         AuthorityRotation rotation = new AuthorityRotation(cluster.pki(), clock);
         Path authority = cluster.pki().authorityFile();
+        var outdated = OutdatedCertificates.of(cluster.current(), cluster.pki(), Set.of(), passphrases);
         CertificateInstallation installation = CertificateInstallation.ofAll(
-                cluster, authority, () -> rotation.isFinished() ? Set.of() : Set.of(authority));
+                cluster, authority, () -> outdated.awaitedWith(rotation.isFinished() ? Set.of() : Set.of(authority)));
         String name = cluster.spec().name();
         StoreStep issue = new StoreStep(
                 "issue certificates",
@@ -64,6 +66,7 @@ record ReplaceExpiredAuthority(Clock clock, PassphraseSource passphrases, boolea
                 () -> renew(rotation, cluster.spec()));
         return List.of(
                 Stage.of(issue),
+                outdated.issue(),
                 installation.distribute(),
                 installation.record(),
                 installation.start(),

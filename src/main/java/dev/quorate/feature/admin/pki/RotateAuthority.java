@@ -8,6 +8,7 @@ import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.stages.RecordOperation;
 import dev.quorate.change.stages.ReplaceCertificates;
+import dev.quorate.change.step.certificate.OutdatedCertificates;
 import dev.quorate.change.step.member.RestartRules;
 import dev.quorate.cluster.clients.ClientChange;
 import dev.quorate.cluster.clients.TrustChange;
@@ -126,8 +127,9 @@ record RotateAuthority(Phase phase, RestartRules rules, PassphraseSource passphr
     }
 
     private List<Stage> issue(OperationContext cluster, AuthorityRotation rotation) {
-        CertificateInstallation installation =
-                CertificateInstallation.ofAll(cluster, rotation.trusted(), () -> unsigned(rotation));
+        var outdated = OutdatedCertificates.of(cluster.current(), cluster.pki(), unsigned(rotation), passphrases);
+        CertificateInstallation installation = CertificateInstallation.ofAll(
+                cluster, rotation.trusted(), () -> outdated.awaitedWith(unsigned(rotation)));
         Step issue = new StoreStep(
                 "issue certificates",
                 cluster.spec().name(),
@@ -138,6 +140,7 @@ record RotateAuthority(Phase phase, RestartRules rules, PassphraseSource passphr
                 List.of(
                         cluster.checkAuthority(),
                         Stage.of(issue),
+                        outdated.issue(),
                         UpdateBundle.all(cluster.pki(), () -> !rotation.isAdopted())),
                 ReplaceCertificates.inTurn(cluster, installation.distribute()),
                 List.of(installation.record(), installation.check(), Stage.of(cluster.awaitHealthy())));

@@ -1,6 +1,8 @@
 package dev.quorate.feature.admin.pki;
 
 import dev.quorate.adapter.x509.Certificate;
+import dev.quorate.adapter.x509.CertificateProfile;
+import dev.quorate.adapter.x509.CertificateRequest;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.home.ClusterDirectory;
@@ -23,6 +25,8 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the PKI that a command uses: the one in {@code --directory}, else that of the current cluster. */
@@ -165,6 +169,18 @@ record Stores(Sessions sessions, StateDirectory stateDirectory, Clock clock) {
                 .filter(file -> file.faults().isEmpty())
                 .map(file -> KnownCluster.of(file, stateDirectory))
                 .filter(cluster -> !cluster.isNew());
+    }
+
+    /** The names of the certificates that the members of the current cluster need, and that are not on this machine. */
+    Set<String> absentOfMembers(Values values) {
+        PkiStore pki = at(values);
+        return builtCluster(values).stream()
+                .flatMap(cluster -> ClusterAuthority.of(cluster.spec()).stream())
+                .flatMap(authority -> authority.requests().stream()
+                        .filter(request -> request.profile() != CertificateProfile.CLIENT)
+                        .map(CertificateRequest::name)
+                        .filter(name -> authority.store(pki).find(name).isEmpty()))
+                .collect(Collectors.toSet());
     }
 
     private Optional<Path> keptFile(Values values) {

@@ -246,6 +246,39 @@ class ExternalRenewalTest {
                 .contains("is not signed by the CA that etcd2 trusts");
     }
 
+    @Test
+    void aKeyThatAColleagueHasReplacedIsNotSignedAgain() throws Exception {
+        install(store, 1, spec);
+        layout = layout.withAdopted(false);
+        var retired = store.require("etcd1").certificate().x509().getPublicKey();
+        assertThat(reissues(Set.of())).as("the host keeps what is not renewed").isEmpty();
+
+        reissues(Set.of(certificate().source())).getFirst().apply();
+
+        assertThat(store.require("etcd1").certificate().isOf(retired)).isFalse();
+        assertThat(inspect(Set.of())).isInstanceOf(StepState.Needed.class);
+    }
+
+    @Test
+    void aMemberThatAColleagueHasAddedOrMovedGetsACertificateForItsAddress() throws Exception {
+        for (NodeSpec member : List.of(NodeSpec.of("etcd4", "10.0.0.4"), NodeSpec.of("etcd1", "10.0.0.9"))) {
+            ClusterSpec changed = spec.withMembers(List.of(member));
+            layout = new NodeLayout(changed, member, layout.host(), State.NEW, true).withAdopted(true);
+            install(store, 1, changed);
+
+            reissues(Set.of(certificate().source())).getFirst().apply();
+
+            assertThat(store.require(member.name()).certificate().covers(member.address()))
+                    .isTrue();
+        }
+    }
+
+    private List<? extends Step> reissues(Set<Path> renewed) {
+        return OutdatedCertificates.of(List.of(layout), store, renewed, PkiStore.NO_PASSPHRASE)
+                .issue()
+                .steps();
+    }
+
     private PkiStore otherStore() {
         PkiStore other = store("other", 0);
         other.ensureAuthority(ClusterAuthority.ofClients(spec).settings().request());

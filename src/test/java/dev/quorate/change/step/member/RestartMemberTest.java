@@ -101,15 +101,21 @@ class RestartMemberTest {
 
     @Test
     void restartsNoFollowerIfTheLoginWillFailLaterInThePlan() throws Exception {
-        assertThat(withoutPermissions("3.6.16", LoginCheck.FOR_RESTARTS)).asString().contains("Blocked", "move the leadership", "--user");
-        assertThat(withoutPermissions("3.5.16", new LoginCheck(_ -> true, true))).asString().contains("Blocked", "read a key");
+        assertThat(withoutPermissions("3.6.16", LoginCheck.FOR_RESTARTS))
+                .asString()
+                .contains("Blocked", "move the leadership", "--user");
+        assertThat(withoutPermissions("3.5.16", new LoginCheck(_ -> true, true)))
+                .asString()
+                .contains("Blocked", "read a key");
         assertThat(withoutPermissions("3.5.16", LoginCheck.FOR_RESTARTS)).isInstanceOf(StepState.Needed.class);
-        assertThat(withoutPermissions("3.6.16", new LoginCheck("etcd1"::equals, false))).isInstanceOf(StepState.Needed.class);
+        assertThat(withoutPermissions("3.6.16", new LoginCheck("etcd1"::equals, false)))
+                .isInstanceOf(StepState.Needed.class);
     }
 
     @Test
     void aRemovalIsRefusedInAdvanceUnlessTheUserIsRoot() throws Exception {
-        Step removal = new RemoveMember(new JoiningMember(node("etcd1")), living(threeLedBy(2).withoutPermissions()));
+        Step removal = new RemoveMember(
+                new JoiningMember(node("etcd1")), living(threeLedBy(2).withoutPermissions()));
 
         assertThat(removal.inspect()).asString().contains("Blocked", "change the members");
     }
@@ -118,7 +124,13 @@ class RestartMemberTest {
         owing.add("etcd1");
         FakeCluster cluster = threeLedBy(2).running(version).withoutPermissions();
         List.of(1, 2, 3).forEach(id -> cluster.answering("http://e" + id, id, 2, 100));
-        return new RestartMember(node("etcd1"), List.of(cause("etcd1")), living(cluster), ExpectedVotes.NONE, RestartRules.DEFAULT.with(login)).inspect();
+        return new RestartMember(
+                        node("etcd1"),
+                        List.of(cause("etcd1")),
+                        living(cluster),
+                        ExpectedVotes.NONE,
+                        RestartRules.DEFAULT.with(login))
+                .inspect();
     }
 
     @Test

@@ -68,7 +68,7 @@ class CertificateInstallationIT {
         PkiStore store = store();
         new StoreRenewals(store).renew(store.authority(PkiStore.NO_PASSPHRASE), store.certificates(), false);
 
-        run(new InstallCertificates(RestartRules.DEFAULT, Optional.empty()));
+        run(new InstallCertificates(RestartRules.DEFAULT, Optional.empty(), PkiStore.NO_PASSPHRASE));
 
         assertThat(processes()).isEqualTo(before);
         assertThat(cluster.up().changes()).isZero();
@@ -88,7 +88,8 @@ class CertificateInstallationIT {
                                 .stored());
         byte[] right = Files.readAllBytes(key);
         Files.write(key, Files.readAllBytes(store.authorityKeyFile()));
-        ClusterOperation install = new InstallCertificates(RestartRules.DEFAULT, Optional.empty());
+        ClusterOperation install =
+                new InstallCertificates(RestartRules.DEFAULT, Optional.empty(), PkiStore.NO_PASSPHRASE);
 
         try {
             for (ClusterOperation operation : List.of(install, new ClusterUp(PlanOptions.NONE))) {
@@ -179,7 +180,7 @@ class CertificateInstallationIT {
                 new ClusterCertificates(other.spec()).plan().requests());
 
         for (ClusterOperation operation : List.of(
-                new InstallCertificates(RestartRules.DEFAULT, Optional.empty()),
+                new InstallCertificates(RestartRules.DEFAULT, Optional.empty(), PkiStore.NO_PASSPHRASE),
                 rotate(Phase.TRUST_BOTH),
                 new ClusterUp(PlanOptions.NONE))) {
             assertThatThrownBy(() -> TestRuns.change(cluster.operations(), other, operation, PlanListener.NONE))
