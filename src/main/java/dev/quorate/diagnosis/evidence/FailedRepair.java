@@ -27,8 +27,10 @@ import java.util.stream.Stream;
  *
  * @param run its entry, with the error and the hint if it is a command that runs a plan
  * @param advised the advised commands that are the same repair, however it was spelled
+ * @param unbegun whether it ended before its plan began
+ * @param startOnly whether it only starts members with the files that they have
  */
-public record FailedRepair(AuditEntry run, Outcome outcome, List<String> advised) {
+public record FailedRepair(AuditEntry run, Outcome outcome, List<String> advised, boolean unbegun, boolean startOnly) {
 
     /** How the command ended. */
     public enum Outcome {
@@ -71,13 +73,15 @@ public record FailedRepair(AuditEntry run, Outcome outcome, List<String> advised
                 break;
             }
 
-            if (entry.event().kind() == Kind.CHANGE
-                    && meaning(parser, entry.event().text(), entry)
-                            .filter(seen::add)
-                            .isPresent()
+            if (entry.event().kind() != Kind.CHANGE || isUsageError(entry, own)) {
+                continue;
+            }
+            Optional<CommandParser.Command> command = meaning(parser, entry.event().text(), entry);
+            if (command.filter(seen::add).isPresent()
                     && hasFailed(entry)
                     && isUnchanged(own, i, fingerprint(evidence))) {
-                failures.add(new FailedRepair(entry, Outcome.FAILED, same.apply(entry)));
+                boolean startOnly = command.orElseThrow().flags().containsKey(START_ONLY);
+ failures.add(new FailedRepair(entry, Outcome.FAILED, same.apply(entry), !beganPlan(entry, own), startOnly));
             }
         }
         lastSuccess(own, fingerprint(evidence), same).ifPresent(failures::add);
@@ -116,7 +120,7 @@ public record FailedRepair(AuditEntry run, Outcome outcome, List<String> advised
                     .flatMap(AuditNote.STATE::in)
                     .filter(fingerprint::equals)
                     .isPresent();
-            return new FailedRepair(run, unchanged ? Outcome.NO_EFFECT : Outcome.COMPLETED, same.apply(run));
+            return new FailedRepair(run, unchanged ? Outcome.NO_EFFECT : Outcome.COMPLETED, same.apply(run), false, false);
         });
     }
 
@@ -171,9 +175,20 @@ public record FailedRepair(AuditEntry run, Outcome outcome, List<String> advised
                 .anyMatch(FailedRepair::hasFailed);
     }
 
-    /** A line that was declined, paused, interrupted or mistyped has not been tried. */
+    /** Such a command was wrong, or named a file that cannot be used. That says nothing about the repair, or about earlier attempts. */
+    private static boolean isUsageError(AuditEntry run, List<AuditEntry> log) {
+        boolean wrongInput = run.status() == ExitCode.INVALID_INPUT.status() || run.status() == ExitCode.IO.status();
+        return run.status() == ExitCode.BAD_ARGUMENTS.status() || (wrongInput && !beganPlan(run, log));
+    }
+
+    private static boolean beganPlan(AuditEntry run, List<AuditEntry> log) {
+        return log.subList(0, log.lastIndexOf(run)).stream()
+                .anyMatch(entry -> entry.event().kind() == Kind.PLAN && !entry.time().isBefore(run.time()));
+    }
+
+    /** A line that was declined, paused or interrupted has not been tried. */
     private static boolean hasFailed(AuditEntry run) {
-        return Stream.of(ExitCode.OK, ExitCode.INTERRUPTED, ExitCode.BAD_ARGUMENTS)
+        return Stream.of(ExitCode.OK, ExitCode.INTERRUPTED)
                         .noneMatch(code -> code.status() == run.status())
                 && Stream.of(Refusal.NOT_CONFIRMED, Refusal.PAUSED)
                         .noneMatch(cause -> AuditNote.CAUSE.in(run.event()).equals(Optional.of(cause.name())));
@@ -204,15 +219,19 @@ public record FailedRepair(AuditEntry run, Outcome outcome, List<String> advised
         return AuditNote.REMEDY.in(run.event());
     }
 
-    /** Whether its checks refused it, as they would in a dry run. */
-    public boolean wasRefused() {
+    /** Whether a dry run would fail in the same way. Only commands with a plan have an {@link #error}. */
+    public boolean failedInChecks() {
+        return wasRefused() || (unbegun && error().isPresent());
+    }
+
+    private boolean wasRefused() {
         return run.status() == Obstacles.REFUSED.status();
     }
 
     /** Whether it only started members with the files that they had, and failed. */
     boolean isFailedStart() {
         return outcome == Outcome.FAILED
-                && List.of(run.event().text().split(" ")).contains("--" + START_ONLY);
+                && startOnly && (!unbegun || wasRefused());
     }
 
     /** Whether it failed because etcd exited after it was started. */

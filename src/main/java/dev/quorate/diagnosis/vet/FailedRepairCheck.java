@@ -62,7 +62,7 @@ record FailedRepairCheck(Planner planner, List<Cause> causes) {
     /** A dry run shows the present state, so it counts more than a refusal that is on record. */
     private boolean counts(FailedRepair failed, Advice step) {
         if (DryRunCheck.isWithdrawn(evidence(), step)
-                || (failed.wasRefused() && DryRunCheck.isClear(evidence(), step))) {
+                || (failed.failedInChecks() && DryRunCheck.isClear(evidence(), step))) {
             return false;
         }
         ClusterCondition condition = planner.problems().condition();

@@ -33,6 +33,6 @@ class FailedRepairTest {
     private static Optional<String> remedy(List<String> notes) {
         var event = AuditEvent.of(AuditEvent.Kind.CHANGE, "cluster restart", notes);
         var entry = new AuditEntry(Instant.EPOCH, "ann", "prod", event, 1, Duration.ZERO);
-        return new FailedRepair(entry, FailedRepair.Outcome.FAILED, List.of()).remedy();
+        return new FailedRepair(entry, FailedRepair.Outcome.FAILED, List.of(), false, false).remedy();
     }
 }

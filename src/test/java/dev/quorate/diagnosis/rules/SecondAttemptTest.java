@@ -200,6 +200,22 @@ class SecondAttemptTest {
     }
 
     @Test
+    void aUsageErrorIsNoFailedRepair() {
+        List<String> notes = List.of("error: the cluster file typo does not exist", "remedy: run cluster init");
+        record(AuditEvent.of(Kind.CHANGE, "cluster up --start-only --file typo", notes), 3);
+
+        assertThat(after(stopped).diagnosis()).isEqualTo(stopped.diagnosis());
+    }
+
+    @Test
+    void aUsageErrorDoesNotHideAnEarlierFailure() {
+        failToStart("it failed");
+        record(AuditEvent.of(Kind.CHANGE, "cluster up --start-only --password-file typo", List.of()), 6);
+
+        assertThat(after(stopped).diagnosis().next()).endsWith("check the firewall");
+    }
+
+    @Test
     void aPauseIsNoFailure() {
         record(AuditEvent.of(Kind.CHANGE, "cluster up", List.of(AuditNote.CAUSE.of(Refusal.PAUSED.name()))), 1);
 
@@ -214,7 +230,11 @@ class SecondAttemptTest {
         record(AuditEvent.of(Kind.CHANGE, "cluster up", List.of()), 1);
         assertThat(after(differing).diagnosis().next()).isEqualTo("cluster up prod --start-only");
 
-        record(AuditEvent.of(Kind.CHANGE, "cluster up --start-only", List.of()), 1);
+        record(AuditEvent.of(Kind.CHANGE, "cluster up --start-only --user typo", List.of()), 1);
+        assertThat(after(differing).diagnosis().advice()).extracting(Advice::command).doesNotContain("cluster up prod");
+
+        record(AuditEvent.of(Kind.PLAN, "cluster up --start-only", List.of()), 0);
+        record(AuditEvent.of(Kind.CHANGE, "cluster up --start-only=true", List.of()), 1);
         assertThat(after(differing).diagnosis().advice())
                 .extracting(Advice::command)
                 .contains("cluster up prod");
