@@ -75,7 +75,8 @@ public final class RecoveryProgress {
                 List.copyOf(silent),
                 runningNow(cluster),
                 !spared || !hosts.isEmpty() || record.verified(),
-                phase.isObsolete() ? Optional.empty() : lack(own.isEmpty(), elsewhere)));
+                phase.isObsolete() ? Optional.empty() : lack(own.isEmpty(), elsewhere),
+                record.request().without()));
     }
 
     private static Optional<String> runningNow(KnownCluster cluster) {

@@ -5,6 +5,7 @@ import dev.quorate.cluster.node.NodeLayout;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A recovery that has begun and is not complete.
@@ -16,6 +17,7 @@ import java.util.Optional;
  * @param holder the recovery that is running now, if any
  * @param phaseKnown false if only the files of serving members could show it, and those were not read
  * @param lack what this machine needs to continue it; {@code line} must not be advised then
+ * @param without the members that it excludes
  */
 public record UnfinishedRecovery(
         String line,
@@ -24,7 +26,8 @@ public record UnfinishedRecovery(
         List<String> silent,
         Optional<String> holder,
         boolean phaseKnown,
-        Optional<Lack> lack) {
+        Optional<Lack> lack,
+        Set<String> without) {
 
     /** What only the machine that began a recovery has. */
     public enum Lack {
@@ -34,7 +37,12 @@ public record UnfinishedRecovery(
 
     public UnfinishedRecovery(
             String line, Duration age, RecoveryPhase phase, List<String> silent, Optional<String> holder) {
-        this(line, age, phase, silent, holder, true, Optional.empty());
+        this(line, age, phase, silent, holder, true, Optional.empty(), Set.of());
+    }
+
+    /** The members that must not start any more, because another one may have its new data. */
+    public Set<String> excluded() {
+        return phase == RecoveryPhase.PREPARING ? Set.of() : without;
     }
     /** Reads the record of a recovery, and what the hosts that answer show of its progress. */
     @FunctionalInterface

@@ -57,6 +57,8 @@ public enum Action {
     NAME_ENDPOINTS("if a member has just started, wait a moment; otherwise, to check the other members,"
             + " specify endpoints that are reachable from this machine"),
     START_HOSTS("start the hosts of {members}, then run recover again; {loss}{0}"),
+    KEEP_EXCLUDED(
+            "keep the hosts of {members} off: a recovery excluded {members}, and the old cluster could accept writes again. To bring a host back, boot it without a network or with etcd's ports blocked, stop etcd on it, reconnect it, and run {fence}. Finish one host before the next, then run recover again"),
     START_ETCD("start etcd for {members}, if that is still possible"),
     MOUNT_DISK(
             "stop etcd on {members}, mount the disk that should have its data, start etcd, and run recover again; what etcd has written without that disk remains in the directory below the mount point. If the disk is permanently lost, remove its line from /etc/fstab instead"),
@@ -319,6 +321,12 @@ public enum Action {
     /** Whether it only helps to find out why members do not take part, and is not needed once a cause is known. */
     public boolean seeksCause() {
         return this == READ_LOGS || this == READ_LOGS_ON_HOST || this == DIAGNOSE_SLOWLY;
+    }
+
+    /** Whether a person who follows it may start etcd on its members, with the data that they have. Commands have their own guard. */
+    public boolean leadsToManualStart() {
+        return Set.of(START_HOSTS, CHECK_HOSTS, START_ETCD, RESTART_ETCD, MOUNT_DISK, START_AND_ADOPT)
+                .contains(this);
     }
 
     /** Whether it makes sense only beside the quotation from a member's log. */

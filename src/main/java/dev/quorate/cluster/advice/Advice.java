@@ -36,6 +36,10 @@ public record Advice(
                 action, members, arguments.stream().map(change).toList(), target, loss, preconditions, sideEffects);
     }
 
+    public Advice about(List<String> others) {
+        return new Advice(action, others, arguments, target, loss, preconditions, sideEffects);
+    }
+
     public Advice losing(Loss lost) {
         return new Advice(action, members, arguments, target, lost, preconditions, sideEffects);
     }
@@ -111,9 +115,10 @@ public record Advice(
         return !preconditions.isEmpty();
     }
 
-    /** Whether the cluster must be adopted before the action can be taken. */
+    /** Whether the cluster must be adopted before the action can be taken. Fencing does not wait for an update. */
     boolean needsAdoption() {
         return target.adoption().isPresent()
+                && !(action == Action.FENCE && target.isOutdated())
                 && action.command()
                         .filter(command -> command.scope() == AdvisedCommand.Scope.CLUSTER_FILE || !target.connected())
                         .isPresent();

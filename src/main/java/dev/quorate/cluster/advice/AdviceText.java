@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  * <ul>
  *   <li>{@code {members}}: all members; {@code {member}}: the first one, as a word of a command
  *   <li>{@code {hosts}}: all members, as the value of {@code --hosts}
- *   <li>{@code {start}}, {@code {doctor}}, {@code {space}}: the command that starts stopped members, and these commands, for the {@link AdviceTarget}
+ *   <li>{@code {start}}, {@code {fence}}, {@code {doctor}}, {@code {space}}: the command that starts stopped members, and these commands, for the {@link AdviceTarget}
  *   <li>{@code {loss}}: what is lost
  *   <li>{@code {0}}, {@code {1}}, {@code {2}}: the arguments; empty if there are fewer
  * </ul>
@@ -120,11 +120,18 @@ public record AdviceText(Advice advice) {
             case "member" -> Quoting.of(members.getFirst());
             case "hosts" -> Quoting.of(String.join(",", members));
             case "start" -> target.spell(AdvisedCommand.onCluster("cluster up").and(" --start-only"));
+            case "fence" -> quoted(target.advise(Action.FENCE, members));
             case "doctor" -> target.spell(AdvisedCommand.inContext("doctor").onHosts());
             case "space" -> target.spell(AdvisedCommand.inContext("space"));
             case "loss" -> advice.loss().text(value("members", advice.members()));
             default -> argument(Integer.parseInt(placeholder));
         };
+    }
+
+    private static String quoted(Advice step) {
+        return step.afterAdoption()
+                .map(own -> "'%s' and '%s'".formatted(step.command(), own.command()))
+                .orElse("'" + step.command() + "'");
     }
 
     private String argument(int index) {

@@ -159,13 +159,13 @@ final class SplitDetectors {
     }
 
     /**
-     * Members that a recovery has excluded answer again. However many they are and whatever they have, the recovered cluster is the
+     * Members that a recovery has excluded run again. However many they are and whatever they have, the recovered cluster is the
      * one to keep, also if it is down at the moment.
      */
     static Optional<Problem> oldCluster(ClusterEvidence evidence) {
         var sides = new ClusterSides(evidence);
-        Side old = sides.old();
-        if (old.members().isEmpty()) {
+        List<String> unfenced = sides.unfenced();
+        if (unfenced.isEmpty()) {
             return Optional.empty();
         }
         ClusterRecord record = evidence.site().history().record().orElseThrow();
@@ -174,13 +174,17 @@ final class SplitDetectors {
                         AdviceText.time(record.since()),
                         record.clusterId(),
                         String.join(", ", new TreeSet<>(record.members().values())));
-        List<Cause> causes = List.of(separate(recovered), separate("excluded from that recovery: " + old.text()));
+        Side old = sides.old();
+        String excluded = old.names().equals(unfenced)
+                ? old.text()
+                : String.join(", ", unfenced) + " (running with the old data)";
+        List<Cause> causes = List.of(separate(recovered), separate("excluded from that recovery: " + excluded));
         List<String> outsiders =
-                old.names().stream().filter(record.outsiders()::contains).toList();
+                unfenced.stream().filter(record.outsiders()::contains).toList();
         return Optional.of(Problem.of(
                 ProblemKind.OLD_CLUSTER,
                 causes,
-                repairs -> RepairOptions.of(repairs.step(Action.FENCE, old.names()))
+                repairs -> RepairOptions.of(repairs.step(Action.FENCE, unfenced))
                         .followedBy(
                                 sides.recoveredServes()
                                         ? repairs.members().rebuildEach(outsiders)
@@ -285,7 +289,11 @@ final class SplitDetectors {
     static Optional<Problem> foreignEndpoints(ClusterEvidence evidence) {
         boolean split = evidence.records().retired()
                 || evidence.state().flatMap(ClusterState::split).isPresent();
-        return Problem.when(split, ProblemKind.FOREIGN_ENDPOINTS, Repair.of(Action.DIAGNOSE, List.of()));
+        return Problem.when(
+                split,
+                ProblemKind.FOREIGN_ENDPOINTS,
+                repairs -> RepairOptions.of(
+                        evidence.records().retired() ? repairs.members().checkHosts() : repairs.step(Action.DIAGNOSE)));
     }
 
     private static Cause separate(String text) {

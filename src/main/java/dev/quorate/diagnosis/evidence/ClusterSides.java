@@ -1,12 +1,16 @@
 package dev.quorate.diagnosis.evidence;
 
 import dev.quorate.adapter.etcd.Quorum;
+import dev.quorate.change.recovery.UnfinishedRecovery;
 import dev.quorate.cluster.identity.ClusterRecord;
 import dev.quorate.cluster.identity.ExcludedMember;
 import dev.quorate.diagnosis.evidence.EndpointEvidence.Identity;
+import dev.quorate.format.datadir.DataDirectory;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Sorts the members that answer by the cluster that they belong to. */
@@ -75,8 +79,8 @@ public record ClusterSides(ClusterEvidence evidence) {
     }
 
     /**
-     * Whether {@code side} has replaced the others in a recovery, however many members they have. The record of that is on one
-     * machine only, but every operator can see the raised revision.
+     * Whether {@code side} has replaced the others in a recovery, however many members they have. The hosts with the record of that
+     * may be out of reach, but every operator can see the raised revision.
      */
     private boolean isRecovered(Side side, List<Side> all) {
         return side.hasQuorum()
@@ -93,6 +97,54 @@ public record ClusterSides(ClusterEvidence evidence) {
     /** The members that a recovery has excluded, and that answer again. */
     public Side old() {
         return new Side(answering().filter(this::isOld).toList());
+    }
+
+    /**
+     * The excluded members that run with their old data. The member list and the files count too, because an endpoint may be too slow
+     * to say which cluster it belongs to, and a member without a quorum may not answer at all.
+     */
+    public List<String> unfenced() {
+        var copies = new DataCopies(evidence.members(), evidence.site().history());
+        List<String> running = evidence.names(member ->
+                (member.answers() && isListedAsOld(member)) || (member.hasProcess() && copies.isRetired(member)));
+        return Stream.concat(old().names().stream(), running.stream())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** The members that a recovery has excluded, and that are not known to have joined again. No record says which were fenced. */
+    public List<String> excluded() {
+        List<String> recorded =
+                evidence.site().history().record().map(ClusterRecord::outsiders).orElse(List.of());
+        Set<String> pending =
+                evidence.site().recovery().map(UnfinishedRecovery::excluded).orElse(Set.of());
+        return evidence.names(member -> (recorded.contains(member.name()) && !hasRejoined(member))
+                || (pending.contains(member.name()) && !servesWith(member)));
+    }
+
+    /** Somebody may have added it with other tools, which do not update the record. */
+    private boolean hasRejoined(MemberEvidence member) {
+        return evidence.state().isPresent() && member.state().isPresent() && !isListedAsOld(member);
+    }
+
+    /** Whether a member that takes part in the unfinished recovery still serves in one cluster with {@code member}. */
+    private boolean servesWith(MemberEvidence member) {
+        Set<String> without = evidence.site().recovery().orElseThrow().without();
+        return evidence.quorum() && member.state().isPresent() && !without.containsAll(evidence.answering());
+    }
+
+    private boolean isListedAsOld(MemberEvidence member) {
+        if (evidence.state().isEmpty() || member.state().isEmpty()) {
+            return false;
+        }
+        long clusterId = evidence.state().get().clusterId();
+        long memberId = member.state().get().member().id();
+        return evidence.site()
+                .history()
+                .record()
+                .filter(record -> record.retires(member.name(), clusterId, memberId))
+                .isPresent();
     }
 
     /** Whether a member that is not {@link #old} knows a leader. */
@@ -117,9 +169,9 @@ public record ClusterSides(ClusterEvidence evidence) {
 
     /** The condition of a member in a split, where the member list may be that of the side that is given up. */
     public MemberCondition conditionOf(MemberEvidence member) {
-        List<String> foreign = old().members().isEmpty()
+        List<String> foreign = unfenced().isEmpty()
                 ? all().stream().skip(1).flatMap(side -> side.names().stream()).toList()
-                : old().names();
+                : unfenced();
         if (foreign.contains(member.name())) {
             return MemberCondition.FOREIGN;
         }
@@ -127,6 +179,16 @@ public record ClusterSides(ClusterEvidence evidence) {
                 .filter(kept -> kept.member().equals(member.name()))
                 .map(kept -> kept.leader() == 0 ? MemberCondition.NO_LEADER : MemberCondition.SERVES)
                 .findFirst()
-                .orElseGet(() -> evidence.conditionOf(member));
+                .orElseGet(() -> withoutAnswer(member));
+    }
+
+    /** If only the old cluster answers, the data of the recovered one must not look foreign. */
+    private MemberCondition withoutAnswer(MemberEvidence member) {
+        Optional<Long> recovered = evidence.site().history().record().map(ClusterRecord::clusterId);
+        return recovered.isPresent()
+                        && member.data().map(DataDirectory::clusterId).equals(recovered)
+                        && !unfenced().isEmpty()
+                ? member.condition(recovered)
+                : evidence.conditionOf(member);
     }
 }

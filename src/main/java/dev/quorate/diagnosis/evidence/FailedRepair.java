@@ -76,12 +76,14 @@ public record FailedRepair(AuditEntry run, Outcome outcome, List<String> advised
             if (entry.event().kind() != Kind.CHANGE || isUsageError(entry, own)) {
                 continue;
             }
-            Optional<CommandParser.Command> command = meaning(parser, entry.event().text(), entry);
+            Optional<CommandParser.Command> command =
+                    meaning(parser, entry.event().text(), entry);
             if (command.filter(seen::add).isPresent()
                     && hasFailed(entry)
                     && isUnchanged(own, i, fingerprint(evidence))) {
                 boolean startOnly = command.orElseThrow().flags().containsKey(START_ONLY);
- failures.add(new FailedRepair(entry, Outcome.FAILED, same.apply(entry), !beganPlan(entry, own), startOnly));
+                failures.add(
+                        new FailedRepair(entry, Outcome.FAILED, same.apply(entry), !beganPlan(entry, own), startOnly));
             }
         }
         lastSuccess(own, fingerprint(evidence), same).ifPresent(failures::add);
@@ -120,7 +122,8 @@ public record FailedRepair(AuditEntry run, Outcome outcome, List<String> advised
                     .flatMap(AuditNote.STATE::in)
                     .filter(fingerprint::equals)
                     .isPresent();
-            return new FailedRepair(run, unchanged ? Outcome.NO_EFFECT : Outcome.COMPLETED, same.apply(run), false, false);
+            return new FailedRepair(
+                    run, unchanged ? Outcome.NO_EFFECT : Outcome.COMPLETED, same.apply(run), false, false);
         });
     }
 
@@ -183,13 +186,13 @@ public record FailedRepair(AuditEntry run, Outcome outcome, List<String> advised
 
     private static boolean beganPlan(AuditEntry run, List<AuditEntry> log) {
         return log.subList(0, log.lastIndexOf(run)).stream()
-                .anyMatch(entry -> entry.event().kind() == Kind.PLAN && !entry.time().isBefore(run.time()));
+                .anyMatch(entry ->
+                        entry.event().kind() == Kind.PLAN && !entry.time().isBefore(run.time()));
     }
 
     /** A line that was declined, paused or interrupted has not been tried. */
     private static boolean hasFailed(AuditEntry run) {
-        return Stream.of(ExitCode.OK, ExitCode.INTERRUPTED)
-                        .noneMatch(code -> code.status() == run.status())
+        return Stream.of(ExitCode.OK, ExitCode.INTERRUPTED).noneMatch(code -> code.status() == run.status())
                 && Stream.of(Refusal.NOT_CONFIRMED, Refusal.PAUSED)
                         .noneMatch(cause -> AuditNote.CAUSE.in(run.event()).equals(Optional.of(cause.name())));
     }
@@ -230,8 +233,7 @@ public record FailedRepair(AuditEntry run, Outcome outcome, List<String> advised
 
     /** Whether it only started members with the files that they had, and failed. */
     boolean isFailedStart() {
-        return outcome == Outcome.FAILED
-                && startOnly && (!unbegun || wasRefused());
+        return outcome == Outcome.FAILED && startOnly && (!unbegun || wasRefused());
     }
 
     /** Whether it failed because etcd exited after it was started. */

@@ -18,11 +18,12 @@ public record Vetting(Planner planner) {
     public Result of(RepairOptions planned) {
         Repairs repairs = planner.repairs();
         List<Cause> causes = new ArrayList<>();
-        RepairOptions options = repairs.ordered(withinEvidence(needed(planned)));
+        var exclusions = new ExclusionCheck(repairs);
+        RepairOptions options = exclusions.fencingFirst(repairs.ordered(withinEvidence(needed(planned))));
         options = new RuntimeCheck(repairs).of(options);
         options = new FailedRepairCheck(planner, causes).of(options);
         options = new DryRunCheck(planner, causes).of(options);
-        return new Result(new GoalCheck(planner).of(options), causes);
+        return new Result(exclusions.withoutStarts(new GoalCheck(planner).of(options)), causes);
     }
 
     /** The search for a cause ends when an obstacle is known, and no step is advised that another one includes. */

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,8 +41,14 @@ abstract class AdviceInvariants {
 
     final List<Assessment> assessed;
 
+    /** About 400 of the clusters, for the rules that assess a variant of each. */
+    private final List<Supplier<BrokenCluster>> varied;
+
     AdviceInvariants(List<Supplier<BrokenCluster>> clusters) {
         assessed = clusters.stream().map(cluster -> cluster.get().assessment()).toList();
+        varied = IntStream.iterate(0, index -> index < clusters.size(), index -> index + (clusters.size() / 400 | 1))
+                .mapToObj(clusters::get)
+                .toList();
     }
 
     /** Every combination of three members, with and without an expired certificate on this machine. */
@@ -119,6 +126,29 @@ abstract class AdviceInvariants {
                         .as("%s", found)
                         .noneMatch(step -> step.loss().writes() && step.action() != Action.REBUILD_MEMBER);
             }
+        }
+    }
+
+    @Test
+    void startsNoMemberThatARecoveryExcluded() {
+        Set<Action> safe =
+                Set.of(Action.KEEP_EXCLUDED, Action.REPLACE_HOST, Action.REMOVE_MEMBER, Action.SHRINK_CLUSTER);
+        List<Action> advised = varied.stream()
+                .flatMap(cluster -> cluster.get().withExcluded(true).diagnosis().advice().stream())
+                .filter(step -> step.members().contains("etcd4"))
+                .map(Advice::action)
+                .distinct()
+                .toList();
+
+        assertThat(advised).isSubsetOf(safe).contains(Action.KEEP_EXCLUDED);
+    }
+
+    @Test
+    void fencesAnExcludedMemberThatRunsBeforeAnythingElse() {
+        for (Supplier<BrokenCluster> cluster : varied) {
+            Diagnosis found = cluster.get().withExcluded(false).diagnosis();
+
+            assertThat(found.next()).as("%s", found).startsWith("recover fence prod");
         }
     }
 

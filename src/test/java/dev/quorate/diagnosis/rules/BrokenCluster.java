@@ -17,6 +17,8 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.change.recovery.UnfinishedRecovery;
 import dev.quorate.cluster.advice.Loss;
+import dev.quorate.cluster.identity.ClusterRecord;
+import dev.quorate.cluster.identity.ExcludedMember;
 import dev.quorate.cluster.records.RevisionRecord;
 import dev.quorate.diagnosis.evidence.ClientEvidence;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
@@ -62,6 +64,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** ClusterEvidence of a cluster that is broken as a test says. Its members are etcd1, etcd2 and so on. */
 public final class BrokenCluster {
@@ -168,6 +171,30 @@ public final class BrokenCluster {
     BrokenCluster recorded(ClusterHistory record) {
         history = record;
         return this;
+    }
+
+    /** A recovery has made it from another cluster, of which one more member is left. That one is {@code off}, or else runs. */
+    BrokenCluster withExcluded(boolean off) {
+        String name = "etcd" + (members.size() + 1);
+        var data = new DataDirectory(log(CLUSTER + 2, 9, 99), Optional.empty(), Optional.empty());
+        members.add(new MemberEvidence(
+                name,
+                Optional.empty(),
+                evidence().state().isEmpty(),
+                off ? Optional.empty() : Optional.of(host(State.RUNNING, ROOM)),
+                off ? "cannot connect" : "",
+                off ? Optional.empty() : Optional.of(findings(Optional.of(data), "", List.of()))));
+        return recoveredAs(CLUSTER, CLUSTER + 2, members.size());
+    }
+
+    /** On record, etcd1 has become the cluster {@code id}, and the members with these numbers were left in {@code old}. */
+    BrokenCluster recoveredAs(long id, long old, Integer... excluded) {
+        List<ExcludedMember> leftOut = Stream.of(excluded)
+                .map(n -> new ExcludedMember("etcd" + n, "10.0.0." + n, "10.0.0." + n + ":2379", old, n))
+                .toList();
+        var record = new ClusterRecord(
+                id, "token", Instant.EPOCH, Instant.EPOCH, 1, Map.of(1L, "etcd1"), List.of(old), leftOut);
+        return recorded(new ClusterHistory(Instant.MIN, Set.of(), Set.of(), Optional.of(record)));
     }
 
     /** A read that needs a quorum has succeeded. */

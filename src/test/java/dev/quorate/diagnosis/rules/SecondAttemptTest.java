@@ -231,7 +231,9 @@ class SecondAttemptTest {
         assertThat(after(differing).diagnosis().next()).isEqualTo("cluster up prod --start-only");
 
         record(AuditEvent.of(Kind.CHANGE, "cluster up --start-only --user typo", List.of()), 1);
-        assertThat(after(differing).diagnosis().advice()).extracting(Advice::command).doesNotContain("cluster up prod");
+        assertThat(after(differing).diagnosis().advice())
+                .extracting(Advice::command)
+                .doesNotContain("cluster up prod");
 
         record(AuditEvent.of(Kind.PLAN, "cluster up --start-only", List.of()), 0);
         record(AuditEvent.of(Kind.CHANGE, "cluster up --start-only=true", List.of()), 1);
