@@ -125,7 +125,7 @@ public final class SharedServices implements AutoCloseable {
                 hosts,
                 operationTools(),
                 auditor(),
-                new SessionConnection(clusterContexts(), sessions(), connections()),
+                new SessionConnection(clusterContexts()),
                 SeenDiagnosis::addCorruption);
     }
 

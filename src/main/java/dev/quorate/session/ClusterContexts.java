@@ -50,6 +50,31 @@ public record ClusterContexts(
         }
     }
 
+    /**
+     * Saves the first context of a cluster that a command has joined on its way. It becomes the default, and the session follows, only if
+     * no other cluster is selected.
+     */
+    public void add(String name, EtcdSettings settings, Consumer<String> notes) {
+        Context context = new Context(name, connecting(SettingValues.NONE, settings));
+        boolean isDefault = contexts.saveForLater(context).isEmpty();
+        notes.accept(
+                isDefault
+                        ? "saved the context %s, and made it the default".formatted(name)
+                        : "saved the context %1$s; to select it, run: use %1$s".formatted(name));
+        Session before = sessions.standing();
+        Session fresh = resolver.using(before, context);
+        Session next = sessions.atPrompt() ? fresh : resolver.keepingLogin(before, fresh);
+        // A context ignores a password from the environment, which a running script may still need.
+        if (!before.hasChosenCluster() && next.login().equals(before.login())) {
+            connections.keepPassword(before, next);
+            sessions.change(next);
+        }
+    }
+
+    public ClusterLogins logins() {
+        return new ClusterLogins(resolver, sessions, connections);
+    }
+
     /** A password must not be sent to another cluster. A shared endpoint shows that it is the same one under a new name. */
     private Session following(Session before, Context context) {
         Session fresh = resolver.using(before, context);

@@ -74,6 +74,12 @@ public record Session(
         return etcd.endpoints().equals(other.etcd.endpoints()) && etcd.route().equals(other.etcd.route());
     }
 
+    /** Whether it has a context, or other endpoints than the default. */
+    boolean hasChosenCluster() {
+        return layers.base().isPresent()
+                || !endpointList().equals(SettingName.ENDPOINTS.fallback().orElseThrow());
+    }
+
     /** A warning to show with the session if it does not verify server certificates. */
     public Optional<String> warning() {
         return etcd.tls().skipVerify()

@@ -74,10 +74,7 @@ public final class Sessions {
     /** {@code failure} of a switch to another cluster, with a hint that begins by saying where commands go now. */
     public OperatorException stayed(OperatorException failure) {
         Session session = standing();
-        boolean chosen = session.layers().base().isPresent()
-                || !session.endpointList()
-                        .equals(SettingName.ENDPOINTS.fallback().orElseThrow());
-        Hint still = Hint.fix(chosen ? "you are still on " + session.shownName() : "");
+        Hint still = Hint.fix(session.hasChosenCluster() ? "you are still on " + session.shownName() : "");
         return failure.describedAs(
                 failure.failure().withHint(still.plus("; ", failure.failure().next())));
     }

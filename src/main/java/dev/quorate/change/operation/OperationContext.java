@@ -189,7 +189,7 @@ public record OperationContext(
         EtcdSettings known = ClientSettings.of(serving, clusterDirectory(), pki(), saved);
         EtcdSettings settings =
                 known.withEndpoints(MemberRuntime.of(spec()).isolation().endpoints(spec(), serving, known.endpoints()));
-        return saved.login(spec().name()).map(settings::withCredentials).orElse(settings);
+        return saved.login(spec()).map(settings::withCredentials).orElse(settings);
     }
 
     /**

@@ -37,7 +37,7 @@ public record ClusterConnector(ClusterHosts hosts, OperationTools tools, Auditor
         EtcdSettings settings =
                 ClientSettings.of(cluster.spec(), cluster.clusterDirectory(), cluster.pki(tools.clock()), saved);
         return ReachedMembers.of(cluster.spec(), tools.clients())
-                .reachable(saved.login(cluster.name())
+                .reachable(saved.login(cluster.spec())
                         .map(settings::withCredentials)
                         .orElse(settings));
     }

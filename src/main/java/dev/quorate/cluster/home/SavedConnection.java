@@ -3,7 +3,9 @@ package dev.quorate.cluster.home;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.model.spec.ClusterSpec;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Finds the connection that was saved when a cluster was adopted. It is needed if the cluster's certificates were
@@ -15,9 +17,20 @@ public interface SavedConnection {
     Optional<EtcdSettings> to(String cluster);
 
     /** The user that the operator has named for {@code cluster}, with the password; may ask for it. */
-    default Optional<EtcdSettings.Credentials> login(String cluster) {
+    default Optional<EtcdSettings.Credentials> login(ClusterSpec cluster) {
         return Optional.empty();
     }
+
+    /** The TLS files that the operator has named for {@code cluster}. */
+    default EtcdSettings.Tls offered(ClusterSpec cluster) {
+        return EtcdSettings.Tls.NONE;
+    }
+
+    /** Saves the first connection to a cluster that has been joined. Does nothing where there are no contexts. */
+    default void add(String cluster, EtcdSettings settings, Consumer<String> notes) {}
+
+    /** See {@link ContextGuard#requireName}. */
+    default void requireName(KnownCluster cluster) {}
 
     /** @throws OperatorException if no connection was saved */
     default EtcdSettings require(String cluster) {

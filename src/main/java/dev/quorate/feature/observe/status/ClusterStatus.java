@@ -35,16 +35,7 @@ public record ClusterStatus(SharedServices shared, BiFunction<String, Long, Know
 
     /** Uses the session as later lines will see it, unless only this line has a login for the same cluster. */
     StatusReport probeFromNowOn() throws Exception {
-        boolean ownLogin = shared.sessions().current().login().isPresent()
-                && shared.sessions().standing().login().isEmpty();
-        if (ownLogin
-                && shared.sessions()
-                        .current()
-                        .cluster()
-                        .equals(shared.sessions().standing().cluster())) {
-            return probe();
-        }
-        return shared.sessions().under(shared.sessions().standing(), this::probe);
+        return shared.sessions().under(shared.clusterContexts().logins().standingWithUser(), this::probe);
     }
 
     /** A warning about the connection, if there is one. */
