@@ -27,7 +27,6 @@ import dev.quorate.kernel.output.Quoting;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.MemberSettings;
 import dev.quorate.model.spec.NodeSpec;
-import dev.quorate.model.spec.file.ClusterFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -127,7 +126,7 @@ public record SnapshotLocations(
     /** On the host of a member, a relative path begins at the directory of its schedule. */
     private SnapshotStorage onHost(String name, Path path) throws InterruptedException {
         Optional<ClusterSpec> cluster = clusters.fileInUse()
-                .map(ClusterFile::load)
+                .map(file -> clusters.cluster(file).spec())
                 .filter(spec -> spec.member(name).isPresent());
         if (cluster.isPresent()) {
             NodeLayout member = member(cluster.get(), name);
@@ -257,7 +256,7 @@ public record SnapshotLocations(
     /** The names of hosts are those of the cluster in use. */
     private boolean isInUse(ClusterSpec cluster) {
         return clusters.fileInUse()
-                .map(ClusterFile::load)
+                .map(file -> clusters.cluster(file).spec())
                 .filter(used -> used.members().equals(cluster.members()))
                 .isPresent();
     }
@@ -269,7 +268,7 @@ public record SnapshotLocations(
                 && (word.startsWith(RcloneStorage.PREFIX)
                         || remote.group(2).startsWith("/")
                         || clusters.fileInUse()
-                                .map(ClusterFile::load)
+                                .map(file -> clusters.cluster(file).spec())
                                 .flatMap(spec -> spec.member(remote.group(1)))
                                 .isPresent());
     }
@@ -277,7 +276,7 @@ public record SnapshotLocations(
     /** Asks the hosts of the cluster in use. */
     public ScheduledSnapshots scheduled() throws InterruptedException {
         Optional<ClusterSpec> cluster = clusters.fileInUse()
-                .map(ClusterFile::load)
+                .map(file -> clusters.cluster(file).spec())
                 .filter(spec -> MemberOwner.of(spec).allows(OwnerTask.KEEP_SNAPSHOTS));
         if (cluster.isEmpty() || clusters.hasOtherEndpoints()) {
             return new ScheduledSnapshots(List.of(), List.of());

@@ -8,7 +8,8 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.step.host.KeepRecord;
 import dev.quorate.change.step.member.AwaitHealthy;
-import dev.quorate.cluster.home.AppliedFile;
+import dev.quorate.cluster.home.AppliedJournal;
+import dev.quorate.cluster.home.AppliedSettings;
 import dev.quorate.cluster.home.ClientSettings;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.JoinedMembers;
@@ -22,6 +23,7 @@ import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.plan.Stage;
+import dev.quorate.kernel.plan.Step;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.spec.ClusterAuthority;
 import dev.quorate.model.spec.ClusterSpec;
@@ -30,7 +32,6 @@ import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.TlsMode;
 import dev.quorate.model.spec.file.ClusterText;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -38,6 +39,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * What an operation makes its steps from: the members on their hosts, the cluster's etcd client, and the tools of this
@@ -82,11 +84,16 @@ public record OperationContext(
     public OperationContext with(UnaryOperator<ClusterText> change) {
         KnownCluster changed = cluster.with(change);
         List<NodeLayout> members = changed.layouts(hosts);
-        List<NodeSpec> fit = reached.stream().map(NodeLayout::member).toList();
+        List<String> fit =
+                reached.stream().map(layout -> layout.member().address()).toList();
+        List<String> names = reached.stream().map(NodeLayout::name).toList();
         return new OperationContext(
                 changed,
                 members,
-                members.stream().filter(layout -> fit.contains(layout.member())).toList(),
+                members.stream()
+                        .filter(layout -> names.contains(layout.name())
+                                && fit.contains(layout.member().address()))
+                        .toList(),
                 hosts,
                 tools,
                 saved,
@@ -201,7 +208,7 @@ public record OperationContext(
             return true;
         }
         if (!clusterDirectory().hasCertificatesFromElsewhere()
-                || AppliedFile.isWithoutCertificates(clusterDirectory())) {
+                || cluster.applied().isWithoutCertificates()) {
             return false;
         }
         boolean needed = all.stream()
@@ -274,22 +281,30 @@ public record OperationContext(
      */
     public Stage updateFile(UnaryOperator<ClusterText> change) {
         String text = change.apply(new ClusterText(cluster.document().text())).text();
-        Set<Path> files = new LinkedHashSet<>();
-        if (AppliedFile.isCurrent(cluster)) {
-            files.add(clusterDirectory().applied()); // first: it is compared with the others
-        }
-        return write(text, files);
+        AppliedSettings after = cluster.applied().amended(cluster.draft().changesTo(text));
+        // The journal comes last: until it has the change, the same command makes it again.
+        return Stage.oneByOne(Stream.concat(writeFiles(text), record(after)).toList(), step -> step);
     }
 
-    /** Like {@link #updateFile()}, for a change that the hosts have yet to get, so the record of what they have stays. */
+    /** Like {@link #updateFile()}, for a change that the hosts have yet to get. The file becomes the target of the operation. */
     public Stage updateFileToApply() {
-        return write(cluster.document().text(), Set.of());
+        AppliedSettings after = cluster.applied().towards(cluster.document());
+        return Stage.oneByOne(
+                Stream.concat(record(after), writeFiles(cluster.document().text()))
+                        .toList(),
+                step -> step);
     }
 
-    private Stage write(String text, Set<Path> records) {
-        Set<Path> files = new LinkedHashSet<>(records);
-        files.addAll(List.of(cluster.document().file(), clusterDirectory().file()));
-        return Stage.oneByOne(files, file -> new UpdateClusterFile(tools.here(), file, text));
+    private Stream<Step> writeFiles(String text) {
+        return cluster.draft().filesWith(text).entrySet().stream()
+                .map(file -> new UpdateClusterFile(tools.here(), file.getKey(), file.getValue()));
+    }
+
+    private Stream<Step> record(AppliedSettings after) {
+        return new AppliedJournal(clusterDirectory())
+                .changes(cluster.applied(), after).entrySet().stream()
+                        .map(file ->
+                                new KeepRecord(tools.here(), UpdateClusterFile.TITLE, file.getKey(), file.getValue()));
     }
 
     /**

@@ -12,9 +12,11 @@ import java.nio.file.Path;
 /** Writes the changed cluster file on this machine. The previous file is kept next to it, as {@code .before}. */
 public record UpdateClusterFile(Host here, Path file, String text) implements Step {
 
+    static final String TITLE = "update cluster file";
+
     @Override
     public StepLabel label() {
-        return new StepLabel("update cluster file", here.name());
+        return new StepLabel(TITLE, here.name());
     }
 
     @Override

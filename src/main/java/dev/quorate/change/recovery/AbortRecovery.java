@@ -10,6 +10,8 @@ import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.stages.RecordCluster;
 import dev.quorate.change.step.host.KeepRecord;
 import dev.quorate.change.step.member.DeletedDatabases;
+import dev.quorate.cluster.home.AppliedJournal;
+import dev.quorate.cluster.home.AppliedSettings;
 import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.Node;
@@ -226,8 +228,10 @@ public final class AbortRecovery implements ClusterOperation {
     @Override
     public void done(Invocation invocation, KnownCluster cluster, PlanReport report) {
         if (outcome == Outcome.NEW_DATA) {
-            cluster.recordApplied();
+            cluster.withoutDraft().recordApplied();
             RevisionRecord.write(cluster.clusterDirectory(), 0);
+        } else {
+            new AppliedJournal(cluster.clusterDirectory()).update(AppliedSettings::abandoned);
         }
         RecoveryRecord.delete(cluster.clusterDirectory());
         invocation.note("the recovery was aborted: " + outcome.text);

@@ -3,7 +3,6 @@ package dev.quorate.change.recovery;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.Quorum;
 import dev.quorate.change.operation.OperationContext;
-import dev.quorate.cluster.home.AppliedFile;
 import dev.quorate.cluster.identity.ExcludedMember;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.RunningCluster;
@@ -70,7 +69,8 @@ record ExcludedHosts(OperationContext context, Set<String> without) {
     }
 
     private String formerAddress(NodeLayout layout) {
-        return AppliedFile.of(context.cluster())
+        return context.cluster()
+                .lastComplete()
                 .flatMap(applied -> applied.member(layout.node().formerName()))
                 .orElse(layout.member())
                 .address();

@@ -26,7 +26,6 @@ import dev.quorate.kernel.plan.StepGate;
 import dev.quorate.kernel.plan.StepOutcome;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.ClusterSpec;
-import dev.quorate.model.spec.file.ClusterFile;
 import dev.quorate.model.spec.file.ClusterFiles;
 import dev.quorate.session.Connections;
 import dev.quorate.session.Session;
@@ -126,7 +125,7 @@ public final class ApiOperationRunner {
         ClusterFiles files = new ClusterFiles(stateDirectory.clusters());
         try {
             return files.has(name)
-                    ? Optional.of(KnownCluster.of(ClusterFile.read(files.of(name)), stateDirectory))
+                    ? Optional.of(KnownCluster.withoutDraft(files.of(name), stateDirectory))
                     : Optional.empty();
         } catch (OperatorException _) {
             return Optional.empty();

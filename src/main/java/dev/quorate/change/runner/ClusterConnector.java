@@ -5,12 +5,14 @@ import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ReadOnlyHost;
 import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.journal.ChangeRecords;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.OperationTools;
 import dev.quorate.change.stages.TlsProgress;
 import dev.quorate.cluster.home.ClientSettings;
+import dev.quorate.cluster.home.ClusterLock;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.home.SavedConnection;
 import dev.quorate.cluster.hosts.AbsentHost;
@@ -90,9 +92,11 @@ public record ClusterConnector(ClusterHosts hosts, OperationTools tools, Auditor
         }
     }
 
-    /** {@code cluster} in the phase of its switch to TLS that the hosts show. See {@link TlsProgress}. */
-    public KnownCluster inActualPhase(Invocation invocation, KnownCluster cluster) throws InterruptedException {
-        if (!cluster.isSwitchingToTls()) {
+    /** {@code cluster} in the phase of its switch to TLS that the hosts show. Nothing is written. A running switch keeps its record current. */
+    KnownCluster inActualPhase(Invocation invocation, KnownCluster cluster) {
+        if (cluster.applied().tlsSwitch().isEmpty()
+                || !cluster.isSwitchingToTls()
+                || ClusterLock.holder(cluster.clusterDirectory()).isPresent()) {
             return cluster;
         }
         try (Hosts open = hosts.open(cluster.spec())) {
@@ -100,8 +104,11 @@ public record ClusterConnector(ClusterHosts hosts, OperationTools tools, Auditor
             List<NodeLayout> members = cluster.layouts(readOnly);
             var context = new OperationContext(
                     cluster, members, members, readOnly, tools.reading(), saved, tools.timestamp());
-            new TlsProgress(context).correctRecord().ifPresent(invocation::note);
-            return cluster.reread();
+            TlsProgress progress = TlsProgress.read(context);
+            progress.notes().forEach(invocation::note);
+            return cluster.foundIn(progress.actual());
+        } catch (InterruptedException e) {
+            throw new Interruption(e);
         }
     }
 

@@ -43,6 +43,11 @@ public record MemberChanges(
                 .flags(ClusterChoice.FILE, SudoFlags.FILE, SudoFlags.ENVIRONMENT, PlanHash.APPROVE);
     }
 
+    /** The cluster of a command that rebuilds {@code member} with the settings that it has had. */
+    public KnownCluster toRebuild(Invocation invocation, String member) {
+        return choice.cluster(invocation).withOptionsOf(member).draft().takeIfNew(member);
+    }
+
     public PlanOptions options(Invocation invocation) {
         return PlanOptions.of(passphrases.get().once(invocation)).withPark(invocation.get(PARK));
     }

@@ -46,6 +46,10 @@ public record OperationPreview(ClusterConnector access) {
 
     /** Like {@link #of(KnownCluster, ClusterOperation)}, but refuses a copy that is out of date, as the operation itself would. */
     public PlanReport of(Invocation invocation, KnownCluster cluster, ClusterOperation operation) {
+        return withCurrentCopy(invocation, access.inActualPhase(invocation, cluster), operation);
+    }
+
+    private PlanReport withCurrentCopy(Invocation invocation, KnownCluster cluster, ClusterOperation operation) {
         return onlyShown(cluster, operation, Optional.of(access.copyCheck(invocation, cluster, operation.isRepair())));
     }
 
@@ -56,9 +60,10 @@ public record OperationPreview(ClusterConnector access) {
      * @throws OperatorException if a host could not be inspected or a step is refused
      */
     public void show(Invocation invocation, KnownCluster cluster, ClusterOperation operation, boolean whole) {
-        try (var operator = new OperatorDialogue(RunRequest.of(invocation, cluster, operation), access)) {
+        KnownCluster actual = access.inActualPhase(invocation, cluster);
+        try (var operator = new OperatorDialogue(RunRequest.of(invocation, actual, operation), access)) {
             operator.showLocation();
-            operator.showPlan(of(invocation, cluster, operation), whole);
+            operator.showPlan(withCurrentCopy(invocation, actual, operation), whole);
         }
     }
 

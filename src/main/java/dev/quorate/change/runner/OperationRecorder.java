@@ -8,10 +8,7 @@ import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.UpdateClusterFile;
 import dev.quorate.change.stages.RecordOperation;
-import dev.quorate.change.stages.SwitchMember;
-import dev.quorate.change.step.member.AddMember;
 import dev.quorate.cluster.home.ClusterDirectory;
-import dev.quorate.cluster.home.CompletedMoves;
 import dev.quorate.cluster.records.OperationJournal;
 import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.cluster.records.UnfinishedOperation.State;
@@ -90,20 +87,6 @@ final class OperationRecorder implements StepGate, PlanListener {
         if (begun && outcome.changed() && outcome.step().isPausePoint()) {
             updateOwn(entry -> Optional.of(entry.completedOn(outcome.step().target())));
         }
-        if (outcome.changed() && moves(outcome.step())) {
-            new CompletedMoves(cluster.clusterDirectory())
-                    .add(outcome.step().target(), cluster.cluster().document());
-        }
-    }
-
-    /** A member that is replaced during an unfinished change joins at the places of the new file. */
-    private boolean moves(Step step) {
-        return (step.unwrapped() instanceof SwitchMember || step.unwrapped() instanceof AddMember)
-                && journal.read().stream().anyMatch(entry -> entry.kind() == UnfinishedOperation.Kind.SETTINGS)
-                && !cluster.cluster().isSwitchingToTls()
-                && cluster.all().stream()
-                        .anyMatch(layout -> layout.name().equals(step.target())
-                                && layout.move().isPresent());
     }
 
     /** Records how the plan has ended. A no to one of its questions is a pause, and is reported as such. */

@@ -25,10 +25,12 @@ import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.StepGate;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.model.spec.TlsSwitch;
 import dev.quorate.session.audit.PlanAudit;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The phases of one run of an operation, and what they share. {@link OperationRunner} has their order and its reasons. */
 final class OperationRun implements AutoCloseable {
@@ -44,12 +46,17 @@ final class OperationRun implements AutoCloseable {
     private final HeldHosts held;
     private final CopyCheck copy;
     private final UnfinishedCheck unfinished;
-    private final ClusterFileSaver file;
+    private final Optional<TlsSwitch> recordedPhase;
+    private final AppliedRecorder applied;
     private final DownMembers down;
     private final Lazy<PlanAudit> audit;
 
-    OperationRun(RunRequest request, ClusterConnector access) {
-        this.request = request;
+    /** A recovery gives all members the same phase of a switch to TLS, and must not wait for lost hosts to tell theirs. */
+    OperationRun(RunRequest given, ClusterConnector access) {
+        this.recordedPhase = given.cluster().applied().tlsSwitch();
+        this.request = given.operation().isRecovery()
+                ? given
+                : given.on(access.inActualPhase(given.invocation(), given.cluster()));
         this.cluster = request.cluster();
         this.operation = request.operation();
         this.access = access;
@@ -61,9 +68,9 @@ final class OperationRun implements AutoCloseable {
         this.held = new HeldHosts(access.hosts(), cluster);
         this.copy = access.copyCheck(request.invocation(), cluster, operation.isRepair());
         this.unfinished = new UnfinishedCheck(operation, cluster);
-        this.file = new ClusterFileSaver(cluster, operation);
+        this.applied = new AppliedRecorder(cluster, operation, request.invocation()::note);
         this.down = new DownMembers(cluster, operation, request.lock());
-        this.audit = new Lazy<>(() -> access.auditor().plan(request.cluster().name()));
+        this.audit = new Lazy<>(() -> access.auditor().plan(given.cluster().name()));
     }
 
     void announce() {
@@ -74,12 +81,16 @@ final class OperationRun implements AutoCloseable {
             PlanConfirmation.requireApprovable(request.invocation().command());
         }
         operator.showLocation();
+        cluster.draft().notes().forEach(request.invocation()::note);
         unfinished.mention(request.invocation());
     }
 
     PlanReport showDryRun() {
         PlanReport found = preview(Optional.empty());
-        operator.showDryRun(found, SideEffects.of(found, unfinished.ended()));
+        operator.showDryRun(
+                found,
+                Stream.concat(SideEffects.ofDraft(cluster).stream(), SideEffects.of(found, unfinished.ended()).stream())
+                        .toList());
         return found;
     }
 
@@ -100,7 +111,7 @@ final class OperationRun implements AutoCloseable {
     }
 
     PlanReport completeWithoutChange(PlanReport settled) {
-        file.save();
+        applied.save();
         operation.begin(cluster);
         complete(settled);
         operator.nothingToDo(settled);
@@ -125,6 +136,11 @@ final class OperationRun implements AutoCloseable {
         return reached.covers(member) ? reached.isFit(member) : !operation.isRecovery();
     }
 
+    /** In the phase of a switch to TLS that the hosts have shown. */
+    KnownCluster cluster() {
+        return cluster;
+    }
+
     boolean hasLockedHosts() {
         return held.isTaken();
     }
@@ -142,7 +158,7 @@ final class OperationRun implements AutoCloseable {
     }
 
     void begin() {
-        file.saveIfFirst();
+        applied.begin(recordedPhase);
         operation.begin(cluster);
     }
 
@@ -168,23 +184,25 @@ final class OperationRun implements AutoCloseable {
         StepGate gates = held.lock()
                 .and(request.gate().apply(context))
                 .then(clients)
-                .then(file::before)
+                .then(applied)
                 .then(recorder)
                 .then(held.recording());
         try {
-            PlanListener all = recorder.and(request.talksToOperator() ? listener.and(down) : listener);
+            PlanListener all = recorder.and(applied).and(request.talksToOperator() ? listener.and(down) : listener);
             PlanReport report = planRunner().run(plan, all, operator.questions(), gates);
             clients.finish();
             return report;
         } catch (FailureException e) {
             down.inspect(context.reached());
-            throw recorder.after(e);
+            FailureException failure = recorder.after(e);
+            applied.afterFailure();
+            throw failure;
         }
     }
 
     /** A plan that has left a host out is not complete. */
     PlanReport complete(PlanReport report) {
-        file.after(report);
+        applied.after(report);
         if (report.obstacles().none()) {
             unfinished.end();
             new StepJournal(cluster.clusterDirectory(), operation.name()).clear();

@@ -15,7 +15,8 @@ import java.util.Optional;
  * Runs every change to a cluster, in these phases:
  *
  * <ol>
- *   <li>Name the other operations that are unfinished. A dry run shows the plan, and ends here.
+ *   <li>Ask the hosts how far a switch to TLS is. Name the edits of the cluster file, and the other operations that are
+ *       unfinished. A dry run shows the plan, and ends here.
  *   <li>Lock the cluster's directory on this machine.
  *   <li>Show the plan and ask, until the hosts need nothing that was not shown. If they need nothing at all, go to 9.
  *   <li>Connect to the hosts, lock them, and compare their shared record with the copy on this machine.
@@ -91,7 +92,7 @@ public final class OperationRunner {
     }
 
     private PlanReport conclude(RunRequest request, OperationRun run, PlanReport report) throws Exception {
-        KnownCluster cluster = request.cluster();
+        KnownCluster cluster = run.cluster();
         ReturnedData returned = ReturnedData.after(
                 report, cluster.clusterDirectory(), corruption, access.tools().clock());
         if (request.caller().isPresent()) {

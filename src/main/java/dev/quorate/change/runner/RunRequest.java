@@ -39,6 +39,10 @@ public record RunRequest(
         return new RunRequest(invocation, cluster, operation, kind, pauses, caller);
     }
 
+    RunRequest on(KnownCluster other) {
+        return new RunRequest(invocation, other, operation, lock, gate, caller);
+    }
+
     boolean talksToOperator() {
         return caller.isEmpty();
     }

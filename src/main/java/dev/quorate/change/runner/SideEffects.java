@@ -1,5 +1,7 @@
 package dev.quorate.change.runner;
 
+import dev.quorate.cluster.home.ClusterDraft;
+import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.kernel.command.DryRunResult;
 import dev.quorate.kernel.plan.PlanReport;
@@ -7,6 +9,7 @@ import dev.quorate.kernel.plan.StepDescription;
 import dev.quorate.kernel.plan.StepOutcome;
 import dev.quorate.kernel.plan.StepState;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Derives from a dry run what advice must mention, unless it is about those members anyway. */
@@ -27,6 +30,13 @@ final class SideEffects {
                                 .map(operation -> new DryRunResult.SideEffect(
                                         "end " + operation.name() + ", which has not finished", "")))
                 .toList();
+    }
+
+    /** The edits of the cluster file that an operation on {@code cluster} applies. */
+    static Optional<DryRunResult.SideEffect> ofDraft(KnownCluster cluster) {
+        return Optional.of(cluster.draft().taken())
+                .filter(edits -> !edits.isEmpty())
+                .map(edits -> new DryRunResult.SideEffect("apply your edits of " + ClusterDraft.listed(edits), ""));
     }
 
     /** A step whose state is unknown counts if there is a reason for it already. */

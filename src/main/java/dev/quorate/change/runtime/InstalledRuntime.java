@@ -71,7 +71,7 @@ public abstract class InstalledRuntime extends AbstractRuntime {
                     : StepState.blocked(
                             "%s is etcd %s, not %s".formatted(wanted.etcd(), version, wanted.version()),
                             version.minor() > wanted.version().minor()
-                                    ? "if the member was upgraded, set etcd.version to %s in the cluster file; do not install %s again if the newer version has run, because it may refuse the data"
+                                    ? "if the member was upgraded, set etcd.version to %s in the cluster file, and run 'cluster up --update-file'; do not install %s again if the newer version has run, because it may refuse the data"
                                             .formatted(version, wanted.version())
                                     : "install etcd " + wanted.version() + " at that path");
         }

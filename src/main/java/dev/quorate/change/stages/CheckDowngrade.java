@@ -4,7 +4,6 @@ import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.cluster.binary.EtcdProgram;
-import dev.quorate.cluster.home.AppliedFile;
 import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.cluster.records.UnfinishedOperations;
 import dev.quorate.kernel.plan.CheckStep;
@@ -53,9 +52,8 @@ record CheckDowngrade(OperationContext cluster, List<MemberSteps> members) imple
 
     /** An unfinished change of this machine may have installed {@code present}, or may be the downgrade. */
     private boolean isAskedFor(EtcdVersion present) {
-        return AppliedFile.of(cluster.cluster())
-                        .filter(applied -> applied.etcd().version().atLeast(present))
-                        .isPresent()
+        return cluster.cluster().applied().all().stream()
+                        .anyMatch(file -> file.spec().etcd().version().atLeast(present))
                 || UnfinishedOperations.of(cluster.clusterDirectory()).stream()
                         .anyMatch(other -> other.kind() == UnfinishedOperation.Kind.VERSION
                                 || other.kind() == UnfinishedOperation.Kind.SETTINGS);

@@ -9,7 +9,6 @@ import dev.quorate.change.step.host.KeepRecord;
 import dev.quorate.cluster.clients.AddressChange;
 import dev.quorate.cluster.clients.ClientChange;
 import dev.quorate.cluster.clients.LimitChange;
-import dev.quorate.cluster.home.AppliedFile;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.HostNeeds;
 import dev.quorate.cluster.node.MemberOwner;
@@ -187,7 +186,9 @@ public record ClusterUp(List<NodeSpec> added, PlanOptions options, Ending ending
     /** A run that only repairs hosts leaves nothing to continue. */
     @Override
     public List<UnfinishedOperation> records(KnownCluster cluster) {
-        if (cluster.isNew() || options.recovering() || (!editsFile && AppliedFile.isCurrent(cluster))) {
+        if (cluster.isNew()
+                || options.recovering()
+                || (!editsFile && cluster.applied().towards(cluster.document()).isUniform())) {
             return List.of();
         }
         return added.isEmpty()
@@ -286,7 +287,7 @@ public record ClusterUp(List<NodeSpec> added, PlanOptions options, Ending ending
 
     @Override
     public void begin(KnownCluster cluster) {
-        AppliedFile.keepCopy(cluster);
+
         if (cluster.isNew()) {
             RevisionRecord.write(cluster.clusterDirectory(), 0);
         }

@@ -2,7 +2,6 @@ package dev.quorate.change.stages;
 
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.step.host.RemoveFirewallRules;
-import dev.quorate.cluster.home.AppliedFile;
 import dev.quorate.cluster.node.FirewallRule;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.kernel.plan.Stage;
@@ -24,7 +23,8 @@ public final class ObsoleteRules {
     static Stage afterEdit(OperationContext cluster) {
         Set<String> names =
                 cluster.all().stream().map(layout -> layout.node().formerName()).collect(Collectors.toSet());
-        return AppliedFile.of(cluster.cluster())
+        return cluster.cluster()
+                .lastComplete()
                 .filter(applied ->
                         applied.firewall().kind() == cluster.spec().firewall().kind())
                 .map(applied -> applied.withMembers(applied.members().stream()

@@ -1,167 +1,147 @@
 package dev.quorate.change.stages;
 
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.Member;
 import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.base.files.AtomicFile;
+import dev.quorate.base.job.Tolerated;
 import dev.quorate.change.operation.OperationContext;
-import dev.quorate.change.operation.PlanOptions;
-import dev.quorate.cluster.home.ClusterLock;
-import dev.quorate.cluster.home.KnownCluster;
-import dev.quorate.cluster.home.TlsSwitchRecord;
-import dev.quorate.cluster.node.NodeLayout;
-import dev.quorate.kernel.plan.Change;
-import dev.quorate.kernel.plan.Step;
+import dev.quorate.change.step.member.MemberOnHost;
 import dev.quorate.kernel.plan.StepDescription;
-import dev.quorate.kernel.plan.StepState;
-import dev.quorate.model.spec.ClusterSpec;
-import dev.quorate.model.spec.ConfigurationSpec.TlsSpec;
+import dev.quorate.model.nodeconfig.NodeSettings;
+import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.spec.TlsSwitch;
 import dev.quorate.model.spec.TlsSwitch.Phase;
-import java.io.IOException;
-import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
-import java.util.EnumMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.TreeMap;
 
 /**
- * Finds out from the hosts how far a switch to TLS has come. The record says only what was intended: its phase may have failed on the
- * first member, and another operator may have undone or continued it.
+ * How far a switch to TLS has come on the hosts. The record says only what was intended: its phase may have failed on the first member,
+ * and another operator may have undone or continued it.
  *
- * @param cluster in the recorded phase, with all its hosts
+ * @param members the phase of each member whose settings could be read
+ * @param unread what could not be read, for messages
  */
-public record TlsProgress(OperationContext cluster) {
+public record TlsProgress(TlsSwitch recorded, Map<String, Phase> members, List<String> unread) {
 
-    /**
-     * Records the last phase that a member has reached, unless a console is working on the cluster or a host cannot be read.
-     *
-     * @return a note for the operator if that is not the recorded phase
-     * @throws OperatorException if members are so far apart that the next restart would cut one off
-     */
-    public Optional<String> correctRecord() throws InterruptedException {
-        Optional<Map<String, Phase>> found =
-                ClusterLock.holder(cluster.clusterDirectory()).isPresent() ? Optional.empty() : ofMembers();
-        if (found.isEmpty()) {
-            return Optional.empty();
+    public TlsProgress {
+        members = Collections.unmodifiableMap(new TreeMap<>(members));
+        unread = List.copyOf(unread);
+    }
+
+    /** Only reads. {@code cluster} must be in a switch to TLS. */
+    public static TlsProgress read(OperationContext cluster) throws InterruptedException {
+        TlsSwitch recorded = cluster.spec().tls().underWay().orElseThrow();
+        Map<String, Phase> members = new TreeMap<>();
+        List<String> unread = new ArrayList<>();
+        ParallelWork.onHosts(
+                        cluster.current(), member -> Map.entry(member.name(), new MemberOnHost(member).configured()))
+                .forEach(found -> found.getValue()
+                        .flatMap(settings -> phaseOf(settings, recorded))
+                        .ifPresentOrElse(
+                                phase -> members.put(found.getKey(), phase),
+                                () -> unread.add("the settings of " + found.getKey())));
+        // A member gets its new peer URL in the member list before its files.
+        if (!members.isEmpty() && Collections.max(members.values()) == Phase.PEER_CERTIFICATES) {
+            listedWithTls(cluster)
+                    .ifPresentOrElse(
+                            names -> names.forEach(name -> members.put(name, Phase.PEERS)),
+                            () -> unread.add("the member list"));
         }
-        Phase actual = actual(found.get());
-        if (actual == recorded().phase()) {
-            return Optional.empty();
-        }
-        Path file = cluster.clusterDirectory().tlsSwitch();
+        return new TlsProgress(recorded, members, unread);
+    }
+
+    private static Optional<List<String>> listedWithTls(OperationContext cluster) throws InterruptedException {
         try {
-            AtomicFile.write(file, TlsSwitchRecord.text(recorded().in(actual)));
-        } catch (IOException e) {
-            throw OperatorException.of(ExitCode.IO, "cannot write " + file, e);
+            return cluster.etcd()
+                    .tryProbe()
+                    .map(state -> state.listed().stream()
+                            .filter(member -> hasTls(member.peerUrls()))
+                            .map(Member::name)
+                            .toList());
+        } catch (OperatorException e) {
+            Tolerated.failure("read the member list", e);
+            return Optional.empty();
         }
-        return Optional.of(
-                "the hosts show another phase of the switch to TLS than this machine had recorded: " + actual.text());
     }
 
-    private TlsSwitch recorded() {
-        return cluster.spec().tls().underWay().orElseThrow();
+    /** Each phase is known by the setting that it changes. Empty if the member has no URLs, as when its files are lost. */
+    static Optional<Phase> phaseOf(NodeSettings settings, TlsSwitch change) {
+        if (settings.list(Setting.LISTEN_CLIENT_URLS).isEmpty()) {
+            return Optional.empty();
+        }
+        return change.phases().reversed().stream()
+                .filter(phase -> shows(settings, phase))
+                .findFirst()
+                .or(() -> Optional.of(Phase.PLAIN));
     }
 
-    private List<Phase> phases() {
-        return Stream.concat(Stream.of(Phase.PLAIN), recorded().phases().stream())
-                .toList();
+    private static boolean shows(NodeSettings settings, Phase phase) {
+        return switch (phase) {
+            case PLAIN -> true;
+            case PEER_CERTIFICATES ->
+                settings.get(Setting.PEER_CERT_FILE).isPresent()
+                        || settings.get(Setting.PEER_AUTO_TLS)
+                                .filter(Boolean::parseBoolean)
+                                .isPresent();
+            case PEERS -> hasTls(settings.list(Setting.LISTEN_PEER_URLS));
+            case BOTH_SCHEMES -> hasTls(settings.list(Setting.LISTEN_CLIENT_URLS));
+            case CLIENTS_MOVE -> hasTls(settings.list(Setting.ADVERTISE_CLIENT_URLS));
+        };
     }
 
-    /** The clients move while all members still have the settings of the phase before. */
-    private Phase actual(Map<String, Phase> members) {
-        Phase first = Collections.min(members.values());
+    private static boolean hasTls(List<String> urls) {
+        return urls.stream().map(Endpoint::new).anyMatch(Endpoint::secure);
+    }
+
+    /** The switch in the last phase that a member has reached. What could not be read may be the first to have the recorded phase. */
+    public TlsSwitch actual() {
+        if (members.isEmpty()) {
+            return recorded;
+        }
         Phase last = Collections.max(members.values());
-        if (phases().indexOf(last) - phases().indexOf(first) > 1) {
-            List<String> behind = members.keySet().stream()
-                    .filter(name -> members.get(name) == first)
-                    .toList();
+        boolean next =
+                distance(Collections.min(members.values()), recorded.phase()) == 1 && last.isBefore(recorded.phase());
+        // The clients move while all members still have the settings of the phase before.
+        return next && (!unread.isEmpty() || recorded.phase() == Phase.CLIENTS_MOVE) ? recorded : recorded.in(last);
+    }
+
+    public List<String> notes() {
+        List<String> notes = new ArrayList<>();
+        if (!unread.isEmpty()) {
+            notes.add("warning: the phase of the switch to TLS was not checked against %s, which could not be read"
+                    .formatted(StepDescription.inSentence(unread)));
+        }
+        if (!actual().equals(recorded)) {
+            notes.add("the hosts show another phase of the switch to TLS than this machine had recorded: "
+                    + actual().phase().text());
+        }
+        return notes;
+    }
+
+    /** @throws OperatorException if members are so far apart that the next restart would cut one off */
+    void requireTogether(String cluster) {
+        List<String> behind = members.entrySet().stream()
+                .filter(member -> distance(member.getValue(), actual().phase()) > 1)
+                .map(Map.Entry::getKey)
+                .toList();
+        if (!behind.isEmpty()) {
             throw OperatorException.of(
                     ExitCode.ERROR,
                     "cannot continue the switch of %s to TLS: the settings of %s lack a phase that is recorded as complete"
-                            .formatted(cluster.name(), StepDescription.inSentence(behind)),
+                            .formatted(cluster, StepDescription.inSentence(behind)),
                     "rebuild %s with 'member replace', which gives it the settings of the present phase"
                             .formatted(behind.size() == 1 ? "that member" : "each of these members"));
         }
-        return first == Phase.BOTH_SCHEMES && recorded().phase() == Phase.CLIENTS_MOVE ? Phase.CLIENTS_MOVE : last;
     }
 
-    /** The phase that each member has reached; empty if that is not known for all. */
-    private Optional<Map<String, Phase>> ofMembers() throws InterruptedException {
-        try {
-            List<String> names =
-                    cluster.current().stream().map(NodeLayout::name).toList();
-            List<Optional<Phase>> phases = ParallelWork.onHosts(names, this::ofFiles);
-            if (names.isEmpty() || phases.contains(Optional.<Phase>empty())) {
-                return Optional.empty();
-            }
-            Map<String, Phase> members = new LinkedHashMap<>();
-            names.forEach(
-                    name -> members.put(name, phases.get(names.indexOf(name)).orElseThrow()));
-            return withListedUrls(members);
-        } catch (OperatorException _) {
-            return Optional.empty();
-        }
-    }
-
-    /** A member gets its new peer URL in the member list before its files. Without that list, only the record knows. */
-    private Optional<Map<String, Phase>> withListedUrls(Map<String, Phase> members) throws InterruptedException {
-        if (!recorded().ofPeers() || Collections.max(members.values()) != Phase.PEER_CERTIFICATES) {
-            return Optional.of(members);
-        }
-        return cluster.etcd().tryProbe().map(state -> {
-            state.listed().stream()
-                    .filter(member -> member.peerUrls().stream().anyMatch(url -> url.startsWith("https:")))
-                    .forEach(member -> members.replace(member.name(), Phase.PEERS));
-            return members;
-        });
-    }
-
-    /** The phase whose settings differ least from the files of {@code member}. Other edits differ from all phases alike. */
-    private Optional<Phase> ofFiles(String member) throws InterruptedException {
-        var stages = new TlsStages(cluster, recorded(), PlanOptions.NONE, TurnOnTls.Reconnection.NONE);
-        Map<Phase, Long> differences = new EnumMap<>(Phase.class);
-        for (Phase phase : phases()) {
-            OperationContext wanted = phase == Phase.CLIENTS_MOVE ? withOnlyTls(stages) : stages.in(phase);
-            changedText(wanted, member).ifPresent(length -> differences.put(phase, length));
-        }
-        return differences.size() < phases().size()
-                ? Optional.empty()
-                : differences.keySet().stream().min(Comparator.comparing(differences::get));
-    }
-
-    /** The cluster file may no longer have the modes that the switch leads to. */
-    private OperationContext withOnlyTls(TlsStages stages) {
-        ClusterSpec last = recorded()
-                .in(Phase.CLIENTS_MOVE)
-                .applyTo(cluster.cluster().document().spec());
-        TlsSpec tls = last.tls();
-        var complete = new TlsSpec(tls.clients(), tls.peers(), tls.min(), tls.max(), tls.ciphers());
-        return stages.as(
-                new KnownCluster(
-                        cluster.cluster().document(),
-                        last.withConfiguration(last.configuration().withTls(complete)),
-                        cluster.clusterDirectory()),
-                _ -> Optional.empty());
-    }
-
-    private static Optional<Long> changedText(OperationContext wanted, String member) throws InterruptedException {
-        long length = 0;
-        for (Step step : TlsRestart.edits(wanted).steps()) {
-            StepState state = step.target().equals(member) ? step.inspect() : StepState.done();
-            if (state instanceof StepState.Needed needed) {
-                length += needed.changes().stream()
-                        .filter(Change.LineChange.class::isInstance)
-                        .mapToLong(change -> change.text().length())
-                        .sum();
-            } else if (!(state instanceof StepState.Done)) {
-                return Optional.empty();
-            }
-        }
-        return Optional.of(length);
+    /** The plain phase is not in the list, and so comes right before its first. */
+    private int distance(Phase from, Phase to) {
+        return recorded.phases().indexOf(to) - recorded.phases().indexOf(from);
     }
 }

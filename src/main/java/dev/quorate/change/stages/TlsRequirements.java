@@ -4,7 +4,6 @@ import dev.quorate.adapter.x509.CertificateProfile;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.OperationContext;
-import dev.quorate.cluster.home.AppliedFile;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.node.NodeLayout;
@@ -34,7 +33,7 @@ record TlsRequirements(KnownCluster cluster, TlsSwitch change) {
                     "the adopted cluster file has not been compared with all hosts yet",
                     "undo the change and run 'cluster up'; then turn TLS on");
         }
-        if (AppliedFile.of(cluster)
+        if (cluster.lastComplete()
                 .filter(before -> !before.etcd().version().equals(wanted.etcd().version()))
                 .isPresent()) {
             throw alsoChanges("the version of etcd");
@@ -107,7 +106,7 @@ record TlsRequirements(KnownCluster cluster, TlsSwitch change) {
     /** With a separate port for HTTP, etcd cannot serve both schemes on its client port, as it must while clients change to TLS. */
     private void requireOneClientPort(ClusterSpec wanted) {
         Setting option = Setting.LISTEN_CLIENT_HTTP_URLS;
-        boolean separate = Stream.concat(Stream.of(wanted), AppliedFile.of(cluster).stream())
+        boolean separate = Stream.concat(Stream.of(wanted), cluster.lastComplete().stream())
                 .flatMap(spec -> spec.members().stream()
                         .map(member -> new MemberSettings(spec.on(member)).of(member, MemberSettings.State.NEW)))
                 .anyMatch(settings -> settings.get(option).isPresent());

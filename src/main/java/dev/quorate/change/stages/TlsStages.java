@@ -31,9 +31,19 @@ import java.util.function.Function;
  * A phase is recorded before its first restart. A run that continues begins with the recorded phase, because an earlier one would
  * take TLS away from members that already have it.
  *
- * @param change in the recorded phase
+ * @param change in the phase that the hosts show
+ * @param recorded the record when the plan was made, which a preview has not corrected
  */
-record TlsStages(OperationContext cluster, TlsSwitch change, PlanOptions options, TurnOnTls.Reconnection reconnection) {
+record TlsStages(
+        OperationContext cluster,
+        TlsSwitch change,
+        PlanOptions options,
+        TurnOnTls.Reconnection reconnection,
+        Optional<TlsSwitch> recorded) {
+
+    TlsStages(OperationContext cluster, TlsSwitch change, PlanOptions options, TurnOnTls.Reconnection reconnection) {
+        this(cluster, change, options, reconnection, TlsSwitchRecord.of(cluster.clusterDirectory()));
+    }
 
     List<Stage> forward() {
         OperationContext present = in(change.phase());
@@ -200,11 +210,12 @@ record TlsStages(OperationContext cluster, TlsSwitch change, PlanOptions options
 
     private boolean hasReached(Phase phase) {
         return TlsSwitchRecord.of(cluster.clusterDirectory())
-                .filter(recorded -> !recorded.phase().isBefore(phase))
+                .map(now -> recorded.equals(Optional.of(now)) ? change : now)
+                .filter(now -> !now.phase().isBefore(phase))
                 .isPresent();
     }
 
-    OperationContext in(Phase phase) {
+    private OperationContext in(Phase phase) {
         return as(cluster.cluster().during(change.in(phase)), _ -> Optional.empty());
     }
 
@@ -220,7 +231,7 @@ record TlsStages(OperationContext cluster, TlsSwitch change, PlanOptions options
                 name -> plain.stream().filter(node -> node.name().equals(name)).findFirst());
     }
 
-    OperationContext as(KnownCluster described, Function<String, Optional<Node>> former) {
+    private OperationContext as(KnownCluster described, Function<String, Optional<Node>> former) {
         List<NodeLayout> all = described.layouts(cluster.hosts()).stream()
                 .map(layout -> layout.after(former.apply(layout.name())))
                 .toList();

@@ -26,7 +26,7 @@ import java.util.Set;
  *
  * @param up the operation that it takes the place of
  */
-public record TurnOnTls(ClusterUp up, TlsSwitch change, Reconnection reconnection) implements ClusterOperation {
+public record TurnOnTls(ClusterUp up, Reconnection reconnection) implements ClusterOperation {
 
     /** Makes the session and the saved context connect to a cluster in the way that it is now described. */
     @FunctionalInterface
@@ -41,14 +41,19 @@ public record TurnOnTls(ClusterUp up, TlsSwitch change, Reconnection reconnectio
 
     /** The operation that makes {@code cluster} match its file: the switch to TLS if one is due, else {@code up}. */
     public static ClusterOperation orElse(ClusterUp up, KnownCluster cluster, Reconnection reconnection) {
-        return cluster.tlsSwitch()
-                .<ClusterOperation>map(change -> {
-                    if (!goesBack(cluster, change)) {
-                        new TlsRequirements(cluster, change).require();
-                    }
-                    return new TurnOnTls(up, change, reconnection);
-                })
-                .orElse(up);
+        if (cluster.applied().tlsSwitch().isPresent()) {
+            return new TurnOnTls(up, reconnection); // what is possible depends on the phase that the hosts show
+        }
+        Optional<TlsSwitch> change = cluster.tlsSwitch();
+        change.ifPresent(wanted -> new TlsRequirements(cluster, wanted).require());
+        return change.isPresent() ? new TurnOnTls(up, reconnection) : up;
+    }
+
+    /** The cluster to run {@link #orElse} on. A switch that its file asks for begins with plain members. */
+    public static KnownCluster start(KnownCluster cluster) {
+        return cluster.isSwitchingToTls()
+                ? cluster
+                : cluster.tlsSwitch().map(cluster::during).orElse(cluster);
     }
 
     /** Whether the operator has taken the change out of the cluster file again before the switch was complete. */
@@ -67,13 +72,26 @@ public record TurnOnTls(ClusterUp up, TlsSwitch change, Reconnection reconnectio
     }
 
     @Override
+    public void survey(OperationContext cluster) throws InterruptedException {
+        if (cluster.cluster().applied().tlsSwitch().isPresent()) {
+            TlsProgress.read(cluster).requireTogether(cluster.name());
+        }
+    }
+
+    @Override
     public List<Stage> plan(OperationContext cluster) {
+        TlsSwitch change = cluster.cluster().tlsSwitch().orElseThrow();
         TlsStages stages = new TlsStages(cluster, change, up.options(), reconnection);
-        return goesBack(cluster.cluster(), change) ? stages.back() : stages.forward();
+        if (goesBack(cluster.cluster(), change)) {
+            return stages.back();
+        }
+        new TlsRequirements(cluster.cluster(), change).require();
+        return stages.forward();
     }
 
     @Override
     public List<ClientChange> clientChanges(OperationContext cluster) {
+        TlsSwitch change = cluster.cluster().tlsSwitch().orElseThrow();
         List<ClientChange> changes =
                 new ArrayList<>(LimitChange.of(cluster.all()).stream().toList());
         if (change.ofClients() && !goesBack(cluster.cluster(), change)) {
@@ -104,6 +122,7 @@ public record TurnOnTls(ClusterUp up, TlsSwitch change, Reconnection reconnectio
 
     @Override
     public String wayBackForClients(KnownCluster cluster) {
+        TlsSwitch change = cluster.tlsSwitch().orElseThrow();
         return goesBack(cluster, change) || !change.ofClients()
                 ? up.wayBackForClients(cluster)
                 : "set configuration.tls.clients to none in %s, and run 'cluster up %s'"

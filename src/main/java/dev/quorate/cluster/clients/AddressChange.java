@@ -3,7 +3,6 @@ package dev.quorate.cluster.clients;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.AtomicFile;
-import dev.quorate.cluster.home.AppliedFile;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.model.application.Application;
@@ -56,7 +55,7 @@ public record AddressChange(List<String> before, List<String> after, Set<String>
     public static Optional<ClientChange> sinceApplied(KnownCluster cluster) {
         ClusterSpec spec = cluster.spec();
         List<String> after = urls(spec, spec.members());
-        return AppliedFile.of(cluster).flatMap(applied -> {
+        return cluster.lastComplete().flatMap(applied -> {
             boolean samePort = applied.configuration().ports().client()
                     == spec.configuration().ports().client();
             List<String> before = applied.members().stream()

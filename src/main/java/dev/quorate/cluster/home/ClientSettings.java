@@ -53,7 +53,7 @@ public final class ClientSettings {
         Optional<FileNames> client = client(spec);
         boolean here = client.filter(files -> Files.exists(store.directory().resolve(files.certificate())))
                 .isPresent();
-        if (clusterDirectory.isAdopted() && !here && !AppliedFile.isWithoutCertificates(clusterDirectory)) {
+        if (clusterDirectory.isAdopted() && !here && !new AppliedJournal(clusterDirectory).isWithoutCertificates()) {
             return wayIn.to(spec.name())
                     .filter(saved -> !Files.exists(clusterDirectory.memberAuthority())
                             || saved.tls()

@@ -75,23 +75,37 @@ public final class ClusterChoice {
         return ClusterFile.read(file(values));
     }
 
-    /** @throws OperatorException if the cluster file has errors */
+    /** The cluster as its members run it. See {@link KnownCluster#withoutDraft(Path, StateDirectory)}. */
     public KnownCluster cluster(Values values) {
-        return KnownCluster.of(read(values), stateDirectory);
+        return cluster(file(values));
+    }
+
+    /** The cluster called {@code name}, for a line that has the name among other words. */
+    public KnownCluster cluster(Values values, Optional<String> name) {
+        return cluster(file(values, name));
+    }
+
+    public KnownCluster cluster(Path file) {
+        return KnownCluster.withoutDraft(file.toAbsolutePath(), stateDirectory);
     }
 
     /**
-     * The cluster called {@code name}, for a line that has the name among other words.
+     * The cluster as its file describes it, for a command that applies that file.
      *
      * @throws OperatorException if the cluster file has errors
      */
-    public KnownCluster cluster(Values values, Optional<String> name) {
-        return KnownCluster.of(ClusterFile.read(file(values, name)), stateDirectory);
+    public KnownCluster draft(Values values) {
+        return draft(values, values.get(NAME));
+    }
+
+    public KnownCluster draft(Values values, Optional<String> name) {
+        Path file = file(values, name);
+        return UnattendedRepair.isRunning() ? cluster(file) : KnownCluster.of(ClusterFile.read(file), stateDirectory);
     }
 
     /** The cluster in use, whatever the line names. */
     public KnownCluster current() {
-        return KnownCluster.of(ClusterFile.read(inUse().toAbsolutePath()), stateDirectory);
+        return cluster(inUse());
     }
 
     /** The saved cluster that is {@code statefulSet}, preferably the one in use. Files that cannot be read are skipped. */
@@ -129,7 +143,7 @@ public final class ClusterChoice {
 
     private Stream<KnownCluster> readable(String name) {
         try {
-            return Stream.of(KnownCluster.of(ClusterFile.read(files.of(name)), stateDirectory));
+            return Stream.of(cluster(files.of(name)));
         } catch (OperatorException _) {
             return Stream.empty();
         }
@@ -181,11 +195,17 @@ public final class ClusterChoice {
 
     /** The cluster that a line changes, given the values of its {@code file} and {@code name}. */
     public ChangeTarget target(Optional<Path> file, Optional<String> name) {
-        return file.map(given -> ClusterFile.load(given.toAbsolutePath()).name())
+        return file.map(given -> nameIn(ClusterFile.read(given.toAbsolutePath())))
                 .or(() -> name)
                 .or(() -> fileInUse().map(ClusterFiles::nameOf))
                 .<ChangeTarget>map(ChangeTarget.Named::new)
                 .orElseGet(ChangeTarget.InUse::new);
+    }
+
+    private String nameIn(ClusterDocument file) {
+        return file.faults().isEmpty()
+                ? file.spec().name()
+                : cluster(file.file()).name();
     }
 
     private Path existing(String name) {

@@ -116,7 +116,9 @@ public record ClusterDirectory(Path directory) {
      */
     public boolean hasCertificatesFromElsewhere() {
         return isAdopted()
-                || (Files.exists(joined()) && !hasMemberCertificates() && !AppliedFile.isWithoutCertificates(this));
+                || (Files.exists(joined())
+                        && !hasMemberCertificates()
+                        && !new AppliedJournal(this).isWithoutCertificates());
     }
 
     /** Whether Quorate issued them, but on another machine. */
@@ -128,6 +130,10 @@ public record ClusterDirectory(Path directory) {
         PkiStore store = PkiStore.at(pki(), Clock.systemUTC());
         return store.hasMemberCertificates()
                 || store.below(ClusterAuthority.PEER_DIRECTORY).hasMemberCertificates();
+    }
+
+    Path target() {
+        return path(StateFile.TARGET);
     }
 
     Path moves() {

@@ -8,7 +8,6 @@ import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.MemberUrls;
-import dev.quorate.model.spec.file.ClusterFile;
 import dev.quorate.model.spec.file.ClusterFiles;
 import dev.quorate.session.StateDirectory;
 import java.net.URI;
@@ -36,9 +35,10 @@ public record ConfiguredPagePorts(Supplier<StateDirectory> stateDirectory) imple
                 .toList();
     }
 
-    private static Stream<NodeSettings> settings(Path file, Endpoint endpoint) {
+    private Stream<NodeSettings> settings(Path file, Endpoint endpoint) {
         try {
-            ClusterSpec spec = ClusterFile.load(file);
+            ClusterSpec spec =
+                    KnownCluster.withoutDraft(file, stateDirectory.get()).spec();
 
             return spec.members().stream()
                     .filter(member -> new Endpoint(new MemberUrls(spec).advertiseClients(member))

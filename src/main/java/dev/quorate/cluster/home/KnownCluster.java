@@ -17,9 +17,13 @@ import dev.quorate.model.spec.TlsSwitch;
 import dev.quorate.model.spec.TlsSwitch.Modes;
 import dev.quorate.model.spec.file.ClusterDocument;
 import dev.quorate.model.spec.file.ClusterFile;
+import dev.quorate.model.spec.file.ClusterFiles;
 import dev.quorate.model.spec.file.ClusterText;
+import dev.quorate.model.spec.file.FileEdits;
+import dev.quorate.model.spec.file.SettingPath;
 import dev.quorate.session.StateDirectory;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -29,8 +33,23 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/** A cluster as its file describes it, and the directory with its other files. */
-public record KnownCluster(ClusterDocument document, ClusterSpec spec, ClusterDirectory clusterDirectory) {
+/**
+ * A cluster as one command sees it, and the directory with its other files.
+ *
+ * @param document the settings that the command works with, under the path of the cluster file
+ * @param applied what the members ran when the command began
+ * @param unedited the text that the command has started from in place of the cluster file; empty if it uses that file as it is
+ */
+public record KnownCluster(
+        ClusterDocument document,
+        ClusterSpec spec,
+        ClusterDirectory clusterDirectory,
+        AppliedSettings applied,
+        Optional<String> unedited) {
+
+    public KnownCluster(ClusterDocument document, ClusterSpec spec, ClusterDirectory clusterDirectory) {
+        this(document, spec, clusterDirectory, AppliedSettings.read(clusterDirectory), Optional.empty());
+    }
 
     /** @throws OperatorException if the file has errors */
     public static KnownCluster of(ClusterDocument document, StateDirectory stateDirectory) {
@@ -41,46 +60,95 @@ public record KnownCluster(ClusterDocument document, ClusterSpec spec, ClusterDi
 
     /** @throws OperatorException if the file has errors */
     public static KnownCluster of(ClusterDocument document, ClusterDirectory clusterDirectory) {
-        return new KnownCluster(document, TlsSwitchRecord.applyTo(document.spec(), clusterDirectory), clusterDirectory);
+        AppliedSettings applied = AppliedSettings.read(clusterDirectory);
+        return new KnownCluster(document, applied.inPhase(document), clusterDirectory, applied, Optional.empty());
     }
 
-    /** The same cluster file, with the records as they are now. */
+    /**
+     * The cluster of {@code file} as its members run it, whatever has been edited in that file since.
+     *
+     * @throws OperatorException if the file has errors, and nothing has been applied
+     */
+    public static KnownCluster withoutDraft(Path file, StateDirectory stateDirectory) {
+        ClusterDocument draft = ClusterFile.read(file);
+        List<String> saved = new ClusterFiles(stateDirectory.clusters()).names();
+        String place = ClusterFiles.nameOf(file);
+        if (saved.contains(place)) {
+            var directory = new ClusterDirectory(stateDirectory.cluster(place));
+            if (directory.file().toAbsolutePath().equals(file.toAbsolutePath()) && Files.exists(directory.joined())) {
+                return withoutDraft(draft, directory);
+            }
+        }
+        String name = (saved.contains(draft.faulty().name()) ? draft.faulty() : draft.spec()).name();
+        return withoutDraft(draft, new ClusterDirectory(stateDirectory.cluster(name)));
+    }
+
+    /** Like {@link #withoutDraft(Path, StateDirectory)}. */
+    public static KnownCluster withoutDraft(ClusterDocument draft, ClusterDirectory clusterDirectory) {
+        return ClusterDraft.leaveOut(draft, clusterDirectory);
+    }
+
+    /** The same cluster as its members run it now. */
+    public KnownCluster withoutDraft() {
+        return withoutDraft(unedited.isPresent() ? ClusterFile.read(document.file()) : document, clusterDirectory);
+    }
+
+    /** The edits of its cluster file that have not been applied. */
+    public ClusterDraft draft() {
+        return new ClusterDraft(this);
+    }
+
+    /** The same settings, with the records as they are now. */
     public KnownCluster reread() {
-        return of(document, clusterDirectory);
+        AppliedSettings now = AppliedSettings.read(clusterDirectory);
+        return new KnownCluster(
+                document, now.inPhase(document), clusterDirectory, now, unedited.map(_ -> document.text()));
     }
 
-    /** The same cluster, as the file in its directory describes it now. */
+    /** The same cluster, as its directory describes it now, without a draft. */
     public KnownCluster saved() {
-        return of(ClusterFile.read(clusterDirectory.file()), clusterDirectory);
+        return withoutDraft(ClusterFile.read(clusterDirectory.file()), clusterDirectory);
     }
 
     /** The same cluster in another phase of a switch to TLS. */
     public KnownCluster during(TlsSwitch change) {
-        return new KnownCluster(document, change.applyTo(document.spec()), clusterDirectory);
+        return new KnownCluster(document, change.applyTo(document.spec()), clusterDirectory, applied, unedited);
     }
 
-    /**
-     * The same cluster with the TLS settings that its members serve with, although its file may already turn TLS on.
-     *
-     * @throws OperatorException see {@link #tlsSwitch}
-     */
-    public KnownCluster asServed() {
-        return tlsSwitch().map(this::during).orElse(this);
-    }
-
-    /** Like {@link #asServed}, for an operation that applies no file, and so does not care whether its change of TLS is possible. */
-    public KnownCluster asRunning() {
-        if (isSwitchingToTls() || !changesTls()) {
-            return this;
-        }
-        var tls = AppliedFile.of(this).orElseThrow().tls();
+    /** The same cluster, whose hosts show the phase of {@code change} instead of the recorded one. */
+    public KnownCluster foundIn(TlsSwitch change) {
         return new KnownCluster(
-                document, spec.withConfiguration(spec.configuration().withTls(tls)), clusterDirectory);
+                document, change.applyTo(document.spec()), clusterDirectory, applied.during(change), unedited);
     }
 
     /** The same cluster after a switch to TLS. */
     public KnownCluster switched() {
-        return new KnownCluster(document, document.spec(), clusterDirectory);
+        return new KnownCluster(document, document.spec(), clusterDirectory, applied, unedited);
+    }
+
+    /**
+     * For rebuilding {@code member} in the middle of a change: it gets back the options that it had. Its version, addresses and ports
+     * are those of the target, because the other members may already depend on them.
+     */
+    public KnownCluster withOptionsOf(String member) {
+        Optional<ClusterDocument> own = applied.of(member)
+                .filter(file -> file.spec().member(member).isPresent())
+                .filter(file -> file.spec().etcd().version().equals(spec.etcd().version()));
+        if (applied.isUniform() || own.isEmpty()) {
+            return this;
+        }
+        String text = new FileEdits(
+                        applied.inForce().orElse(document).text(), own.get().text())
+                .madeIn(document.text(), SettingPath::isTuning);
+        ClusterDocument rebuilt = ClusterDocument.parse(document.file(), text);
+        return rebuilt.faults().isEmpty()
+                ? new KnownCluster(rebuilt, applied.inPhase(rebuilt), clusterDirectory, applied, Optional.of(text))
+                : this;
+    }
+
+    /** The cluster as all its hosts matched it last; empty if that is not known, or if it has not been created yet. */
+    public Optional<ClusterSpec> lastComplete() {
+        return isNew() ? Optional.empty() : applied.complete().map(applied::inPhase);
     }
 
     /**
@@ -91,7 +159,8 @@ public record KnownCluster(ClusterDocument document, ClusterSpec spec, ClusterDi
      */
     public KnownCluster with(UnaryOperator<ClusterText> change) {
         String text = change.apply(new ClusterText(document.text())).text();
-        return of(ClusterDocument.parse(document.file(), text), clusterDirectory);
+        ClusterDocument changed = ClusterDocument.parse(document.file(), text);
+        return new KnownCluster(changed, applied.inPhase(changed), clusterDirectory, applied, unedited);
     }
 
     public String name() {
@@ -101,19 +170,19 @@ public record KnownCluster(ClusterDocument document, ClusterSpec spec, ClusterDi
     /** The members on their hosts. {@code hosts} returns the host of a member. */
     public List<NodeLayout> layouts(Function<NodeSpec, Host> hosts) {
         JoinedMembers joined = JoinedMembers.of(clusterDirectory);
-        Optional<ClusterSpec> applied = AppliedFile.of(this);
+        Optional<ClusterSpec> complete = lastComplete();
         return spec.members().stream()
-                .map(member -> layout(member, hosts.apply(member), joined, applied))
+                .map(member -> layout(member, hosts.apply(member), joined, complete))
                 .toList();
     }
 
-    private NodeLayout layout(NodeSpec member, Host host, JoinedMembers joined, Optional<ClusterSpec> applied) {
-        Optional<Node> former = new CompletedMoves(clusterDirectory)
-                .of(member.name())
+    private NodeLayout layout(NodeSpec member, Host host, JoinedMembers joined, Optional<ClusterSpec> complete) {
+        Optional<Node> former = Optional.ofNullable(applied.switched().get(member.name()))
+                .map(applied::inPhase)
                 .flatMap(moved -> formerNode(moved, member, host))
                 .filter(moved ->
                         new MemberMove(moved, formerNode(spec, member, host).orElseThrow()).isNeeded())
-                .or(() -> applied.flatMap(before -> formerNode(before, member, host)))
+                .or(() -> complete.flatMap(before -> formerNode(before, member, host)))
                 .filter(old -> joined.has(member.name()) || joined.has(old.name()));
         boolean known = former.isPresent() || joined.has(member.name());
         State state = known || joined.names().isEmpty() ? State.NEW : State.EXISTING;
@@ -134,7 +203,7 @@ public record KnownCluster(ClusterDocument document, ClusterSpec spec, ClusterDi
                 || Files.exists(clusterDirectory.adoptionVerified())) {
             return Optional.empty();
         }
-        return AppliedFile.of(this).or(() -> Optional.of(spec));
+        return lastComplete().or(() -> Optional.of(spec));
     }
 
     /**
@@ -152,7 +221,7 @@ public record KnownCluster(ClusterDocument document, ClusterSpec spec, ClusterDi
 
     /** Whether a member has another address than when the hosts matched the file last. */
     public boolean hasNewAddresses() {
-        return AppliedFile.of(this).stream()
+        return lastComplete().stream()
                 .flatMap(applied -> applied.members().stream())
                 .anyMatch(before -> spec.member(before.name())
                         .filter(now -> !now.address().equals(before.address()))
@@ -180,11 +249,11 @@ public record KnownCluster(ClusterDocument document, ClusterSpec spec, ClusterDi
                                     + " can still be abandoned")
                             .formatted(to.clients().word(), to.peers().word(), document.file()));
         }
-        Optional<ClusterSpec> applied = AppliedFile.of(this);
+        Optional<ClusterSpec> complete = lastComplete();
         Optional<TlsSwitch> change =
-                underWay.or(() -> applied.flatMap(before -> TlsSwitch.between(Modes.of(before), wanted)));
+                underWay.or(() -> complete.flatMap(before -> TlsSwitch.between(Modes.of(before), wanted)));
         if (change.filter(TlsSwitch::ofPeers).isEmpty()
-                && applied.filter(before -> ClusterAuthority.of(before).size()
+                && complete.filter(before -> ClusterAuthority.of(before).size()
                                 != ClusterAuthority.of(spec).size())
                         .isPresent()) {
             throw OperatorException.of(
@@ -232,7 +301,7 @@ public record KnownCluster(ClusterDocument document, ClusterSpec spec, ClusterDi
     /** Whether a port has another TLS mode than when the hosts matched the file last, or is getting one. */
     public boolean changesTls() {
         return isSwitchingToTls()
-                || AppliedFile.of(this)
+                || lastComplete()
                         .map(ClusterSpec::tls)
                         .filter(before -> before.clients() != spec.tls().clients()
                                 || before.peers() != spec.tls().peers())
@@ -251,29 +320,26 @@ public record KnownCluster(ClusterDocument document, ClusterSpec spec, ClusterDi
                 .toList();
     }
 
-    /** Whether the file on this machine has the content of {@code document}. */
-    private boolean isKept() {
-        return Files.exists(document.file())
-                && ClusterFile.read(document.file()).text().equals(document.text());
-    }
-
     /**
-     * Writes the file if it was changed in memory, and a copy under the cluster's name, so that later commands need
-     * only the name.
+     * Makes these settings the target of a change. Writes the file if it was changed in memory, and a copy under the cluster's name, so
+     * that later commands need only the name.
      */
     public void keep() {
-        AppliedFile.keepCopy(this);
-        if (!isKept()) {
-            ClusterFile.write(document.file(), document.text(), true);
+        if (isNew()) {
+            recordApplied(); // what an earlier cluster with this name has left says nothing about this one
+        } else {
+            new AppliedJournal(clusterDirectory).update(settings -> settings.towards(document));
         }
-        if (!document.file().equals(clusterDirectory.file())) {
-            ClusterFile.write(clusterDirectory.file(), document.text(), true);
-        }
+        draft().filesWith(document.text()).forEach((file, text) -> {
+            if (!Files.exists(file) || !ClusterFile.read(file).text().equals(text)) {
+                ClusterFile.write(file, text, true);
+            }
+        });
     }
 
     /** Records that all hosts match the file. From then on, the next file is compared with this one. */
     public void recordApplied() {
-        AppliedFile.keep(clusterDirectory, document);
+        new AppliedJournal(clusterDirectory).complete(document);
     }
 
     /** The cluster's certificates and keys on this machine. */

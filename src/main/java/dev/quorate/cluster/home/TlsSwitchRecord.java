@@ -2,7 +2,7 @@ package dev.quorate.cluster.home;
 
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.base.files.AtomicFile;
 import dev.quorate.model.spec.TlsMode;
 import dev.quorate.model.spec.TlsSwitch;
 import dev.quorate.model.spec.TlsSwitch.Modes;
@@ -62,8 +62,12 @@ public final class TlsSwitchRecord {
         return "%s %s %s\n".formatted(port, from, to);
     }
 
-    /** {@code spec} in the recorded phase, if there is one. */
-    static ClusterSpec applyTo(ClusterSpec spec, ClusterDirectory clusterDirectory) {
-        return of(clusterDirectory).map(change -> change.applyTo(spec)).orElse(spec);
+    /** @throws OperatorException if the record cannot be written */
+    public static void write(ClusterDirectory clusterDirectory, TlsSwitch change) {
+        try {
+            AtomicFile.write(clusterDirectory.tlsSwitch(), text(change));
+        } catch (IOException e) {
+            throw OperatorException.of(ExitCode.IO, "cannot write " + clusterDirectory.tlsSwitch(), e);
+        }
     }
 }

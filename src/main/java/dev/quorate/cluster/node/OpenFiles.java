@@ -92,7 +92,7 @@ public record OpenFiles(Node node, List<String> report) {
             return Optional.of(new StepState.Blocked(
                     "the wal-dir of %s is the relative path %s, and the working directory of its etcd is not known"
                             .formatted(node.name(), node.logDirectory()),
-                    "write the absolute path as wal-dir in the cluster file"));
+                    "write the absolute path as wal-dir in the cluster file, and run 'cluster up --update-file'"));
         }
         if (areUnknown()) {
             return Optional.of(new StepState.Blocked(

@@ -1,6 +1,7 @@
 package dev.quorate.cluster.records;
 
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.cluster.home.AppliedSettings;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.ClusterLock;
 import dev.quorate.cluster.home.TlsSwitchRecord;
@@ -11,7 +12,6 @@ import dev.quorate.model.pki.AuthorityRotation;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.TlsSwitch;
-import dev.quorate.model.spec.file.ClusterFile;
 import java.nio.file.Files;
 import java.time.Clock;
 import java.util.List;
@@ -101,7 +101,10 @@ public final class UnfinishedOperations {
 
     private boolean isInClusterFile(String member) {
         try {
-            return ClusterFile.read(cluster.file()).spec().member(member).isPresent();
+            return AppliedSettings.read(cluster)
+                    .inForce()
+                    .map(file -> file.spec().member(member).isPresent())
+                    .orElse(true);
         } catch (OperatorException _) {
             return true;
         }

@@ -13,6 +13,8 @@ public enum StateFile {
     APPLIED("applied.yaml", Format.CLUSTER_FILE, Sharing.WITH_FILE, Deletion.WITH_CLUSTER, Trait.DESCRIBES_FILE),
     /** For each member that has been switched since then, the cluster file that it has got. */
     MOVES("moves/*", Format.CLUSTER_FILE, Sharing.WITH_FILE, Deletion.WITH_CLUSTER),
+    /** The cluster file that a change has begun to apply: {@code AppliedJournal}. The hosts get it as their cluster file. */
+    TARGET("target.yaml", Deletion.WITH_CLUSTER),
     /** Marks a cluster that Quorate did not build. Its hosts keep their files when it is removed, so the mark stays. */
     ADOPTED("adopted", Format.CLUSTER_NAME, Sharing.WITH_FILE, Deletion.NEVER, Trait.DESCRIBES_FILE),
     /** Marks an adopted cluster whose file has been compared with all hosts. */

@@ -75,7 +75,7 @@ record RecordProbe(EvidenceCollector collector, StateDirectory stateDirectory) {
         if (standing == CopyComparison.Standing.BEHIND && !known.isNew() && !found.outdatesLogin(update.record())) {
             boolean differs = found.copy().differsFrom(update.record());
             update.apply(CommandNotes::say);
-            return differs ? Optional.of(cluster.as(known.reread(), Optional.empty())) : Optional.empty();
+            return differs ? Optional.of(cluster.as(known.withoutDraft(), Optional.empty())) : Optional.empty();
         }
         CommandNotes.say("warning: %s; %s".formatted(found.summary(), found.remedy()));
         if (standing == CopyComparison.Standing.FORKED || !found.isSafeToUpdate(update.record())) {

@@ -126,7 +126,7 @@ final class SettingDetectors {
                                 .flatMap(found -> found.unusedDirectory(wanted, member.misconfigured())))
                         .ifPresent(setting -> remedies.put(
                                 member.name(),
-                                "set %s again, %s (if you have moved the data, correct the cluster file instead)"
+                                "set %s again, %s (if you have moved the data, correct the cluster file and run 'cluster up --update-file' instead)"
                                         .formatted(
                                                 setting,
                                                 lost
@@ -147,7 +147,7 @@ final class SettingDetectors {
                 .flatMap(wanted ->
                         evidence.settings().of(member.name()).flatMap(found -> found.unusedDirectory(wanted, false)))
                 .map(setting ->
-                        "Quorate found no data at %s, but the host's settings have another directory; if you have moved the data there, put it in the cluster file too, and otherwise change the setting back"
+                        "Quorate found no data at %s, but the host's settings have another directory; if you have moved the data there, put it in the cluster file too and run 'cluster up --update-file'; otherwise change the setting back"
                                 .formatted(setting));
     }
 

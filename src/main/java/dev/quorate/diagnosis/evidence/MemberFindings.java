@@ -5,7 +5,6 @@ import dev.quorate.adapter.remote.ServiceStatus.State;
 import dev.quorate.backup.schedule.ScheduleStatus;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.cluster.data.MemberData;
-import dev.quorate.cluster.home.AppliedFile;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.EditScope;
 import dev.quorate.cluster.node.HostFact;
@@ -62,7 +61,7 @@ public record MemberFindings(
         boolean configured = differences.isEmpty()
                 && (data.isPresent() ? node.joined() || cluster.isNew() : cluster.isNew() && service == State.DEAD);
         MemberInstallation installation = MemberInstallation.of(layout, data, configured, cluster.pki(clock), peers);
-        boolean pending = !differences.isEmpty() && !AppliedFile.isCurrent(cluster);
+        boolean pending = !differences.isEmpty() && !cluster.applied().isUniform();
         if (service == State.RUNNING
                 && !pending
                 && !cluster.changesTls()

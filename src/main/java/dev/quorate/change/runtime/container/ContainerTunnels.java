@@ -12,12 +12,11 @@ import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.container.ContainerInspector;
-import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.HostSettings;
 import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.spec.ContainerSpec;
 import dev.quorate.model.spec.MemberUrls;
-import dev.quorate.model.spec.file.ClusterFile;
 import dev.quorate.model.spec.file.ClusterFiles;
 import dev.quorate.session.StateDirectory;
 import java.io.IOException;
@@ -49,8 +48,8 @@ public final class ContainerTunnels implements Tunnels, AutoCloseable {
         ClusterFiles files = new ClusterFiles(stateDirectory.get().clusters());
         return files.names().stream()
                 .filter(name -> endpoint.host().endsWith("." + name + ContainerSpec.TUNNEL_DOMAIN))
-                .map(name -> ClusterFile.load(
-                        new ClusterDirectory(stateDirectory.get().cluster(name)).file()))
+                .map(name -> KnownCluster.withoutDraft(files.of(name), stateDirectory.get())
+                        .spec())
                 .flatMap(cluster -> cluster.members().stream()
                         .filter(member ->
                                 new MemberUrls(cluster).advertiseClients(member).equals(endpoint.text()))

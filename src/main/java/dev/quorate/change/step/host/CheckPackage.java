@@ -49,7 +49,7 @@ public final class CheckPackage implements CheckStep {
                 ? StepState.done()
                 : StepState.blocked(
                         "%s is etcd %s, not %s".formatted(node.program().etcd(), installed.get(), wanted),
-                        "set that version in the cluster file, or install etcd from a release");
+                        "set that version in the cluster file and run 'cluster up --update-file', or install etcd from a release");
     }
 
     private StepState offer() throws InterruptedException {

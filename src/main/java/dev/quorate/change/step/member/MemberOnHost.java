@@ -190,7 +190,7 @@ public record MemberOnHost(NodeLayout layout) {
     }
 
     /** Empty if its files cannot be understood. New files are the repair for that. */
-    private Optional<NodeSettings> configured() throws InterruptedException {
+    public Optional<NodeSettings> configured() throws InterruptedException {
         try {
             Optional<MemberTexts> texts = layout.runtime().definitions().texts(layout);
             if (texts.isPresent() || layout.adopted()) {

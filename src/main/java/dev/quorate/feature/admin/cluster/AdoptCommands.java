@@ -176,7 +176,7 @@ public record AdoptCommands(
         newCluster.write(invocation, join.name(), file.text());
         if (!invocation.get(ClusterFlags.PRINT) && !invocation.dryRun()) {
             KnownCluster cluster = join.copyRecord(file);
-            saveConnection(invocation, cluster.asRunning().spec(), true);
+            saveConnection(invocation, cluster.withoutDraft().spec(), true);
             if (cluster.isSwitchingToTls()) {
                 MemberLogin.copyIfNeeded(
                         cluster, hosts, Optional.of(offered.apply(join.name())), List.of(), invocation::note);

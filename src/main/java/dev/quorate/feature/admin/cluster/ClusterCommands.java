@@ -36,6 +36,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** {@code cluster plan}, {@code up}, {@code drift}, {@code restart}, {@code guard} and {@code down}. */
 public record ClusterCommands(MemberChanges changes, CommandSpec.Handler status) implements CommandGroup {
@@ -134,17 +135,8 @@ public record ClusterCommands(MemberChanges changes, CommandSpec.Handler status)
                 .flags(ClusterChoice.FILE, SudoFlags.FILE, SudoFlags.ENVIRONMENT);
     }
 
-    private KnownCluster asServed(Invocation invocation) throws InterruptedException {
-        KnownCluster cluster = changes.choice().cluster(invocation);
-        return changes.operations()
-                .get()
-                .access()
-                .inActualPhase(invocation, cluster)
-                .asServed();
-    }
-
     private void plan(Invocation invocation) throws InterruptedException {
-        KnownCluster cluster = asServed(invocation);
+        KnownCluster cluster = TurnOnTls.start(changes.choice().draft(invocation));
         cluster.remarks().forEach(invocation::note);
         if (invocation.get(OFFLINE)) {
             PlanReport report =
@@ -169,7 +161,7 @@ public record ClusterCommands(MemberChanges changes, CommandSpec.Handler status)
     }
 
     private void drift(Invocation invocation) throws InterruptedException {
-        KnownCluster cluster = asServed(invocation);
+        KnownCluster cluster = TurnOnTls.start(changes.choice().draft(invocation));
         PlanReport report =
                 changes.operations().get().preview().of(invocation, cluster, preview(cluster, PlanOptions.COMPARISON));
         DriftView drift = DriftView.of(report, cluster.spec(), invocation.get(FULL));
@@ -195,15 +187,16 @@ public record ClusterCommands(MemberChanges changes, CommandSpec.Handler status)
     }
 
     private void up(Invocation invocation) throws Exception {
-        KnownCluster cluster = changes.choice().cluster(invocation);
-        cluster.remarks().forEach(invocation::note);
+        boolean applies = !invocation.get(START_ONLY) && !invocation.get(UPDATE_FILE);
+        KnownCluster cluster =
+                applies ? changes.choice().draft(invocation) : changes.choice().cluster(invocation);
         requireOneMode(invocation);
         if (invocation.given(OptionChange.FLAG)) {
             setOptions(invocation, cluster);
         } else if (invocation.get(UPDATE_FILE)) {
             changes.operations().get().run(invocation, cluster, new UpdateFromHosts());
         } else if (invocation.get(START_ONLY)) {
-            changes.operations().get().run(invocation, cluster.asRunning(), new StartStoppedMembers(this::arrive));
+            changes.operations().get().run(invocation, cluster, new StartStoppedMembers(this::arrive));
         } else {
             ContextGuard.of(changes.contexts().get()).beforeBuilding(invocation, cluster);
             apply(invocation, cluster, orderOf(cluster));
@@ -222,6 +215,7 @@ public record ClusterCommands(MemberChanges changes, CommandSpec.Handler status)
     }
 
     private void setOptions(Invocation invocation, KnownCluster cluster) throws Exception {
+        cluster.remarks().forEach(invocation::note);
         KnownCluster edited = OptionChange.applyAll(invocation.get(OptionChange.FLAG), cluster);
         ClusterUp up = new ClusterUp(options(invocation), this::arrive).editingFile();
         new RollingChange(changes.operations().get(), orderOf(edited)).run(invocation, edited, up, true);
@@ -244,19 +238,28 @@ public record ClusterCommands(MemberChanges changes, CommandSpec.Handler status)
     }
 
     /** @throws OperatorException if {@code order} was given for another cluster file, whose changes this one would undo */
-    void apply(Invocation invocation, KnownCluster cluster, ChangeOrder order) throws Exception {
-        if (!isOrderOf(cluster, order)) {
-            throw OperatorException.of(
-                    ExitCode.INVALID_INPUT,
-                    "the unfinished 'cluster up' was started with a different cluster file, not with "
-                            + cluster.document().file(),
-                    "specify the original file with --file; or, to apply this file instead, run 'cluster"
-                            + " abort' and then 'cluster up'");
-        }
-        KnownCluster actual = changes.operations().get().access().inActualPhase(invocation, cluster);
+    void resume(Invocation invocation, KnownCluster cluster, ChangeOrder order) throws Exception {
+        KnownCluster begun = Stream.of(cluster, cluster.draft().takeAll())
+                .filter(each -> isOrderOf(each, order))
+                .findFirst()
+                .orElseThrow(() -> otherFile(cluster));
+        apply(invocation, begun, order);
+    }
+
+    private static OperatorException otherFile(KnownCluster cluster) {
+        return OperatorException.of(
+                ExitCode.INVALID_INPUT,
+                "the unfinished 'cluster up' was started with a different cluster file, not with "
+                        + cluster.document().file(),
+                "specify the original file with --file; or, to apply this file instead, run 'cluster"
+                        + " abort' and then 'cluster up'");
+    }
+
+    private void apply(Invocation invocation, KnownCluster cluster, ChangeOrder order) throws Exception {
+        cluster.remarks().forEach(invocation::note);
         ClusterOperation up =
-                TurnOnTls.orElse(new ClusterUp(options(invocation), this::arrive), actual, this::reconnect);
-        new RollingChange(changes.operations().get(), order).run(invocation, actual.asServed(), up, true);
+                TurnOnTls.orElse(new ClusterUp(options(invocation), this::arrive), cluster, this::reconnect);
+        new RollingChange(changes.operations().get(), order).run(invocation, TurnOnTls.start(cluster), up, true);
     }
 
     private List<String> reconnect(KnownCluster cluster) {

@@ -55,7 +55,7 @@ public record ClusterFeature(
                 adoptCommands(choice),
                 clusters,
                 new RollingCommands(choice, shared::operations, kind -> switch (kind) {
-                    case UP -> clusters::apply;
+                    case UP -> clusters::resume;
                     case RESTART -> clusters::resumeRestart;
                     case UPGRADE, DOWNGRADE -> versionChanges;
                     case ROTATE_CA -> rotations;

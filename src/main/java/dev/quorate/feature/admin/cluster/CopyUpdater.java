@@ -85,7 +85,7 @@ record CopyUpdater(MemberChanges changes, ClusterHosts hosts) {
             update.apply(invocation::note);
         }
         update.copyAccess(hosts, changes.contexts().get().connection(cluster.name()), invocation::note);
-        changes.updateConnection(invocation, cluster.saved().asRunning());
+        changes.updateConnection(invocation, cluster.saved());
         invocation.note("updated " + cluster.clusterDirectory().directory());
     }
 

@@ -66,7 +66,7 @@ record ResizeCommands(MemberChanges changes) implements CommandGroup {
     private void grow(Invocation invocation) throws Exception {
         NewMembers members = NewMembers.parse(arguments(invocation).members());
         KnownCluster cluster =
-                changes.choice().cluster(invocation, arguments(invocation).cluster());
+                changes.choice().draft(invocation, arguments(invocation).cluster());
         MemberOwner.require(OwnerTask.ADD, cluster.spec());
         cluster.requireSameTls();
         KnownCluster larger = members.addTo(cluster);
@@ -77,7 +77,8 @@ record ResizeCommands(MemberChanges changes) implements CommandGroup {
     }
 
     private void shrink(Invocation invocation) throws Exception {
-        KnownCluster cluster = changes.choice().cluster(invocation);
+        KnownCluster cluster =
+                changes.choice().cluster(invocation).draft().takeIfNew(invocation.get(MemberChanges.MEMBER));
         NodeSpec member = cluster.member(invocation.get(MemberChanges.MEMBER));
         MemberOwner.require(OwnerTask.REMOVE, cluster.spec());
         PlanOptions options = PlanOptions.of(changes.passphrases().get().once(invocation));

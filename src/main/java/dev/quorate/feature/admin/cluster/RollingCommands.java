@@ -11,6 +11,7 @@ import dev.quorate.change.runner.MemberChanges;
 import dev.quorate.change.runner.OperationRunner;
 import dev.quorate.change.runner.ShareJournal;
 import dev.quorate.change.view.PlanHash;
+import dev.quorate.cluster.home.AppliedJournal;
 import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.records.OperationJournal;
@@ -104,6 +105,7 @@ record RollingCommands(
             afterAbort(invocation, set(invocation, cluster, ChangeRecord.State.ABORTED));
         }
         if (!invocation.dryRun()) {
+            new AppliedJournal(cluster.clusterDirectory()).abandonTarget();
             new OperationJournal(cluster.clusterDirectory()).remove(UnfinishedOperation::endsByAbort);
             ShareJournal.run(operations.get(), invocation, cluster);
         }

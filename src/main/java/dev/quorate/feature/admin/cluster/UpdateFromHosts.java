@@ -6,6 +6,7 @@ import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.step.member.MemberOnHost;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.MemberOwner;
+import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.cluster.records.UnfinishedOperation;
@@ -15,11 +16,16 @@ import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.file.ClusterText;
+import dev.quorate.model.spec.file.SettingPath;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
-/** Writes the data directories, names and peer URLs that were changed on the hosts into the cluster file. No host is changed. */
+/**
+ * Writes the data directories, names and peer URLs that were changed on the hosts into the cluster file, and records the edits of that file
+ * as applied that only describe what the hosts have. No host is changed.
+ */
 final class UpdateFromHosts implements ClusterOperation {
 
     /** The data directory, the name and the peer URLs. */
@@ -44,14 +50,45 @@ final class UpdateFromHosts implements ClusterOperation {
     }
 
     @Override
-    public void survey(OperationContext cluster) throws InterruptedException {
-        MemberOwner.require(OwnerTask.CONFIGURE, cluster.spec());
+    public void survey(OperationContext given) throws InterruptedException {
+        MemberOwner.require(OwnerTask.CONFIGURE, given.spec());
+        OperationContext cluster = withConfirmedVersion(withConfirmedDirectories(given));
         ClusterText text = new ClusterText(cluster.cluster().document().text());
         for (NodeLayout member : cluster.current()) {
             text = edited(cluster, member, text);
         }
         ClusterText result = text;
         edit = _ -> result;
+    }
+
+    /** An edit of directories is a correction if every member that it concerns has its files there. */
+    private static OperationContext withConfirmedDirectories(OperationContext cluster) throws InterruptedException {
+        OperationContext edited = taking(cluster, SettingPath::isDirectory);
+        for (NodeLayout member : edited.current()) {
+            Node node = member.node();
+            if (member.move().isPresent()
+                    && !(node.files().exists(node.data()) && node.files().exists(node.logDirectory()))) {
+                return cluster;
+            }
+        }
+        return edited;
+    }
+
+    /** An edit of the version is a correction if a host already has that version. */
+    private static OperationContext withConfirmedVersion(OperationContext cluster) throws InterruptedException {
+        OperationContext edited = taking(cluster, path -> path.isIn("etcd"));
+        for (Node node : OperationContext.nodes(edited.current())) {
+            if (!node.version().equals(cluster.spec().etcd().version())
+                    && node.programs().version().equals(Optional.of(node.version()))) {
+                return edited;
+            }
+        }
+        return cluster;
+    }
+
+    private static OperationContext taking(OperationContext cluster, Predicate<SettingPath> edits) {
+        return cluster.with(_ ->
+                new ClusterText(cluster.cluster().draft().take(edits).document().text()));
     }
 
     /** The name and the peer URLs are looked up in the data, so one edit can reveal the next. */

@@ -20,7 +20,6 @@ import dev.quorate.kernel.command.ChangeTarget;
 import dev.quorate.kernel.command.Values;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
-import dev.quorate.model.spec.file.ClusterFile;
 import dev.quorate.session.StateDirectory;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -44,7 +43,7 @@ record HostChoice(StateDirectory stateDirectory, ClusterChoice clusters) {
 
     /** The hosts of members on which the cluster file lets Quorate use sudo. */
     List<SshSettings> membersWithSudo(Values values) {
-        Optional<ClusterSpec> cluster = clusterFile(values).map(ClusterFile::load);
+        Optional<ClusterSpec> cluster = clusterFile(values).map(this::spec);
         return asConfigured(values).stream()
                 .filter(host -> host.sudo() != Sudo.NONE
                         && cluster.flatMap(spec -> spec.member(host.name())).isPresent())
@@ -52,7 +51,7 @@ record HostChoice(StateDirectory stateDirectory, ClusterChoice clusters) {
     }
 
     private List<SshSettings> asConfigured(Values values) {
-        Optional<ClusterSpec> cluster = clusterFile(values).map(ClusterFile::load);
+        Optional<ClusterSpec> cluster = clusterFile(values).map(this::spec);
         List<String> words = HostFlags.named(values);
         if (words.isEmpty()) {
             words = cluster.orElseThrow(this::notClear).members().stream()
@@ -71,7 +70,7 @@ record HostChoice(StateDirectory stateDirectory, ClusterChoice clusters) {
     Map<String, LifeCycle.ServiceLog> ownLogs(Values values) {
         Map<String, LifeCycle.ServiceLog> logs = new LinkedHashMap<>();
         clusterFile(values)
-                .map(ClusterFile::load)
+                .map(this::spec)
                 .ifPresent(cluster -> cluster.members()
                         .forEach(member -> MemberRuntime.of(cluster)
                                 .lifeCycle()
@@ -82,14 +81,14 @@ record HostChoice(StateDirectory stateDirectory, ClusterChoice clusters) {
 
     boolean canLogIn(Values values) {
         return clusterFile(values)
-                .map(ClusterFile::load)
+                .map(this::spec)
                 .map(cluster -> MemberOwner.of(cluster).allows(OwnerTask.LOG_IN))
                 .orElse(true);
     }
 
     /** This machine under the name of each selected member, for members whose logs are read without a host. */
     List<Host> readFromHere(Values values) {
-        ClusterSpec cluster = ClusterFile.load(clusterFile(values).orElseThrow());
+        ClusterSpec cluster = spec(clusterFile(values).orElseThrow());
         List<String> members = cluster.members().stream().map(NodeSpec::name).toList();
         List<String> named = HostFlags.named(values);
         named.stream().filter(name -> !members.contains(name)).findFirst().ifPresent(name -> {
@@ -110,6 +109,11 @@ record HostChoice(StateDirectory stateDirectory, ClusterChoice clusters) {
         MemberSite site = MemberRuntime.of(cluster).site();
         Path members = new ClusterDirectory(stateDirectory.cluster(cluster.name())).members();
         return site.isLocal() ? site.host(cluster, member, members, Sleeper.real(), machine) : machine.get();
+    }
+
+    /** With the hosts of a draft, which are prepared before it is applied. */
+    private ClusterSpec spec(Path file) {
+        return clusters.cluster(file).draft().take(path -> path.isIn("members")).spec();
     }
 
     private Optional<Path> clusterFile(Values values) {

@@ -51,21 +51,30 @@ record ReplaceCommands(MemberChanges changes, EndpointReplacement withoutHosts) 
     }
 
     private void replaceOnHosts(Invocation invocation) throws Exception {
-        KnownCluster cluster = changes.choice().cluster(invocation);
+        KnownCluster cluster = changes.toRebuild(invocation, invocation.get(MemberChanges.MEMBER));
         NodeSpec old = cluster.member(invocation.get(MemberChanges.MEMBER));
-        KnownCluster changed =
-                invocation.get(HOST).map(host -> moved(cluster, old, host)).orElse(cluster);
+        KnownCluster changed = onNewHost(cluster, old, invocation.get(HOST));
         ReplaceMember replacement = new ReplaceMember(
                 "member replace", old, changed.member(old.name()), changes.options(invocation), changes.snapshots());
         changes.operations().get().run(invocation, changed, replacement);
-        if (invocation.given(HOST) || changed.clusterDirectory().isAdopted()) {
+        if (invocation.given(HOST)
+                || !changed.equals(cluster)
+                || changed.clusterDirectory().isAdopted()) {
             changes.updateConnection(invocation, changed);
         }
         changes.backups().get().run(invocation, changed, old.name());
     }
 
-    private static KnownCluster moved(KnownCluster cluster, NodeSpec member, String host) {
+    /** The draft may say more about the new host, such as how SSH reaches it. */
+    private static KnownCluster onNewHost(KnownCluster cluster, NodeSpec member, Optional<String> host) {
+        KnownCluster drafted = cluster.draft().takeNewHostOf(member.name());
+        String address = drafted.member(member.name()).address();
+        if (host.isEmpty() && drafted.equals(cluster)) {
+            return cluster;
+        }
         MemberOwner.require(OwnerTask.MOVE, cluster.spec());
-        return cluster.with(text -> text.withAddress(member.name(), host));
+        return host.filter(given -> !given.equals(address))
+                .map(given -> cluster.with(text -> text.withAddress(member.name(), given)))
+                .orElse(drafted);
     }
 }

@@ -20,6 +20,7 @@ import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.command.ValueType;
 import dev.quorate.model.pki.AuthorityRotation;
 import dev.quorate.model.spec.ClusterCertificates;
+import dev.quorate.model.spec.file.SettingPath;
 import dev.quorate.session.passphrase.PassphraseFlags;
 import dev.quorate.session.passphrase.SudoFlags;
 import java.nio.file.Files;
@@ -73,7 +74,7 @@ record RotationCommands(SharedServices shared) implements CommandGroup {
         List<String> last = List.of(invocation.get(UNTIL).toString());
         run(
                 invocation,
-                shared.clusterChoice().cluster(invocation),
+                shared.clusterChoice().cluster(invocation).draft().take(SettingPath::describesNewCertificates),
                 new ChangeOrder(ChangeOrder.Kind.ROTATE_CA, last, invocation.get(RollingFlags.SOAK)),
                 invocation.get(NEW_KEYS));
     }

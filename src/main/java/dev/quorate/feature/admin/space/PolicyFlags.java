@@ -1,5 +1,7 @@
 package dev.quorate.feature.admin.space;
 
+import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.hosts.ClusterHosts;
 import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Invocation;
@@ -28,8 +30,12 @@ record PolicyFlags(Sessions sessions, StateDirectory stateDirectory, Supplier<Cl
         return sessions.current()
                 .cluster()
                 .filter(files::has)
-                .<FreeDisk>map(
-                        name -> new HostDisk(ClusterFile.read(files.of(name)).spec(), hosts.get()))
+                .<FreeDisk>map(name -> new HostDisk(
+                        KnownCluster.withoutDraft(
+                                        ClusterFile.read(files.of(name)),
+                                        new ClusterDirectory(files.directory().resolve(name)))
+                                .spec(),
+                        hosts.get()))
                 .orElse(FreeDisk.UNKNOWN);
     }
 }

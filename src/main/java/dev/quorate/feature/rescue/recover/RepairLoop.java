@@ -12,6 +12,7 @@ import dev.quorate.cluster.advice.AdviceText;
 import dev.quorate.cluster.advice.Automation;
 import dev.quorate.cluster.advice.Option;
 import dev.quorate.cluster.advice.Precondition;
+import dev.quorate.cluster.home.UnattendedRepair;
 import dev.quorate.diagnosis.evidence.FailedRepair;
 import dev.quorate.diagnosis.repair.MemberAdvice;
 import dev.quorate.diagnosis.result.Diagnosis;
@@ -62,6 +63,13 @@ final class RepairLoop {
 
     /** @throws OperatorException unless the cluster is healthy in the end, or a dry run has shown its step */
     static void run(Invocation invocation, InnerCommands commands, RepairTarget target) throws Exception {
+        try (var _ = new UnattendedRepair(invocation.assumeYes())) {
+            repairAndReport(invocation, commands, target);
+        }
+    }
+
+    private static void repairAndReport(Invocation invocation, InnerCommands commands, RepairTarget target)
+            throws Exception {
         var loop = new RepairLoop(invocation, commands, target, target.diagnose());
         RepairEnd end = RepairEnd.INTERRUPTED;
         try {

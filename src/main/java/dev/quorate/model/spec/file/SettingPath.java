@@ -1,6 +1,7 @@
 package dev.quorate.model.spec.file;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -34,6 +35,35 @@ public record SettingPath(List<String> keys) {
     /** Whether it is one of etcd's own options, for all members or for one. */
     boolean isOption() {
         return keys.size() > 2 && parent().keys.getLast().equals("options");
+    }
+
+    /** Whether it is an option of etcd that says nothing about where a member is, so that members can differ in it. */
+    public boolean isTuning() {
+        return isOption() && !isDirectory() && !keys.getLast().matches(".*-(urls|file)|name|initial-.*");
+    }
+
+    /** Whether it says where members keep their data or their write-ahead log. */
+    public boolean isDirectory() {
+        return Set.of("data-directory", "data-dir", "wal-dir").contains(keys.getLast());
+    }
+
+    /** Whether it says what a new CA or certificate contains, and not where members have it. */
+    public boolean describesNewCertificates() {
+        return isIn("certificates") && keys.size() > 2 && !keys.getLast().startsWith("node-");
+    }
+
+    /** Whether it is the setting with these keys, or in that section. */
+    public boolean isIn(String... section) {
+        return startsWith(of(section));
+    }
+
+    /** The member that it belongs to; empty for a setting of the whole cluster. */
+    public Optional<String> member() {
+        return startsWith(MEMBERS) ? keys.stream().skip(1).findFirst() : Optional.empty();
+    }
+
+    public static SettingPath addressOf(String member) {
+        return MEMBERS.child(member).child("address");
     }
 
     /** Whether it decides which hosts Quorate connects to, or which certificates and keys it sends there. */

@@ -85,7 +85,7 @@ final class Colleague {
         new LocalCopy(KnownCluster.of(ClusterDocument.parse(cluster.file(), file.text()), state))
                 .update(record.record(), file);
         MemberLogin.copyIfNeeded(lab.known(), hosts, Optional.empty(), List.of(), lab.transcript()::add);
-        ClusterSpec running = lab.known().asRunning().spec();
+        ClusterSpec running = lab.known().withoutDraft().spec();
         String login = ClientSettings.withoutFiles(running).isPresent()
                 ? ""
                 : "cacert: %s\ncert: %s\nkey: %s\n"

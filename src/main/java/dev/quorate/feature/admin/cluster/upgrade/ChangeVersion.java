@@ -11,6 +11,7 @@ import dev.quorate.change.step.member.RestartRules;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.cluster.records.UnfinishedOperation;
+import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
@@ -48,7 +49,7 @@ record ChangeVersion(
                 stages.preparePrograms(),
                 stages.trialStart(),
                 Stage.of(SaveSnapshot.before(rung.version().toString(), cluster, running, snapshots, this::made)),
-                cluster.updateFile(),
+                cluster.updateFileToApply(),
                 Stage.of(
                         step.flatMap(VersionStep::log).map(reason -> new SnapshotLog(running, rung.version(), reason))),
                 Stage.of(new EnableDowngrade(running, rung.version().minorVersion()))
@@ -88,6 +89,13 @@ record ChangeVersion(
                                         + " binaries, and must use 'cluster downgrade'")
                                 .formatted(rung.version()))
                 : stage;
+    }
+
+    @Override
+    public void done(Invocation invocation, KnownCluster cluster, PlanReport report) {
+        if (report.obstacles().none()) {
+            cluster.recordApplied();
+        }
     }
 
     @Override

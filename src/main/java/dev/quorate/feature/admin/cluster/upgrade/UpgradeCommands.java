@@ -79,7 +79,7 @@ public record UpgradeCommands(
         ChangeOrder.Kind kind = direction == Direction.UP ? ChangeOrder.Kind.UPGRADE : ChangeOrder.Kind.DOWNGRADE;
         run(
                 invocation,
-                choice.cluster(invocation),
+                new VersionedFile(choice.cluster(invocation)).withEdits(),
                 new ChangeOrder(kind, List.of(target.toString()), invocation.get(RollingFlags.SOAK)));
     }
 
@@ -87,7 +87,7 @@ public record UpgradeCommands(
         MemberOwner.require(OwnerTask.CHANGE_VERSION, cluster.spec());
         Direction direction = order.kind() == ChangeOrder.Kind.UPGRADE ? Direction.UP : Direction.DOWN;
         EtcdVersion target = UpgradePath.version(order.arguments().getFirst());
-        try (EtcdClient client = clients.connect(operations.get().access().connection(cluster))) {
+        try (EtcdClient client = clients.connect(operations.get().access().connection(cluster.withoutDraft()))) {
             RunningVersions running = RunningVersions.probe(client);
             EtcdVersion from = running.from(direction);
             requireDirection(from, target, direction);

@@ -35,6 +35,7 @@ record VersionRunner(RollingChange change, RestartRules rules, Direction directi
                     current,
                     new ChangeVersion(new VersionHop(version, direction), step, rules, snapshots, ladder.getLast()),
                     version.equals(ladder.getLast()));
+            current = current.reread();
             before = version;
         }
     }

@@ -7,6 +7,7 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.model.spec.EtcdSpec.Source;
 import dev.quorate.model.spec.file.ClusterText;
+import java.util.stream.Stream;
 
 /** Sets another version of etcd in a cluster file. */
 record VersionedFile(KnownCluster cluster) {
@@ -42,6 +43,14 @@ record VersionedFile(KnownCluster cluster) {
         }
         String source = path.toString().replace(old, version.toString());
         return cluster.with(text -> withVersion(text, version).with("etcd", "source", source));
+    }
+
+    /** The cluster with the edits of the files that a change of version writes, because the new version may need other options. */
+    KnownCluster withEdits() {
+        return cluster.draft()
+                .take(path -> Stream.of("etcd", "configuration", "service").anyMatch(path::isIn)
+                        || (path.isTuning()
+                                && path.member().flatMap(cluster.spec()::member).isPresent()));
     }
 
     private static ClusterText withVersion(ClusterText text, EtcdVersion version) {

@@ -53,7 +53,7 @@ public record RebuildCommands(MemberChanges changes) implements CommandGroup {
     }
 
     private void rebuild(Invocation invocation) throws Exception {
-        KnownCluster cluster = changes.choice().cluster(invocation);
+        KnownCluster cluster = changes.toRebuild(invocation, invocation.get(MEMBER));
         NodeSpec member = cluster.member(invocation.get(MEMBER));
         var replacement = new ReplaceMember(NAME, member, member, changes.options(invocation), changes.snapshots());
         OwnWrites ownWrites = invocation.get(DISCARD) ? OwnWrites.DISCARD : OwnWrites.KEEP;

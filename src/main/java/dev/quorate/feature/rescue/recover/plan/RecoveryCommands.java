@@ -156,7 +156,8 @@ record RecoveryCommands(SharedServices shared, ClusterChoice choice) implements 
     }
 
     private void restore(Invocation invocation) throws Exception {
-        KnownCluster cluster = onNewHosts(invocation);
+        KnownCluster cluster =
+                onNewHosts(invocation, choice.cluster(invocation).draft().takeAll());
         Recovery recovery = recovery(invocation, cluster);
         var readers = new RestoreSource.Readers(cluster, recovery.members(cluster.spec()));
         try (var restore = new RestoreCluster(
@@ -168,7 +169,8 @@ record RecoveryCommands(SharedServices shared, ClusterChoice choice) implements 
 
     private void forceNewCluster(Invocation invocation) throws Exception {
         OmittedKeys.of(invocation).requireSalvage(invocation.get(SALVAGE));
-        KnownCluster cluster = onNewHosts(invocation);
+        KnownCluster cluster =
+                onNewHosts(invocation, choice.cluster(invocation).draft().takeIfRebuilding());
         Optional<String> from = source(invocation, cluster);
         Optional<NodeSpec> survivor = invocation.get(IN_PLACE).map(cluster::member);
         if (survivor.isPresent()) {
@@ -231,8 +233,8 @@ record RecoveryCommands(SharedServices shared, ClusterChoice choice) implements 
         }
     }
 
-    private KnownCluster onNewHosts(Invocation invocation) {
-        KnownCluster cluster = choice.cluster(invocation);
+    private static KnownCluster onNewHosts(Invocation invocation, KnownCluster before) {
+        KnownCluster cluster = before;
         for (String word : invocation.get(HOST)) {
             NodeSpec member = NodeSpec.parse(word);
             cluster = cluster.with(text -> text.withAddress(member.name(), member.address()));

@@ -12,6 +12,7 @@ import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.Effect;
 import dev.quorate.kernel.command.Invocation;
+import dev.quorate.model.spec.file.SettingPath;
 import dev.quorate.session.passphrase.SudoFlags;
 import java.nio.file.Files;
 import java.util.List;
@@ -52,7 +53,7 @@ record RecoveryEndCommands(SharedServices shared, ClusterChoice choice) implemen
     }
 
     private void abort(Invocation invocation) throws Exception {
-        KnownCluster cluster = choice.cluster(invocation);
+        KnownCluster cluster = choice.cluster(invocation).draft().take(SettingPath::isDirectory);
         Optional<RecoveryRecord> record = RecoveryRecord.read(cluster.clusterDirectory());
         if (record.isPresent()) {
             shared.operations().run(invocation, cluster, new AbortRecovery(record.get()));

@@ -1,0 +1,130 @@
+package dev.quorate.change.runner;
+
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.operation.ClusterOperation;
+import dev.quorate.change.step.certificate.IssueCertificates;
+import dev.quorate.change.step.host.FetchBinaries;
+import dev.quorate.change.step.member.AddMember;
+import dev.quorate.cluster.home.AppliedJournal;
+import dev.quorate.cluster.home.AppliedSettings;
+import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.home.TlsSwitchRecord;
+import dev.quorate.cluster.records.UnfinishedOperation;
+import dev.quorate.cluster.records.UnfinishedOperations;
+import dev.quorate.kernel.plan.PlanListener;
+import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepGate;
+import dev.quorate.kernel.plan.StepOutcome;
+import dev.quorate.model.spec.TlsSwitch;
+import java.nio.file.Files;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Keeps the {@link AppliedSettings} up to date during one operation. If that {@link ClusterOperation#savesFile}, its file becomes the
+ * target right before the first change: a refusal then leaves everything as it was, and an interrupted run is continued with that file.
+ */
+final class AppliedRecorder implements StepGate, PlanListener {
+
+    private final KnownCluster cluster;
+    private final AppliedJournal journal;
+    private final Consumer<String> notes;
+    private final boolean applies;
+    private boolean due;
+
+    AppliedRecorder(KnownCluster cluster, ClusterOperation operation, Consumer<String> notes) {
+        this.cluster = cluster;
+        this.journal = new AppliedJournal(cluster.clusterDirectory());
+        this.notes = notes;
+        this.due = operation.savesFile();
+        this.applies = due || operation.records(cluster).stream().anyMatch(AppliedRecorder::hasTarget);
+    }
+
+    private static boolean hasTarget(UnfinishedOperation operation) {
+        return switch (operation.kind()) {
+            case SETTINGS, GROW, VERSION, TLS_SWITCH, RECOVERY -> true;
+            case RESTART, RENEWAL, ROTATION, SHRINK, REPLACEMENT -> false;
+        };
+    }
+
+    /**
+     * Belongs under the locks. The first cluster file replaces nothing, and the hints of a failure refer to the cluster by its name.
+     *
+     * @param recorded the switch to TLS as it was on record before the hosts were asked
+     */
+    void begin(Optional<TlsSwitch> recorded) {
+        ClusterDirectory directory = cluster.clusterDirectory();
+        orWarn("which settings the members run", journal::migrate);
+        Optional<TlsSwitch> found = cluster.applied().tlsSwitch();
+        if (!found.equals(recorded) && TlsSwitchRecord.of(directory).equals(recorded)) {
+            TlsSwitchRecord.write(directory, found.orElseThrow());
+        }
+        if (!Files.exists(directory.file())) {
+            save();
+        }
+    }
+
+    @Override
+    public void before(Step step) {
+        boolean prepares = step.unwrapped() instanceof FetchBinaries || step.unwrapped() instanceof IssueCertificates;
+        if (step.changes() && !prepares) {
+            save();
+        }
+    }
+
+    /** During a switch to TLS, the phase says what the members run. */
+    @Override
+    public void stepFinished(StepOutcome outcome) {
+        Step step = outcome.step();
+        boolean switches = applies && step.isPausePoint();
+        if (!outcome.changed()
+                || cluster.isSwitchingToTls()
+                || cluster.spec().member(step.target()).isEmpty()) {
+            return;
+        }
+        if (switches || step.unwrapped() instanceof AddMember) {
+            orWarn(
+                    "the new settings of " + step.target(),
+                    () -> journal.update(settings -> withMember(settings, step.target())));
+        }
+    }
+
+    /** An abort may have dropped the target while the member was being switched. */
+    private AppliedSettings withMember(AppliedSettings settings, String member) {
+        return (applies ? settings.towards(cluster.document()) : settings).with(member, cluster.document());
+    }
+
+    /** A plan that is complete without a change has found that the hosts match the file. */
+    void after(PlanReport report) {
+        if (report.obstacles().none()) {
+            save();
+        }
+    }
+
+    /** A failure that leaves nothing to continue has applied nothing. */
+    void afterFailure() {
+        if (applies
+                && UnfinishedOperations.of(cluster.clusterDirectory()).stream().noneMatch(AppliedRecorder::hasTarget)) {
+            orWarn("that the cluster file was not applied", journal::abandonTarget);
+        }
+    }
+
+    synchronized void save() {
+        if (due) {
+            cluster.keep();
+            due = false;
+        }
+    }
+
+    /** The hosts are as they are, so stopping halfway would only make it worse. */
+    private void orWarn(String what, Runnable write) {
+        try {
+            write.run();
+        } catch (OperatorException e) {
+            notes.accept("warning: could not record %s: %s"
+                    .formatted(what, e.failure().what()));
+        }
+    }
+}

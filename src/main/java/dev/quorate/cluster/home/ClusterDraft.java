@@ -1,0 +1,226 @@
+package dev.quorate.cluster.home;
+
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.job.Tolerated;
+import dev.quorate.cluster.node.MemberOwner;
+import dev.quorate.cluster.node.OwnerTask;
+import dev.quorate.kernel.output.Visible;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.model.spec.TlsSwitch;
+import dev.quorate.model.spec.file.ClusterDocument;
+import dev.quorate.model.spec.file.ClusterFile;
+import dev.quorate.model.spec.file.ClusterText;
+import dev.quorate.model.spec.file.FileEdits;
+import dev.quorate.model.spec.file.SettingPath;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * The cluster file on this machine, beside a {@code cluster} that may lack some of its edits. A command takes from it the edits that it
+ * is meant to apply, and writes its own changes into it without disturbing the others.
+ */
+public record ClusterDraft(KnownCluster cluster) {
+
+    /**
+     * The cluster in {@code directory} as its members run it, reached in the way that {@code draft} says.
+     *
+     * @throws OperatorException if {@code draft} has errors, and nothing has been applied
+     */
+    static KnownCluster leaveOut(ClusterDocument draft, ClusterDirectory directory) {
+        AppliedSettings applied = AppliedSettings.read(directory);
+        Optional<ClusterDocument> running = running(applied, directory)
+                .filter(file -> isDraftOf(file, draft, directory))
+                .map(file -> withAccessOf(draft, file))
+                .filter(file -> !file.text().equals(draft.text()));
+        ClusterDocument used = running.orElse(draft);
+        return new KnownCluster(used, applied.inPhase(used), directory, applied, running.map(ClusterDocument::text));
+    }
+
+    /** No member has the TLS modes of a target before the first phase of the switch, unless a recovery gives them to all at once. */
+    private static Optional<ClusterDocument> running(AppliedSettings applied, ClusterDirectory directory) {
+        if (JoinedMembers.of(directory).names().isEmpty()) {
+            return Optional.empty();
+        }
+        Function<ClusterDocument, TlsSwitch.Modes> modes = file -> TlsSwitch.Modes.of(applied.inPhase(file));
+        boolean sameModes =
+                applied.inForce().map(modes).equals(applied.complete().map(modes));
+        return sameModes || Files.exists(directory.recovery()) ? applied.inForce() : applied.complete();
+    }
+
+    /** A file from elsewhere may mean another cluster of the same name. A file that Quorate cannot apply only describes its cluster. */
+    private static boolean isDraftOf(ClusterDocument running, ClusterDocument draft, ClusterDirectory directory) {
+        ClusterSpec spec = running.spec();
+        boolean same = draft.file().toAbsolutePath().equals(directory.file().toAbsolutePath())
+                || (draft.faulty().token().equals(spec.token())
+                        && draft.faulty().members().stream()
+                                .map(NodeSpec::address)
+                                .anyMatch(spec::hasHost));
+        return same
+                && !draft.text().equals(running.text())
+                && (!draft.faults().isEmpty() || MemberOwner.of(spec).allows(OwnerTask.CONFIGURE));
+    }
+
+    /** A mistyped key looks like a deleted one, so a draft with errors only adds and changes. */
+    private static ClusterDocument withAccessOf(ClusterDocument draft, ClusterDocument running) {
+        var edits = new FileEdits(running.text(), draft.text());
+        return valid(draft.file(), () -> edits.withAccessOnly(draft.faults().isEmpty()))
+                .orElseGet(() -> ClusterDocument.parse(draft.file(), running.text()));
+    }
+
+    private static Optional<ClusterDocument> valid(Path file, Supplier<String> text) {
+        return edited(file, text)
+                .map(found -> ClusterDocument.parse(file, found))
+                .filter(found -> found.faults().isEmpty());
+    }
+
+    private static Optional<String> edited(Path file, Supplier<String> text) {
+        try {
+            return Optional.of(text.get());
+        } catch (OperatorException e) {
+            Tolerated.failure("read the edits in " + file, e);
+            return Optional.empty();
+        }
+    }
+
+    private Path file() {
+        return cluster.document().file();
+    }
+
+    private Optional<ClusterDocument> onDisk() {
+        return Files.exists(file())
+                ? valid(file(), () -> ClusterFile.read(file()).text())
+                : Optional.empty();
+    }
+
+    /** The text that the command has started from, without any edit. */
+    private String unedited() {
+        return cluster.unedited()
+                .or(() -> cluster.applied().inForce().map(ClusterDocument::text))
+                .orElse(cluster.document().text());
+    }
+
+    /** All edits of the operator that have not been applied; none if the file has errors. */
+    private FileEdits edits() {
+        return new FileEdits(unedited(), onDisk().map(ClusterDocument::text).orElseGet(this::unedited));
+    }
+
+    /** The edited settings that {@code cluster} lacks. */
+    public List<SettingPath> leftOut() {
+        if (cluster.unedited().isEmpty()) {
+            return List.of();
+        }
+        FileEdits edits = edits();
+        List<SettingPath> others = new FileEdits(cluster.document().text(), edits.after()).ofMembers();
+        return edits.ofMembers().stream().filter(others::contains).toList();
+    }
+
+    /** The edited settings that an operation on {@code cluster} applies. */
+    public List<SettingPath> taken() {
+        if (cluster.isNew() || !MemberOwner.of(cluster.spec()).allows(OwnerTask.CONFIGURE)) {
+            return List.of();
+        }
+        FileEdits edits = edits();
+        List<SettingPath> others = new FileEdits(cluster.document().text(), edits.after()).ofMembers();
+        return edits.ofMembers().stream().filter(path -> !others.contains(path)).toList();
+    }
+
+    /** What the operator is told before a plan or a diagnosis. */
+    public List<String> notes() {
+        List<String> notes = new ArrayList<>();
+        List<SettingPath> taken = taken();
+        if (!taken.isEmpty()) {
+            notes.add("this applies your edits of %s:".formatted(file()));
+            edits().lines(taken).forEach(line -> notes.add("  " + Visible.line(line)));
+        }
+        List<SettingPath> leftOut = leftOut();
+        if (!leftOut.isEmpty()) {
+            notes.add(
+                    "ignoring the edits of the cluster file that 'cluster up' has not applied yet: " + listed(leftOut));
+        } else if (cluster.unedited().isPresent() && onDisk().isEmpty()) {
+            notes.add("using the applied settings, because %s has errors; to see them, run 'cluster lint'"
+                    .formatted(file()));
+        }
+        return notes;
+    }
+
+    public static String listed(List<SettingPath> settings) {
+        return settings.stream().map(SettingPath::toString).map(Visible::line).collect(Collectors.joining(", "));
+    }
+
+    /** The cluster with the {@code chosen} edits; with all of them if those make no valid file alone. */
+    public KnownCluster take(Predicate<SettingPath> chosen) {
+        if (UnattendedRepair.isRunning() || leftOut().stream().noneMatch(chosen)) {
+            return cluster;
+        }
+        FileEdits edits = edits();
+        String text = valid(file(), () -> edits.madeIn(cluster.document().text(), chosen))
+                .map(ClusterDocument::text)
+                .orElse(edits.after());
+        return cluster.with(_ -> new ClusterText(text));
+    }
+
+    /** The cluster with all edits, unless the file has errors. */
+    public KnownCluster takeAll() {
+        return take(_ -> true);
+    }
+
+    /** For a command that names {@code member}, which only the draft may have. */
+    public KnownCluster takeIfNew(String member) {
+        return cluster.spec().member(member).isPresent() ? cluster : take(path -> path.isIn("members", member));
+    }
+
+    /** For a replacement: the cluster with {@code member} on another host, if the draft has it there. */
+    public KnownCluster takeNewHostOf(String member) {
+        return movesOrDrops(member)
+                        && onDisk().flatMap(file -> file.spec().member(member)).isPresent()
+                ? take(path -> path.isIn("members", member) && !path.isTuning())
+                : cluster;
+    }
+
+    /** For a recovery from the members' data: the whole draft if it has other hosts or TLS modes, which need a new cluster. */
+    public KnownCluster takeIfRebuilding() {
+        boolean rebuilds = cluster.spec().members().stream().map(NodeSpec::name).anyMatch(this::movesOrDrops)
+                || leftOut().stream()
+                        .anyMatch(path -> path.isIn("configuration", "tls", "clients")
+                                || path.isIn("configuration", "tls", "peers"));
+        return take(_ -> rebuilds);
+    }
+
+    private boolean movesOrDrops(String member) {
+        return leftOut().contains(SettingPath.addressOf(member));
+    }
+
+    /** What a command has changed if it ends with the cluster file {@code text}. */
+    public FileEdits changesTo(String text) {
+        return new FileEdits(unedited(), text);
+    }
+
+    /** The given file and its saved copy, with the {@link #changesTo} {@code text}. A file that is not YAML can only be replaced. */
+    public Map<Path, String> filesWith(String text) {
+        Map<Path, String> files = new LinkedHashMap<>();
+        for (Path file : List.of(file(), cluster.clusterDirectory().file())) {
+            if (cluster.unedited().isEmpty() || !Files.exists(file)) {
+                files.put(file, text);
+            } else if (!text.equals(unedited())) {
+                files.put(
+                        file,
+                        edited(
+                                        file,
+                                        () -> changesTo(text)
+                                                .madeIn(ClusterFile.read(file).text(), _ -> true))
+                                .orElse(text));
+            }
+        }
+        return files;
+    }
+}
