@@ -10,10 +10,15 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The firewall of a host, configured with its own program. */
-public record Firewall(Host host, Kind kind) {
+/**
+ * The firewall of a host, configured with its own program.
+ *
+ * @param address that of the member; firewalld applies only the rules in the zone of its interface
+ */
+public record Firewall(Host host, Kind kind, String address) {
 
     private static final int FIREWALLD_NOT_RUNNING = 252;
+    private static final ShellScript ZONE = ShellScript.file("firewalld-zone", "find the zone of firewalld");
 
     /**
      * The rules kept in one place, each as the program lists it. firewalld has two such places: the active rules and those on
@@ -121,15 +126,22 @@ public record Firewall(Host host, Kind kind) {
             return List.of(new Rules(kind, List.of("ufw"), list("ufw", "show", "added")));
         }
         if (!isOn()) {
-            return List.of(listed("firewall-offline-cmd"));
+            return List.of(listed(zone("firewall-offline-cmd"), "firewall-offline-cmd"));
         }
-        return List.of(listed("firewall-cmd", "--permanent"), listed("firewall-cmd"));
+        List<String> zone = zone("firewall-cmd");
+        return List.of(listed(zone, "firewall-cmd", "--permanent"), listed(zone, "firewall-cmd"));
     }
 
-    private Rules listed(String... words) throws InterruptedException {
-        List<String> listing = new ArrayList<>(List.of(words));
+    /** The option that selects the zone; none for the default zone. */
+    private List<String> zone(String program) throws InterruptedException {
+        return host.output(ZONE.reads(program, address)).lines().map("--zone="::concat).toList();
+    }
+
+    private Rules listed(List<String> zone, String... command) throws InterruptedException {
+        List<String> words = Stream.concat(Stream.of(command), zone.stream()).toList();
+        List<String> listing = new ArrayList<>(words);
         listing.add("--list-rich-rules");
-        return new Rules(kind, List.of(words), list(listing.toArray(String[]::new)));
+        return new Rules(kind, words, list(listing.toArray(String[]::new)));
     }
 
     private List<String> list(String... words) throws InterruptedException {

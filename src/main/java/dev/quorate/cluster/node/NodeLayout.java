@@ -407,7 +407,7 @@ public record NodeLayout(
     }
 
     public Firewall firewall() {
-        return new Firewall(host, spec.firewall().kind());
+        return new Firewall(host, spec.firewall().kind(), member.address());
     }
 
     /** The rules that let the other members and the sources named in the cluster file reach the member. */

@@ -1,5 +1,7 @@
 package dev.quorate.change.step.host;
 
+import dev.quorate.adapter.remote.ShellScript;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.cluster.node.Firewall;
@@ -25,7 +27,7 @@ class FirewallStepsTest {
 
     @Test
     void rulesThatAreMissingAreAdded() throws Exception {
-        Step step = new ConfigureFirewall(new Firewall(host, Kind.UFW), List.of(PEER, EVERYONE));
+        Step step = new ConfigureFirewall(new Firewall(host, Kind.UFW, "10.0.0.1"), List.of(PEER, EVERYONE));
         String allow = "ufw allow from 10.0.0.2 to any port 2380 proto tcp";
         host.answering(
                         "ufw show added",
@@ -40,7 +42,7 @@ class FirewallStepsTest {
 
     @Test
     void aFirewallThatIsOffStaysOff() throws Exception {
-        Step step = new ConfigureFirewall(new Firewall(host, Kind.UFW), List.of(EVERYONE));
+        Step step = new ConfigureFirewall(new Firewall(host, Kind.UFW, "10.0.0.1"), List.of(EVERYONE));
         host.answering("ufw show added", "ufw allow 2379/tcp\n")
                 .answering("env LC_ALL=C ufw status", "Status: inactive\n");
 
@@ -51,8 +53,8 @@ class FirewallStepsTest {
 
     @Test
     void firewalldThatIsOnGetsEachRuleAtOnceAndForItsNextStartWithoutLoadingAnew() throws Exception {
-        Step step = new ConfigureFirewall(new Firewall(host, Kind.FIREWALLD), List.of(PEER));
-        host.answering("firewall-cmd --state", "running\n")
+        Step step = new ConfigureFirewall(new Firewall(host, Kind.FIREWALLD, "10.0.0.1"), List.of(PEER));
+        inZone("").answering("firewall-cmd --state", "running\n")
                 .answering("firewall-cmd --permanent --list-rich-rules", "\n")
                 .answering("firewall-cmd --list-rich-rules", "\n")
                 .answering("firewall-cmd --permanent --add-rich-rule '" + PEER_OF_FIREWALLD + "'", "success\n")
@@ -67,9 +69,25 @@ class FirewallStepsTest {
     }
 
     @Test
+    void firewalldGetsItsRulesInTheZoneOfTheInterface() throws Exception {
+        inZone("internal\n").answering("firewall-cmd --state", "running\n").answeringBeginning("firewall-cmd", "");
+
+        new ConfigureFirewall(new Firewall(host, Kind.FIREWALLD, "10.0.0.1"), List.of(PEER)).apply();
+
+        assertThat(host.changes()).hasSize(2).allMatch(command -> command.contains("--zone=internal"));
+    }
+
+    private FakeHost inZone(String zone) {
+        for (String program : List.of("firewall-cmd", "firewall-offline-cmd")) {
+            host.answering(ShellScript.file("firewalld-zone", "").reads(program, "10.0.0.1").line(), zone);
+        }
+        return host;
+    }
+
+    @Test
     void firewalldThatIsOffGetsItsRulesOnDisk() throws Exception {
-        Step step = new ConfigureFirewall(new Firewall(host, Kind.FIREWALLD), List.of(PEER));
-        host.answering("firewall-cmd --state", 252, "", "not running\n")
+        Step step = new ConfigureFirewall(new Firewall(host, Kind.FIREWALLD, "10.0.0.1"), List.of(PEER));
+        inZone("").answering("firewall-cmd --state", 252, "", "not running\n")
                 .answering("firewall-offline-cmd --list-rich-rules", "\n");
 
         assertThat(step.inspect())
@@ -82,7 +100,7 @@ class FirewallStepsTest {
     void aFirewallThatIsNotThereIsTold() throws Exception {
         host.answering("sh -c 'command -v \"$1\"' sh firewall-cmd", 127, "", "");
 
-        assertThat(new ConfigureFirewall(new Firewall(host, Kind.FIREWALLD), List.of()).inspect())
+        assertThat(new ConfigureFirewall(new Firewall(host, Kind.FIREWALLD, "10.0.0.1"), List.of()).inspect())
                 .isEqualTo(StepState.blocked(
                         "firewalld is not installed",
                         "install it, or choose a different firewall in the cluster file"));
@@ -90,7 +108,7 @@ class FirewallStepsTest {
 
     @Test
     void aRuleInAnotherSpellingIsNeitherAddedAgainNorDeleted() throws Exception {
-        Firewall firewall = new Firewall(host, Kind.UFW);
+        Firewall firewall = new Firewall(host, Kind.UFW, "10.0.0.1");
         host.answering(
                 "ufw show added",
                 "ufw allow from 10.0.0.2 to any port 2379:2380 proto tcp comment 'etcd'\nufw allow 2379/udp\n");
@@ -120,7 +138,7 @@ class FirewallStepsTest {
 
     @Test
     void onlyOurRulesAreTakenAway() throws Exception {
-        Step step = new RemoveFirewallRules(new Firewall(host, Kind.UFW), List.of(PEER, EVERYONE));
+        Step step = new RemoveFirewallRules(new Firewall(host, Kind.UFW, "10.0.0.1"), List.of(PEER, EVERYONE));
         host.answering("ufw show added", "ufw allow 22/tcp\nufw allow 2379/tcp\n")
                 .answering("ufw delete allow 2379/tcp", "Rule deleted\n");
 
