@@ -1,5 +1,7 @@
 package dev.quorate.change.step.host;
 
+import java.util.List;
+
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.adapter.remote.ShellScript;
@@ -54,7 +56,7 @@ public final class CheckPackage implements CheckStep {
 
     private StepState offer() throws InterruptedException {
         if (offer.isEmpty()) {
-            CommandResult result = node.run(OFFERED.reads(node.version(), name).within(LIMIT));
+            CommandResult result = node.run(OFFERED.reads(node.version(), name()).within(LIMIT));
             offer = Optional.of(
                     switch (result.status()) {
                         case NOT_OFFERED -> refusal(result.text().strip());
@@ -65,24 +67,28 @@ public final class CheckPackage implements CheckStep {
         return offer.orElseThrow();
     }
 
-    private StepState notUpdated(String known) {
+    private String name() throws InterruptedException {
+        return PackageNames.on(node.host(), List.of(name)).getFirst();
+    }
+
+    private StepState notUpdated(String known) throws InterruptedException {
         return StepState.blocked(
                 "the package lists of the host cannot be updated, and the present ones "
                         + (known.isEmpty()
-                                ? "do not have " + name
-                                : "offer %s %s, not %s".formatted(name, known, node.version())),
+                                ? "do not have " + name()
+                                : "offer %s %s, not %s".formatted(name(), known, node.version())),
                 "check that the host can reach its package repositories (apt-get update), or set \"source: release\" under etcd in the cluster file");
     }
 
-    private StepState refusal(String offered) {
+    private StepState refusal(String offered) throws InterruptedException {
         String release = "set \"source: release\" under etcd in the cluster file";
         if (offered.isEmpty()) {
             return StepState.blocked(
-                    "the package repositories of the host do not offer " + name,
+                    "the package repositories of the host do not offer " + name(),
                     "check the package repositories of the host, or " + release);
         }
         return StepState.blocked(
-                "the package repositories of the host offer %s %s, not %s".formatted(name, offered, node.version()),
+                "the package repositories of the host offer %s %s, not %s".formatted(name(), offered, node.version()),
                 (node.joined()
                                 ? "add a repository that offers this version"
                                 : "set the offered version in the cluster file if the cluster is new")

@@ -32,7 +32,7 @@ public record DownloadPackage(Node node, List<String> packages) implements Step 
                 ? StepState.done()
                 : StepState.needed(
                         "not downloaded yet",
-                        List.of("download %s %s".formatted(String.join(" ", packages), node.version())));
+                        List.of("download %s %s".formatted(String.join(" ", names()), node.version())));
     }
 
     @Override
@@ -52,8 +52,12 @@ public record DownloadPackage(Node node, List<String> packages) implements Step 
         }
     }
 
-    private Object[] arguments(String action) {
-        return Stream.concat(Stream.of(action, node.version().toString()), packages.stream())
+    List<String> names() throws InterruptedException {
+        return PackageNames.on(node.host(), packages);
+    }
+
+    private Object[] arguments(String action) throws InterruptedException {
+        return Stream.concat(Stream.of(action, node.version().toString()), names().stream())
                 .toArray();
     }
 }

@@ -48,7 +48,7 @@ public record InstallPackage(Node node, List<String> packages, CheckPackage chec
         if (version.isEmpty()) {
             return StepState.needed(
                     etcd + " does not exist",
-                    List.of(mask().toString(), "install " + String.join(" ", packages), unmask().toString()));
+                    List.of(mask().toString(), "install " + String.join(" ", names()), unmask().toString()));
         }
 
         if (node.files().exists(MASK)) {
@@ -73,7 +73,7 @@ public record InstallPackage(Node node, List<String> packages, CheckPackage chec
                     ExitCode.ERROR,
                     "cannot install %s: %s"
                             .formatted(
-                                    String.join(" ", packages),
+                                    String.join(" ", names()),
                                     lastLines(result.errorText().strip())));
         }
     }
@@ -83,8 +83,12 @@ public record InstallPackage(Node node, List<String> packages, CheckPackage chec
         return String.join("; ", lines.subList(Math.max(0, lines.size() - 3), lines.size()));
     }
 
-    ShellCommand installation() {
-        return INSTALL.changes(Stream.concat(Stream.of(node.version().toString()), packages.stream())
+    private List<String> names() throws InterruptedException {
+        return PackageNames.on(node.host(), packages);
+    }
+
+    ShellCommand installation() throws InterruptedException {
+        return INSTALL.changes(Stream.concat(Stream.of(node.version().toString()), names().stream())
                         .toArray())
                 .within(LIMIT);
     }
