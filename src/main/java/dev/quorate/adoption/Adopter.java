@@ -107,7 +107,9 @@ public record Adopter(Function<NodeSpec, Host> hosts) {
                 .check(Adoption.of(request.name(), found, request.version(), request.ssh()));
         List<Firewall> firewalls = IntStream.range(0, nodes.size())
                 .mapToObj(index -> new Firewall(
-                        hosts.apply(nodes.get(index)), found.get(index).host().firewall(), nodes.get(index).address()))
+                        hosts.apply(nodes.get(index)),
+                        found.get(index).host().firewall(),
+                        nodes.get(index).address()))
                 .toList();
         if (adoption.spec().service().hasPods()) {
             return adoption; // the rules of a node serve more than etcd, and the CA stays with kubeadm

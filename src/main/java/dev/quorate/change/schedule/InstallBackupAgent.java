@@ -17,6 +17,7 @@ public record InstallBackupAgent(
         BackupAgentLayout layout, QuoratePackage source, Host here, Supplier<WorkDirectory> work) implements Step {
 
     private static final ShellScript INSTALL = ShellScript.file("install-follower", "install Quorate");
+    private static final ShellScript FIND_TAR = new ShellScript("search for tar", "command -v tar && command -v gzip");
 
     @Override
     public StepLabel label() {
@@ -30,6 +31,10 @@ public record InstallBackupAgent(
                 .presentText(layout.program().resolve("package"))
                 .filter(text -> text.strip().equals(source.identity()))
                 .isPresent();
+        if (!installed && !layout.host().run(FIND_TAR.reads()).succeeded()) {
+            return StepState.blocked(
+                    "the backup agent cannot be unpacked without tar and gzip", "install them on the host");
+        }
         return installed
                 ? StepState.done()
                 : StepState.needed(

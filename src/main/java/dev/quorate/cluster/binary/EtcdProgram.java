@@ -1,6 +1,7 @@
 package dev.quorate.cluster.binary;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ShellCommand;
 import java.nio.file.Path;
@@ -22,8 +23,12 @@ public final class EtcdProgram {
 
     /** Like {@link #versionAt}, for a file that has just been seen. */
     public static Optional<EtcdVersion> versionOfPresent(Host host, Path path) throws InterruptedException {
-        Matcher version = VERSION.matcher(
-                host.run(ShellCommand.reads(path.toString(), "--version")).text());
+        CommandResult result = host.run(ShellCommand.reads(path.toString(), "--version"));
+        if (!result.succeeded() && host.facts().releaseArchitecture().equals("arm64")) {
+            // etcd 3.4 exits there without this variable, even for --version.
+            result = host.run(ShellCommand.reads("env", "ETCD_UNSUPPORTED_ARCH=arm64", path, "--version"));
+        }
+        Matcher version = VERSION.matcher(result.text());
         return version.find() ? EtcdVersion.parse(version.group(1)) : Optional.empty();
     }
 }

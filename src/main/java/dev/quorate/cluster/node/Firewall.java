@@ -134,7 +134,10 @@ public record Firewall(Host host, Kind kind, String address) {
 
     /** The option that selects the zone; none for the default zone. */
     private List<String> zone(String program) throws InterruptedException {
-        return host.output(ZONE.reads(program, address)).lines().map("--zone="::concat).toList();
+        return host.output(ZONE.reads(program, address))
+                .lines()
+                .map("--zone="::concat)
+                .toList();
     }
 
     private Rules listed(List<String> zone, String... command) throws InterruptedException {

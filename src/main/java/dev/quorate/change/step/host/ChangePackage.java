@@ -34,8 +34,8 @@ public record ChangePackage(DownloadPackage download) implements Step {
         if (shared.isPresent()) {
             return shared.get();
         }
-        String change = "will be replaced by installing %s %s"
-                .formatted(String.join(" ", download.names()), wanted.version());
+        String change =
+                "will be replaced by installing %s %s".formatted(String.join(" ", download.names()), wanted.version());
         List<Change> changes = new ArrayList<>(VersionChange.between(present, wanted.version()));
         changes.add(Change.file(wanted.etcd(), change));
         return StepState.needed("a different version is installed", changes);

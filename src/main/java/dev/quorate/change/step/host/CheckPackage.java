@@ -1,7 +1,5 @@
 package dev.quorate.change.step.host;
 
-import java.util.List;
-
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.adapter.remote.ShellScript;
@@ -11,6 +9,7 @@ import dev.quorate.kernel.plan.CheckStep;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** Checks that a host has the etcd of the cluster file, or that its package sources offer it. The sources are asked only once. */
@@ -56,7 +55,8 @@ public final class CheckPackage implements CheckStep {
 
     private StepState offer() throws InterruptedException {
         if (offer.isEmpty()) {
-            CommandResult result = node.run(OFFERED.reads(node.version(), name()).within(LIMIT));
+            CommandResult result =
+                    node.run(OFFERED.reads(node.version(), name()).within(LIMIT));
             offer = Optional.of(
                     switch (result.status()) {
                         case NOT_OFFERED -> refusal(result.text().strip());

@@ -48,8 +48,17 @@ final class HostFindings {
         return StepState.blocked(String.join("; ", faults), String.join("; ", remedies));
     }
 
-    /** Compares {@code inspection} with {@code needs}. If systemd is missing, nothing else is checked. */
+    /** Compares {@code inspection} with {@code needs}. If systemd or a program is missing, nothing else is checked. */
     void judge(HostInspection inspection, HostNeeds needs, String member) {
+        Optional<String> missing = inspection.find("missing", ".");
+        if (needs.systemd() && missing.isPresent()) {
+            unfit = true;
+            fault(
+                    "the host lacks programs that Quorate needs: "
+                            + missing.get().replace(" ", ", "),
+                    "install them on the host");
+            return;
+        }
         if (needs.systemd() && inspection.find("init", ".").isEmpty()) {
             unfit = true;
             fault(
@@ -138,13 +147,20 @@ final class HostFindings {
                     "free up disk space");
         }
         if (room.megabytes() > 0 && inspection.isMounted(room, "ro")) {
-            fault("the file system of " + room.directory() + " is read-only", "mount it read-write");
+            fault("the file system of " + room.directory() + " is read-only", forReadOnly(room));
         }
         if (room.programs() && inspection.isMounted(room, "noexec")) {
             fault(
                     "programs cannot run from " + room.directory() + " because it is mounted noexec",
                     "mount it with exec, or choose a different path for the binaries");
         }
+    }
+
+    /** On Flatcar and other immutable systems, {@code /usr} cannot be mounted read-write. */
+    private static String forReadOnly(Room room) {
+        return room.programs() && room.directory().startsWith("/usr")
+                ? "set \"directory: /opt/bin\" under etcd in the cluster file"
+                : "mount it read-write";
     }
 
     private void judgeName(HostInspection inspection, Neighbour neighbour, String name, boolean own) {
@@ -182,6 +198,10 @@ final class HostFindings {
             fault(
                     "%s (%s) is not responding".formatted(address, neighbour.member()),
                     "check that the host is up and that no firewall blocks ports 2379 and 2380");
+        } else if (inspection.find("rejected", neighbour.address() + "/" + port).isPresent()) {
+            fault(
+                    "a firewall rejects connections to %s (%s)".formatted(address, neighbour.member()),
+                    "open etcd's ports on that host; for firewalld, set \"kind: firewalld\" under firewall in the cluster file");
         } else if (!said.equals("open") && !said.toLowerCase(Locale.ROOT).contains("refused")) {
             fault(
                     "%s (%s) cannot be reached: %s".formatted(address, neighbour.member(), lastPart(said)),

@@ -2,8 +2,8 @@ package dev.quorate.change.step.host;
 
 import dev.quorate.adapter.remote.Host;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** The names of etcd's packages on a host. The default names are Debian's; the distributions with dnf have one package for all programs. */
 final class PackageNames {
@@ -14,6 +14,9 @@ final class PackageNames {
     private PackageNames() {}
 
     static List<String> on(Host host, List<String> names) throws InterruptedException {
-        return OF_DEBIAN.containsAll(names) && WITH_DNF.matcher(host.facts().system()).matches() ? List.of("etcd") : names;
+        return OF_DEBIAN.containsAll(names)
+                        && WITH_DNF.matcher(host.facts().system()).matches()
+                ? List.of("etcd")
+                : names;
     }
 }

@@ -13,9 +13,9 @@ import java.util.List;
 public record UnlessAllocated(Node node, Step wrapped) implements ForwardingStep {
 
     public static Step account(NodeLayout layout) {
-        return new UnlessAllocated(
-                layout.node(),
-                new CreateUser(layout.host(), layout.spec().service().account()));
+        var account = layout.spec().service().account();
+        Step create = new CreateUser(layout.host(), account);
+        return new UnlessAllocated(layout.node(), new TryProgramAsUser(create, layout.node(), account.user()));
     }
 
     public static Step directories(NodeLayout layout, List<NodeDirectory> directories) {

@@ -10,9 +10,12 @@ alone=
 ! unshare --net true 2>/dev/null || alone="unshare --net"
 # The log may be that of an earlier start, and must exist before it is searched.
 : >log
+# On arm64, etcd 3.4 exits unless this variable is set.
+architecture=
+[ "$(uname -m)" != aarch64 ] || architecture=ETCD_UNSUPPORTED_ARCH=arm64
 # The data may have more learners than etcd admits by default. A release that lacks one of the variables ignores it.
 # shellcheck disable=SC2086
-env -i ETCD_MAX_LEARNERS=1000 ETCD_EXPERIMENTAL_MAX_LEARNERS=1000 \
+env -i $architecture ETCD_MAX_LEARNERS=1000 ETCD_EXPERIMENTAL_MAX_LEARNERS=1000 \
     $alone "$etcd" --name survivor --data-dir data --force-new-cluster --quota-backend-bytes=-1 \
     --listen-client-urls unix://client:1 --advertise-client-urls http://127.0.0.1:2379 \
     --listen-peer-urls unix://peer:1 --initial-advertise-peer-urls http://127.0.0.1:2380 \

@@ -86,6 +86,17 @@ readable() {
     return 1
 }
 
+# A policy such as fapolicyd's can forbid what the mode allows. timeout then has the status 126. A script may do anything, so it is not run.
+check_program() {
+    [ -x "$1" ] && ! closed "$1" || return
+    if denied_there -x "$1"; then
+        echo "no-run $1"
+    elif [ "$own" = 0 ] && [ "$(head -c 2 -- "$1")" != '#!' ]; then
+        as_owner timeout 5 "$1" --version >/dev/null 2>&1
+        if [ $? -eq 126 ] && timeout 5 "$1" --version >/dev/null 2>&1; then echo "forbidden $1"; fi
+    fi
+}
+
 has() { command -v "$1" >/dev/null || { echo "unchecked $2, because $1 is not installed" && false; }; }
 
 # Only public keys are compared, and nothing of a key is printed. OpenSSL 3 also reads DER, which etcd does not.
@@ -228,7 +239,7 @@ fi
 
 while [ $# -gt 1 ]; do
     case $1 in
-    program) if [ -x "$2" ] && ! closed "$2" && denied_there -x "$2"; then echo "no-run $2"; fi ;;
+    program) check_program "$2" ;;
     settings) readable "$2" ;;
     certificate) certificate=$2 && check_certificate "$2" ;;
     key) check_key "$2" ;;

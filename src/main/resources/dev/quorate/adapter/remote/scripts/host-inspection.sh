@@ -22,6 +22,13 @@ stalled() {
 entry() { timeout 5 getent "$@" || case $?,$1 in 2,* | 124,ahosts) ;; *) exit 1 ;; esac; }
 
 echo "uid . $(id -u)"
+missing=
+for program in awk bash find findmnt flock getent grep gzip sed sha256sum timeout; do
+    command -v "$program" >/dev/null || missing="$missing $program"
+done
+[ -z "$missing" ] || echo "missing .$missing"
+# The queries below cannot be answered without these.
+case "$missing " in *" awk "* | *" getent "* | *" timeout "*) exit 0 ;; esac
 if [ -d /run/systemd/system ]; then
     echo 'init . systemd'
     echo "systemd . $(systemctl --version | awk 'NR == 1 { print $2 }')"
@@ -34,8 +41,8 @@ for query; do
     room=*)
         present=$what
         while [ ! -d "$present" ]; do present=$(dirname "$present"); done
-        free=$(df -Pm "$present") || exit
-        echo "space $what $(echo "$free" | awk 'NR == 2 { print $4 }')"
+        free=$(df -Pk "$present") || exit
+        echo "space $what $(echo "$free" | awk 'NR == 2 { printf "%d", $4 / 1024 }')"
         echo "mount $what $(findmnt -no OPTIONS -T "$present")" ;;
     account=*) found=$(entry passwd "$what") || exit; echo "account $what $(echo "$found" | cut -d: -f6,7)" ;;
     name=*) {
@@ -48,6 +55,10 @@ for query; do
         [ $? -ne 124 ] || said=silence
         # shellcheck disable=SC2086 # words for one line
         echo "reach $what" $said
+        # firewalld rejects with the same error as a missing route, but lets ping through.
+        case $said in *"No route to host"* | *"Permission denied"*)
+            if ping -c 1 -W 1 "${what%/*}" >/dev/null 2>&1; then echo "rejected $what firewall"; fi ;;
+        esac
         stalled "${what##*/}"
     } & ;;
     esac

@@ -6,7 +6,7 @@ while [ ! -d "$folder" ]; do folder=$(dirname "$folder"); done
 from=$(stat -L -c %d "$1") && to=$(stat -L -c %d "$folder") || exit
 [ "$from" != "$to" ] || exit 0
 size=$(du -sm "$1" | cut -f1)
-free=$(df -Pm "$folder" | awk 'NR == 2 { print $4 }')
+free=$(df -Pk "$folder" | awk 'NR == 2 { printf "%d", $4 / 1024 }')
 [ -n "$size" ] && [ -n "$free" ] || exit 1
 # The copy of an interrupted attempt is deleted first.
 copied=$(du -sm "$2.copy" 2>/dev/null | cut -f1)

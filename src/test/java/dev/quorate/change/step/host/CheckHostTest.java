@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.ServiceStatus;
+import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.change.step.member.MoveLeftoversAside;
 import dev.quorate.cluster.node.HostNeeds;
 import dev.quorate.cluster.node.MemberStorage;
@@ -123,6 +124,47 @@ class CheckHostTest {
                 .isEqualTo(StepState.blocked(
                         "10.0.0.2:2379 (etcd2) cannot be reached: No route to host",
                         "fix the network route between the hosts"));
+    }
+
+    @Test
+    void aRejectionByAFirewallIsNotTakenForAMissingRoute() throws Exception {
+        StepState state = inspect(GOOD.replace("2379 open", "2379 No route to host\nrejected 10.0.0.2/2379 firewall"));
+
+        assertThat(state)
+                .asString()
+                .contains("a firewall rejects", "kind: firewalld")
+                .doesNotContain("route");
+    }
+
+    @Test
+    void aMissingProgramIsNamed() throws Exception {
+        assertThat(inspect(GOOD + "missing . find gzip\n"))
+                .isInstanceOf(StepState.Blocked.class)
+                .asString()
+                .contains("find, gzip");
+    }
+
+    @Test
+    void anImmutableUsrLeadsToOptBin() throws Exception {
+        assertThat(inspect(GOOD.replace("/usr/local/bin rw", "/usr/local/bin ro")))
+                .asString()
+                .contains("directory: /opt/bin");
+    }
+
+    @Test
+    void aNewMemberWhoseUserCannotRunEtcdIsRefused() throws Exception {
+        var create = new CreateUser(host, layout.spec().service().account());
+        host.answering(create.inspectCommand().line(), "passwd\ngroup\n")
+                .answering(
+                        ShellScript.file("run-as-user", "")
+                                .reads("etcd", "/usr/local/bin/etcd")
+                                .line(),
+                        "Operation not permitted\n");
+
+        assertThat(new TryProgramAsUser(create, layout.node(), "etcd").inspect())
+                .isInstanceOf(StepState.Blocked.class)
+                .asString()
+                .contains("Operation not permitted", "fapolicyd-cli");
     }
 
     @Test

@@ -1,9 +1,8 @@
 package dev.quorate.change.step.host;
 
-import dev.quorate.adapter.remote.ShellScript;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.cluster.node.Firewall;
 import dev.quorate.cluster.node.FirewallRule;
 import dev.quorate.kernel.plan.Step;
@@ -54,7 +53,8 @@ class FirewallStepsTest {
     @Test
     void firewalldThatIsOnGetsEachRuleAtOnceAndForItsNextStartWithoutLoadingAnew() throws Exception {
         Step step = new ConfigureFirewall(new Firewall(host, Kind.FIREWALLD, "10.0.0.1"), List.of(PEER));
-        inZone("").answering("firewall-cmd --state", "running\n")
+        inZone("")
+                .answering("firewall-cmd --state", "running\n")
                 .answering("firewall-cmd --permanent --list-rich-rules", "\n")
                 .answering("firewall-cmd --list-rich-rules", "\n")
                 .answering("firewall-cmd --permanent --add-rich-rule '" + PEER_OF_FIREWALLD + "'", "success\n")
@@ -79,7 +79,11 @@ class FirewallStepsTest {
 
     private FakeHost inZone(String zone) {
         for (String program : List.of("firewall-cmd", "firewall-offline-cmd")) {
-            host.answering(ShellScript.file("firewalld-zone", "").reads(program, "10.0.0.1").line(), zone);
+            host.answering(
+                    ShellScript.file("firewalld-zone", "")
+                            .reads(program, "10.0.0.1")
+                            .line(),
+                    zone);
         }
         return host;
     }
@@ -87,7 +91,8 @@ class FirewallStepsTest {
     @Test
     void firewalldThatIsOffGetsItsRulesOnDisk() throws Exception {
         Step step = new ConfigureFirewall(new Firewall(host, Kind.FIREWALLD, "10.0.0.1"), List.of(PEER));
-        inZone("").answering("firewall-cmd --state", 252, "", "not running\n")
+        inZone("")
+                .answering("firewall-cmd --state", 252, "", "not running\n")
                 .answering("firewall-offline-cmd --list-rich-rules", "\n");
 
         assertThat(step.inspect())
