@@ -49,26 +49,23 @@ final class CommandShell implements AutoCloseable {
 
     static CommandShell start(Transport transport, Elevation elevation, Runnable makeRoom)
             throws IOException, InterruptedException {
-        return new CommandShell(transport.start(elevation.line(START.reads()), makeRoom), elevation);
+        return new CommandShell(HostSession.open(transport, elevation, START.reads(), makeRoom), elevation);
     }
 
-    /** A shell drops a NUL in its text without a word. */
     static boolean accepts(ShellCommand command) {
-        return command.input().length <= MAX_INPUT_BYTES
-                && command.words().stream().noneMatch(word -> word.indexOf('\0') >= 0);
+        return command.input().length <= MAX_INPUT_BYTES;
     }
 
-    /** Discards what login scripts print. */
     void awaitReady(Duration timeout) throws IOException, InterruptedException, TimeoutException {
         new ProcessStreams(new CollectedOutput())
-                .transfer(new Reply(READY + "\n", () -> 0), elevation.input(InputStream.nullInputStream()), timeout);
+                .transfer(new Reply(READY + "\n", () -> 0), InputStream.nullInputStream(), timeout);
         answeredAt = System.nanoTime();
     }
 
     int run(ShellCommand command, ProcessStreams streams) throws IOException, InterruptedException, TimeoutException {
         String mark = MarkedStream.randomMark();
         String request = "%s{ serve %s '%s' %s; }\n"
-                .formatted(definitions, mark, format(command.input()), Elevation.entering(command));
+                .formatted(definitions, mark, PrintfFormat.of(command.input()), HostSession.entering(command));
         definitions = "";
         int status = streams.transfer(
                 new Reply(mark, errors::status),
@@ -84,19 +81,6 @@ final class CommandShell implements AutoCloseable {
 
     Duration silence() {
         return Duration.ofNanos(System.nanoTime() - answeredAt);
-    }
-
-    /** A format for which printf prints exactly {@code bytes}. */
-    private static String format(byte[] bytes) {
-        var format = new StringBuilder();
-        for (byte each : bytes) {
-            if (each >= ' ' && each <= '~' && "'\\%-".indexOf(each) < 0) {
-                format.append((char) each);
-            } else {
-                format.append('\\').append(each >> 6 & 3).append(each >> 3 & 7).append(each & 7);
-            }
-        }
-        return format.toString();
     }
 
     @Override

@@ -61,7 +61,15 @@ final class Connection implements LoginTransport {
 
     @Override
     public HostProcess start(String line, Runnable makeRoom) throws IOException, InterruptedException {
-        return RemoteProcess.start(this, line, makeRoom);
+        HostProcess process = RemoteProcess.start(this, LoginShell.LINE, makeRoom);
+        LoginShell.send(process, line);
+        return process;
+    }
+
+    @Override
+    public ForwardedConnection forward(String address, int port) throws IOException {
+        var channel = client().newDirectConnection(address, port);
+        return new ForwardedConnection(channel.getInputStream(), channel.getOutputStream(), channel);
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.quorate.adapter.remote.ssh;
 
 import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.base.failure.Excerpt;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
@@ -9,9 +10,13 @@ import dev.quorate.base.failure.Refusal;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Finds out how the user of a connection becomes root, once per connection. */
 record Elevator(Secrets secrets, SudoPasswords passwords) {
+
+    private static final Pattern NOT_ALLOWED =
+            Pattern.compile("not in the sudoers file|is not allowed to (execute|run)");
 
     /** @throws OperatorException if root is needed but the user cannot become root */
     Elevation elevation(Runner runner, SshHop end, Sudo sudo) throws InterruptedException {
@@ -31,7 +36,7 @@ record Elevator(Secrets secrets, SudoPasswords passwords) {
     }
 
     private Elevation elevation(CommandResult probe, Runner runner, SshHop end, Sudo sudo) throws InterruptedException {
-        return switch (probe.text().strip().lines().reduce("", (_, last) -> last)) {
+        return switch (probe.text().strip()) {
             case "root" -> new Elevation.None();
             case "free" -> new Elevation.Free();
             case "asks" -> withPassword(runner, end, sudo);
@@ -71,7 +76,7 @@ record Elevator(Secrets secrets, SudoPasswords passwords) {
     private Elevation ofGiven(Runner runner, SshHop end, List<SudoPasswords.Given> given) throws InterruptedException {
         for (SudoPasswords.Given each : given) {
             Elevation.Password password = new Elevation.Password(each.secret());
-            if (right(runner.runInSession(ShellCommand.reads("true"), password), end)) {
+            if (right(runner, password, end)) {
                 return password;
             }
         }
@@ -116,7 +121,7 @@ record Elevator(Secrets secrets, SudoPasswords passwords) {
         public boolean opensWith(char[] secret) throws InterruptedException {
             Elevation.Password password = new Elevation.Password(secret);
             tried = Optional.of(password);
-            return right(runner.runInSession(ShellCommand.reads("true"), password), end);
+            return right(runner, password, end);
         }
 
         @Override
@@ -130,15 +135,20 @@ record Elevator(Secrets secrets, SudoPasswords passwords) {
     }
 
     /** Whether sudo accepted the password. If the user may not use sudo at all, this throws instead of asking again. */
-    private boolean right(CommandResult result, SshHop end) {
-        if (result.errorText().contains("not in the sudoers file")
-                || result.errorText().contains("not allowed")) {
-            throw refused(
-                    end,
-                    "%s is not allowed to use sudo: %s"
-                            .formatted(end, result.errorText().strip()),
-                    "add the user to the sudo group, or log in as another user");
+    private boolean right(Runner runner, Elevation password, SshHop end) throws InterruptedException {
+        try {
+            return runner.runInSession(ShellCommand.reads("true"), password).succeeded();
+        } catch (OperatorException e) {
+            if (!(e.getCause() instanceof NoShellException refusal)) {
+                throw e;
+            }
+            if (NOT_ALLOWED.matcher(refusal.printed()).find()) {
+                throw refused(
+                        end,
+                        "%s is not allowed to use sudo: %s".formatted(end, Excerpt.of(refusal.printed(), 200)),
+                        "add the user to the sudo group, or log in as another user");
+            }
+            return false;
         }
-        return result.succeeded();
     }
 }

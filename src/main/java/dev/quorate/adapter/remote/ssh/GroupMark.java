@@ -9,8 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Removes from standard error the line in which a command's shell reports its process group, and passes on the rest. Output
- * of a login shell may precede that line.
+ * Removes from standard error the line in which a command's shell reports its process group, and passes on the rest.
  */
 final class GroupMark {
 

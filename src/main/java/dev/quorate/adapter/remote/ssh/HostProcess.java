@@ -23,6 +23,21 @@ interface HostProcess extends AutoCloseable {
      */
     int status(Duration timeout) throws IOException, InterruptedException, TimeoutException;
 
+    /** Sends what precedes the command's own input. If the process has exited, its output and status tell why. */
+    default void sendFirst(byte[] bytes) throws InterruptedException {
+        try {
+            input().write(bytes);
+            input().flush();
+        } catch (IOException e) {
+            try {
+                Interruptions.rethrow(e);
+            } catch (InterruptedException interruption) {
+                close();
+                throw interruption;
+            }
+        }
+    }
+
     /** Releases the streams without waiting. A command that has not ended may keep running. */
     @Override
     void close();

@@ -6,6 +6,8 @@ import dev.quorate.base.failure.OperatorException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,6 +21,7 @@ import java.util.concurrent.TimeoutException;
  */
 record LocalShell(SshHop end) implements LoginTransport {
 
+    private static final int CONNECT_TIMEOUT_MILLIS = 2000;
     private static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
     @Override
@@ -43,6 +46,14 @@ record LocalShell(SshHop end) implements LoginTransport {
             String what = "cannot start a shell for %s, which is this machine: %s".formatted(host(), e.getMessage());
             throw OperatorException.of(ExitCode.IO, what, e);
         }
+    }
+
+    @Override
+    public ForwardedConnection forward(String address, int port) throws IOException {
+        Socket socket = new Socket();
+        socket.setTcpNoDelay(true);
+        socket.connect(new InetSocketAddress(address, port), CONNECT_TIMEOUT_MILLIS);
+        return new ForwardedConnection(socket.getInputStream(), socket.getOutputStream(), socket);
     }
 
     private record LocalProcess(Process process) implements HostProcess {

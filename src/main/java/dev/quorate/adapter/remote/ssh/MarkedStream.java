@@ -1,6 +1,7 @@
 package dev.quorate.adapter.remote.ssh;
 
 import java.io.EOFException;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -35,6 +36,29 @@ final class MarkedStream {
     /** What precedes the next {@code mark}. Reading it throws {@link EOFException} if the stream ends without the mark. */
     InputStream until(String mark) {
         return new Part(mark.getBytes(StandardCharsets.US_ASCII));
+    }
+
+    /** All that has not been read yet. */
+    InputStream rest() {
+        return new FilterInputStream(stream) {
+            @Override
+            public int read() throws IOException {
+                return begin < end ? buffer[begin++] & 0xff : in.read();
+            }
+
+            @Override
+            public int read(byte[] bytes, int offset, int length) throws IOException {
+                return begin < end
+                        ? take(bytes, offset, Math.min(length, end - begin))
+                        : in.read(bytes, offset, length);
+            }
+        };
+    }
+
+    private int take(byte[] bytes, int offset, int length) {
+        System.arraycopy(buffer, begin, bytes, offset, length);
+        begin += length;
+        return length;
     }
 
     /** Reads an exit status of three digits, which follows a mark. */
@@ -91,10 +115,7 @@ final class MarkedStream {
                     begin += mark.length;
                     ended = true;
                 } else if (!fill()) {
-                    if (begin == end) {
-                        throw closed();
-                    }
-                    return take(bytes, offset, Math.min(length, end - begin));
+                    throw closed(); // what is left may be half of the mark
                 }
             }
             return ended ? -1 : 0;
@@ -112,12 +133,6 @@ final class MarkedStream {
         private boolean mayBeMark(int at) {
             int length = Math.min(mark.length, end - at);
             return buffer[at] == mark[0] && Arrays.equals(buffer, at, at + length, mark, 0, length);
-        }
-
-        private int take(byte[] bytes, int offset, int length) {
-            System.arraycopy(buffer, begin, bytes, offset, length);
-            begin += length;
-            return length;
         }
     }
 }

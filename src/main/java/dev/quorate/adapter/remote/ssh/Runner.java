@@ -20,6 +20,7 @@ import java.util.concurrent.TimeoutException;
 /** Runs commands on one connection. A command that is interrupted or takes too long is also ended on the host. */
 record Runner(Transport connection, ShellPool shells) implements AutoCloseable {
 
+    private static final int MAX_READINGS = 4;
     private static final Duration ENDING = Duration.ofSeconds(4);
 
     /** {@code $1} is the process group. The {@code kill} of dash does not accept {@code --}. */
@@ -38,8 +39,23 @@ record Runner(Transport connection, ShellPool shells) implements AutoCloseable {
 
     /** Unlike a shell, a session closes its input, so sudo does not wait for another password after a wrong one. */
     CommandResult runInSession(ShellCommand command, Elevation elevation) throws InterruptedException {
-        var kept = new CollectedOutput();
-        return result(command, stream(command, elevation, new ByteArrayInputStream(command.input()), kept), kept);
+        for (int readings = 1; ; readings++) {
+            var kept = new CollectedOutput();
+            try {
+                return result(
+                        command, stream(command, elevation, new ByteArrayInputStream(command.input()), kept), kept);
+            } catch (OperatorException e) {
+                boolean repeatable = command.access() != ShellCommand.Access.CHANGES && readings < MAX_READINGS;
+                if (!repeatable || !(e.getCause() instanceof BrokenOutputException)) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** Starts a command as the user who logged in, for an exchange of bytes in both directions without a time limit. */
+    HostProcess open(ShellCommand command) throws IOException, InterruptedException {
+        return HostSession.open(connection, new Elevation.None(), command, shells::makeRoom);
     }
 
     private CommandResult result(ShellCommand command, int status, CollectedOutput kept) {
@@ -49,8 +65,8 @@ record Runner(Transport connection, ShellPool shells) implements AutoCloseable {
     int stream(ShellCommand command, Elevation elevation, InputStream input, CommandOutput output)
             throws InterruptedException {
         return supervised(command, elevation, output, streams -> {
-            try (HostProcess process = connection.start(elevation.line(command), shells::makeRoom)) {
-                return streams.transfer(process, elevation.input(input), command.limit());
+            try (HostProcess process = HostSession.run(connection, elevation, command, shells::makeRoom)) {
+                return streams.transfer(process, input, command.limit());
             }
         });
     }
@@ -99,6 +115,10 @@ record Runner(Transport connection, ShellPool shells) implements AutoCloseable {
         } catch (CollectedOutput.OutputLimitException e) {
             kill(streams, elevation);
             throw new OperatorException(tooMuch(command), e);
+        } catch (NoShellException e) {
+            throw new OperatorException(notStarted(command, e), e);
+        } catch (BrokenOutputException e) {
+            throw new OperatorException(broken(command, e), e);
         } catch (IOException e) {
             Interruptions.rethrow(e);
             throw new OperatorException(lost(command, e), e);
@@ -127,14 +147,33 @@ record Runner(Transport connection, ShellPool shells) implements AutoCloseable {
                     Hint.AGAIN,
                     ExitCode.BAD_CONNECTION);
         }
-        boolean reads = command.access() == ShellCommand.Access.READS;
         return new Failure(
                 "%s was lost during '%s': %s".formatted(connection.description(), command, e.getMessage()),
-                reads
-                        ? Hint.AGAIN
-                        : Hint.fix("the operation may or may not have finished; check that host")
-                                .thenRepeat(),
+                afterUnknownResult(command),
                 ExitCode.BAD_CONNECTION);
+    }
+
+    private Failure notStarted(ShellCommand command, NoShellException e) {
+        return new Failure(
+                "cannot start '%s' on %s: %s".formatted(command, connection.host(), e.getMessage()),
+                "check that the user's login shell and sudo run commands on that host, and that no login script reads standard input",
+                ExitCode.ERROR);
+    }
+
+    /** A transfer continues after a bad connection, so that exit code is only for output whose beginning is good. */
+    private Failure broken(ShellCommand command, BrokenOutputException e) {
+        return new Failure(
+                "the output of '%s' on %s %s".formatted(command, connection.host(), e.getMessage()),
+                afterUnknownResult(command)
+                        .plus("; ", "if the error repeats, check the host's login scripts, and log_output in sudoers"),
+                e.isResumable() ? ExitCode.BAD_CONNECTION : ExitCode.IO);
+    }
+
+    private static Hint afterUnknownResult(ShellCommand command) {
+        return command.access() == ShellCommand.Access.READS
+                ? Hint.AGAIN
+                : Hint.fix("the operation may or may not have finished; check that host")
+                        .thenRepeat();
     }
 
     /**
@@ -154,9 +193,8 @@ record Runner(Transport connection, ShellPool shells) implements AutoCloseable {
 
     private void end(long group, Elevation elevation) {
         ShellCommand kill = END.changes(group);
-        try (HostProcess killing = connection.start(elevation.line(kill), shells::makeRoom)) {
-            new ProcessStreams(new CollectedOutput())
-                    .transfer(killing, elevation.input(InputStream.nullInputStream()), ENDING);
+        try (HostProcess killing = HostSession.open(connection, elevation, kill, shells::makeRoom)) {
+            new ProcessStreams(new CollectedOutput()).transfer(killing, InputStream.nullInputStream(), ENDING);
         } catch (IOException | InterruptedException | TimeoutException _) {
             return;
         }

@@ -110,7 +110,7 @@ record SshFiles(SshHost host) implements HostFiles {
     @Override
     public String sha256(Path path) throws InterruptedException {
         CommandResult result = host.run(CHECKSUM.reads(path).within(MAX_TRANSFER_TIME));
-        return sum(path, lastLines(path, result, 1).getFirst().split(" ", 2)[0]);
+        return sum(path, lines(path, result, 1).getFirst().split(" ", 2)[0]);
     }
 
     @Override
@@ -120,7 +120,7 @@ record SshFiles(SshHost host) implements HostFiles {
         }
         CommandResult result = host.run(SUMMED.reads(paths.toArray()).within(MAX_TRANSFER_TIME));
         Iterator<String> lines =
-                lastLines(paths.iterator().next(), result, paths.size()).iterator();
+                lines(paths.iterator().next(), result, paths.size()).iterator();
         Map<Path, SummedFile> found = new LinkedHashMap<>();
         for (Path path : paths) {
             String line = lines.next();
@@ -138,13 +138,12 @@ record SshFiles(SshHost host) implements HostFiles {
         return found;
     }
 
-    /** A login script may print other lines before them. */
-    private List<String> lastLines(Path path, CommandResult result, int count) {
+    private List<String> lines(Path path, CommandResult result, int count) {
         List<String> lines = succeeded("read", path, result).text().lines().toList();
-        if (lines.size() < count) {
+        if (lines.size() != count) {
             throw noSum(path);
         }
-        return lines.subList(lines.size() - count, lines.size());
+        return lines;
     }
 
     private String sum(Path path, String word) {

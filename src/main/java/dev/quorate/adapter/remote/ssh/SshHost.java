@@ -76,7 +76,7 @@ final class SshHost implements Host {
     }
 
     ForwardedConnection forward(String address, int port) throws IOException, InterruptedException {
-        return ForwardedConnection.open(access().connection(), address, port);
+        return access().connection().forward(address, port);
     }
 
     /** Work on a connection. */

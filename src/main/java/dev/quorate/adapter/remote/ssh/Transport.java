@@ -14,13 +14,22 @@ interface Transport extends AutoCloseable {
     boolean alive();
 
     /**
-     * Starts a line in the host's shell.
+     * Starts a line in a POSIX shell on the host. Commands use {@link HostSession}, which knows their output from a greeting.
      *
      * @param makeRoom called each time the host refuses because too many lines run
      * @throws NotBegunException if the connection was lost before the line was sent
      * @throws IOException if the connection was lost later
      */
     HostProcess start(String line, Runnable makeRoom) throws IOException, InterruptedException;
+
+    /**
+     * Opens a TCP connection that starts on the host.
+     *
+     * @throws IOException if the host does not forward connections, or cannot reach the address
+     */
+    default ForwardedConnection forward(String address, int port) throws IOException, InterruptedException {
+        throw new IOException(description() + " does not forward ports");
+    }
 
     @Override
     void close();

@@ -76,6 +76,13 @@ class CommandShellTest {
     }
 
     @Test
+    void aWordWithANulIsRefused() throws Exception {
+        Host host = hostWith("dash");
+
+        assertThatThrownBy(() -> host.run(ShellCommand.reads("echo", "a\0b"))).hasMessageContaining("NUL character");
+    }
+
+    @Test
     void lateOutputBelongsToItsOwnCommand() throws Exception {
         Host host = hostWith("dash");
 
@@ -101,7 +108,7 @@ class CommandShellTest {
         Host host = hostWith("dash");
         killShell(host);
 
-        assertThat(host.run(script("echo again")).text()).endsWith("again\n");
+        assertThat(host.run(script("echo again")).text()).isEqualTo("again\n");
     }
 
     @Test

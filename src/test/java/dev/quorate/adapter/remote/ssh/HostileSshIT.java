@@ -79,6 +79,7 @@ class HostileSshIT {
         "yes, wrote more than 16 MiB on etcd1 and was stopped",
         "yes >&2, wrote more than 16 MiB on etcd1 and was stopped",
         "cat /dev/zero, wrote more than 16 MiB on etcd1 and was stopped",
+        "echo This account is locked, status 0: This account is locked",
         "kill -9 $PPID, was lost",
         "echo quorate-process-group 99999999999999999999 >&2; exit 3, status 3",
         "echo quorate-process-group -1 >&2; exit 3, status 3",

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.adapter.remote.FileAccess;
+import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.adapter.remote.TransferRetry;
 import dev.quorate.backup.snapshot.DownloadedSnapshot;
 import dev.quorate.backup.snapshot.HostDownload;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -23,6 +25,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Transfers through a local program that breaks. */
 @Timeout(60)
@@ -103,6 +107,43 @@ class ResumedTransferTest {
         }
 
         assertThat(copy.toByteArray()).isEqualTo(content);
+    }
+
+    /** The cut is in the line after the mark, in the mark, and in the content. */
+    @ParameterizedTest
+    @ValueSource(ints = {3, 30, 70_000})
+    void aDownloadThatIsSilentlyCutOffIsCompleted(int lost) throws Exception {
+        var copy = new ByteArrayOutputStream();
+        try (var program = breaking("cat --", "sh -c \"$1\" | head -c -" + lost, PLAIN)) {
+            HostDownload.copy(program.host(), local, copy);
+        }
+
+        assertThat(Arrays.mismatch(copy.toByteArray(), content)).isEqualTo(-1);
+    }
+
+    @Test
+    void aDownloadWithAGapIsNotContinued() {
+        try (var program = breaking("cat --", "sh -c \"$1\" | tr -d '\\001'", PLAIN)) {
+            assertThatThrownBy(() -> HostDownload.copy(program.host(), local, new ByteArrayOutputStream()))
+                    .hasMessageContaining("was changed in transfer: 6291456 bytes were written");
+        }
+    }
+
+    @Test
+    void outputThatIsCutOffIsReadAgainButAChangeIsNotRepeated() throws Exception {
+        String cut = "sh -c \"$1\" | head -c -100";
+        byte[] input = new byte[100_000];
+        try (var reading = breaking("cat -u", cut, PLAIN);
+                var changing = breaking("cat -u", cut, PLAIN)) {
+            assertThat(reading.host()
+                            .run(ShellCommand.reads("cat", "-u").withInput(input))
+                            .output()
+                            .length)
+                    .isEqualTo(input.length);
+            assertThatThrownBy(() -> changing.host()
+                            .run(ShellCommand.changes("cat", "-u").withInput(input)))
+                    .hasMessageStartingWith("the output of 'cat -u' on etcd1 was cut off after");
+        }
     }
 
     @Test

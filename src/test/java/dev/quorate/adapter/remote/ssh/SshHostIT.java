@@ -11,10 +11,12 @@ import dev.quorate.adapter.remote.NewFile;
 import dev.quorate.adapter.remote.PresentFile;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.adapter.remote.SummedFile;
+import dev.quorate.backup.snapshot.HostDownload;
 import dev.quorate.testing.Tools;
 import dev.quorate.testing.Waits;
 import dev.quorate.testing.etcd.Shell;
 import dev.quorate.testing.hosts.OpenSshServer;
+import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +33,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Commands and files of a host, over a real server on this machine. */
 @Timeout(60)
@@ -177,6 +181,33 @@ class SshHostIT {
 
             assertThat(limited.run(large).text()).isEqualTo("100000\n");
             assertThat(limited.run(ShellCommand.reads("echo", "again")).text()).isEqualTo("again\n");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"tcsh", "fish", "zsh"})
+    void theLoginShellSeesOneLineAndWhatItPrintsIsIgnored(String shell) throws Exception {
+        Path lines = home.resolve("lines");
+        String login =
+                "ForceCommand echo \"$SSH_ORIGINAL_COMMAND\" >>%s; printf Welcome; echo Warning >&2; HOME=%s %s -c \"$SSH_ORIGINAL_COMMAND\"; echo Bye"
+                        .formatted(lines, home, Tools.require(shell));
+        byte[] content = new byte[2 << 20];
+        new Random(1).nextBytes(content);
+        Path far = home.resolve("it's \\\\ far!");
+        var copy = new ByteArrayOutputStream();
+        try (var greeting = OpenSshServer.start(home.resolve("greeting"), login)) {
+            Host other = connections.host(new LoopbackLogin(greeting, home).settings());
+
+            other.files().upload(Files.write(home.resolve("near"), content), far, FileAccess.PRIVATE);
+            HostDownload.copy(other, far, copy);
+            CommandResult result = other.run(ShellCommand.reads("sh", "-c", "wc -c\necho größe >&2; exit 255")
+                    .withInput(content));
+
+            assertThat(Arrays.mismatch(copy.toByteArray(), content)).isEqualTo(-1);
+            assertThat(result.text()).isEqualTo(content.length + "\n");
+            assertThat(result.errorText()).isEqualTo("größe\n");
+            assertThat(result.status()).isEqualTo(255);
+            assertThat(Files.readAllLines(lines).stream().distinct()).hasSize(1);
         }
     }
 
