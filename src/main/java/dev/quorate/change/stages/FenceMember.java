@@ -1,5 +1,6 @@
 package dev.quorate.change.stages;
 
+import dev.quorate.base.job.Tolerated;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.ResponseHeader;
@@ -138,7 +139,9 @@ public final class FenceMember implements Step {
     /** What is at the member's client port. */
     private enum ClientPort {
         CLOSED,
-        /** It accepts connections, but does not say who it is. */
+/** This machine has nothing to connect with, which must not keep it from stopping the member over SSH. */
+UNCHECKED,
+/** It accepts connections, but does not say who it is. */
         UNIDENTIFIED,
         OLD_MEMBER,
         OTHER_MEMBER
@@ -148,6 +151,9 @@ public final class FenceMember implements Step {
         Endpoint endpoint = new Endpoint(member.endpoint());
         try (EtcdClient client = etcd.get().connect()) {
             return client.listens(endpoint) ? identify(client.at(endpoint)) : ClientPort.CLOSED;
+        } catch (OperatorException e) {
+            Tolerated.failure("check " + member.endpoint(), e);
+            return ClientPort.UNCHECKED;
         }
     }
 
@@ -166,13 +172,12 @@ public final class FenceMember implements Step {
     /** A failed login does not show that a host is off. Its client port shows whether the member can do harm now. */
     private StepState uninspected(Failure why) throws InterruptedException {
         return switch (clientPort()) {
-            case CLOSED, OTHER_MEMBER ->
-                hasMovedWithItsData()
+            case CLOSED, UNCHECKED, OTHER_MEMBER -> hasMovedWithItsData()
                         ? StepState.done("its host has a new address")
                         : StepState.done(
                                 "skipped",
                                 List.of(
-                                        "the old etcd at %s was not fenced (stopped and disabled). If that host comes back, run 'recover fence'. Cause: %s"
+                                        "the old etcd at %s was not fenced (stopped and disabled). Keep that host off; if it does come back, run 'recover fence'. Cause: %s"
                                                 .formatted(member.address(), why.what())));
             case OLD_MEMBER, UNIDENTIFIED ->
                 StepState.blocked(
@@ -199,6 +204,7 @@ public final class FenceMember implements Step {
     private StepState stopped() {
         return switch (clientPort()) {
             case CLOSED, OTHER_MEMBER -> StepState.done("fenced");
+ case UNCHECKED -> StepState.done("the service is stopped", List.of("this machine cannot check whether another etcd process still listens at " + member.endpoint()));
             case OLD_MEMBER ->
                 StepState.blocked(
                         "%s still responds at %s as a member of the old cluster, although its service is stopped"
@@ -258,10 +264,11 @@ public final class FenceMember implements Step {
         if (erasure.isPresent()) {
             throw erasure.get().failure();
         }
-        if (node.runtime().lifeCycle().startsAtBoot(node)) {
-            node.runtime().lifeCycle().disable(node);
-        }
-        StopMember.regardlessOfQuorum(node).apply();
+        try {
+ if (node.runtime().lifeCycle().startsAtBoot(node)) { node.runtime().lifeCycle().disable(node); }
+ } finally {
+ // Also if it cannot be disabled, as on a read-only disk.
+ StopMember.regardlessOfQuorum(node).apply(); }
         RecordCopies.write(record.get().orElseThrow(), List.of(node));
     }
 }

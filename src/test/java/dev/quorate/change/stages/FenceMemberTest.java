@@ -1,5 +1,7 @@
 package dev.quorate.change.stages;
 
+import dev.quorate.cluster.node.Node;
+import dev.quorate.adapter.etcd.EtcdClientFactory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -39,7 +41,8 @@ class FenceMemberTest {
     private static final long OLD_CLUSTER = 0xc1;
 
     private final FakeCluster port = new FakeCluster(URL);
-    private Failure ofHost = Failure.of(ExitCode.BAD_CONNECTION, "login refused");
+    private EtcdClientFactory clients = _ -> port;
+private Failure ofHost = Failure.of(ExitCode.BAD_CONNECTION, "login refused");
 
     @Test
     void aVolumeThatAPreviewSparesIsLeftToTheRealRun() {
@@ -60,6 +63,15 @@ class FenceMemberTest {
                                 .singleElement()
                                 .asString()
                                 .contains("etcd at 10.0.0.3 was not fenced", "login refused"));
+    }
+
+    @Test
+    void needsNoClientCertificate() throws Exception {
+        clients = _ -> {
+            throw OperatorException.of(ExitCode.IO, "cannot read client.crt");
+        };
+
+        assertThat(inspect(OLD_CLUSTER)).isInstanceOfSatisfying(StepState.Done.class, done -> assertThat(done.warnings()).hasSize(1));
     }
 
     @Test
@@ -123,6 +135,16 @@ class FenceMemberTest {
         assertThat(host.changes()).isEmpty();
     }
 
+    @Test
+    void aMemberThatCannotBeDisabledIsStillStopped() throws Exception {
+        FakeHost host = new FakeHost("c").withService("etcd.service", ServiceStatus.State.RUNNING).answeringBeginning("systemctl is-enabled", "enabled\n").failingBeginning("systemctl disable");
+        Node node = TestNode.on(host, Path.of("/var/lib/etcd"));
+        var fence = new FenceMember(new ExcludedMember("c", "10.0.0.3", URL, OLD_CLUSTER, 3), node, () -> null, Optional::empty);
+
+        assertThatThrownBy(fence::apply).isInstanceOf(OperatorException.class);
+        assertThat(node.status().alive()).isFalse();
+    }
+
     private static Optional<DataDirectory> dataOf(long cluster) {
         var log = new MemberLog(
                 3,
@@ -156,7 +178,7 @@ class FenceMemberTest {
                 EtcdSettings.Timeouts.DEFAULT,
                 EtcdSettings.KeepAlive.DEFAULT);
         Polling polling = new Polling(_ -> {}, Duration.ofSeconds(1), Duration.ofSeconds(1));
-        var etcd = new RunningCluster("test", _ -> port, settings, polling);
+        var etcd = new RunningCluster("test", clients, settings, polling);
         return new FenceMember(
                         member, TestNode.on(host, Path.of("/var/lib/etcd")), () -> etcd, () -> Optional.of(record))
                 .knowing(_ -> atNewAddress)
