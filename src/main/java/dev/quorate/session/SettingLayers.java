@@ -42,6 +42,11 @@ public record SettingLayers(SettingValues line, SettingValues set, Optional<Base
         return base.filter(Base::saved).map(Base::name);
     }
 
+    /** Whether neither a flag nor {@code set} has replaced the endpoints of the context or connection. */
+    public boolean hasEndpointsOfBase() {
+        return !line.has(SettingName.ENDPOINTS) && !set.has(SettingName.ENDPOINTS);
+    }
+
     /** Whether environment variables are ignored for the connection and the user. */
     boolean closedToEnvironment() {
         return base.filter(each -> each.saved() || each.values().has(SettingName.STATEFULSET))

@@ -1,5 +1,7 @@
 package dev.quorate.cluster.records;
 
+import dev.quorate.session.health.MemberState;
+import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.ResponseHeader;
@@ -25,37 +27,39 @@ public record RecordWarnings(StateDirectory stateDirectory, Sessions sessions, S
     }
 
     /**
-     * Says so if the cluster had a higher revision than {@code header} has, as before its members lost their data.
+     * The highest revision on record for the cluster of {@code state}.
      *
      * @param asked see {@link SeenRevision#contradicting}
      */
-    private Optional<String> fallenRevision(ResponseHeader header, Instant asked) {
-        return highestRevision(header, asked)
+    public Optional<RevisionRecord> highestRevision(ClusterState state, Instant asked) {
+        return state.leader().flatMap(MemberState::status).flatMap(leader -> cluster(state).flatMap(known -> highest(known, leader.header(), asked)));
+    }
+
+    private Optional<RevisionRecord> highest(ClusterDirectory known, ResponseHeader header, Instant asked) {
+        return new SeenRevision(known).highest(Optional.of(header), sizes.of(header.clusterId()), asked);
+    }
+
+    /**
+     * Says so if the cluster had a higher revision than {@code header} has, as before its members lost their data. Otherwise, it records
+     * that revision.
+     *
+     * @param listed the member list of {@code endpoint}, which has sent {@code header}
+     */
+    public Optional<String> noteRevision(Endpoint endpoint, ResponseHeader header, List<Member> listed, Instant asked) {
+        Optional<ClusterDirectory> known = endpoints().filter(own -> own.include(endpoint, header.clusterId(), listed)).map(OwnEndpoints::directory);
+        Optional<String> warning = known.flatMap(directory -> highest(directory, header, asked))
                 .filter(earlier -> earlier.isLostAt(header.revision()))
-                .map(earlier -> ("warning: the revision is %d, but it was %d earlier, so data may have been lost. To"
-                                + " investigate, run recover")
+                .map(earlier -> "warning: the revision is %d, but it was %d earlier, so data may have been lost. To investigate, run recover"
                         .formatted(header.revision(), earlier.revision()));
-    }
-
-    /** The highest revision on record for the cluster of {@code header}. */
-    public Optional<RevisionRecord> highestRevision(ResponseHeader header, Instant asked) {
-        return cluster()
-                .flatMap(known ->
-                        new SeenRevision(known).highest(Optional.of(header), sizes.of(header.clusterId()), asked));
-    }
-
-    /** Like {@link #fallenRevision}, but also records the revision if it is the highest so far. */
-    public Optional<String> noteRevision(ResponseHeader header, Instant asked) {
-        Optional<String> warning = fallenRevision(header, asked);
         if (warning.isEmpty()) {
-            cluster().ifPresent(known -> new SeenRevision(known).raiseTo(header));
+            known.ifPresent(directory -> new SeenRevision(directory).raiseTo(header));
         }
         return warning;
     }
 
     /** See {@link LastWrite#update}. */
     public void noteLastWrite(EtcdClient client, ClusterState state) throws InterruptedException {
-        Optional<ClusterDirectory> known = cluster();
+        Optional<ClusterDirectory> known = cluster(state);
         if (known.isPresent()) {
             new LastWrite(known.get()).update(client, state);
         }
@@ -76,11 +80,24 @@ public record RecordWarnings(StateDirectory stateDirectory, Sessions sessions, S
         return new RecordedRetirements(stateDirectory).refusal(endpoint, header).map(Failure::what);
     }
 
-    /** Empty if the line names endpoints, which may be those of another cluster. */
+    /** Says so if {@code state} is not that of the cluster in use. */
+    public Optional<String> otherCluster(ClusterState state) {
+        return endpoints().flatMap(own -> own.refusal(state)).map(failure -> "warning: " + failure.what());
+    }
+
+    /** The directory of the cluster in use, before any answer is known. Without a cluster file, only its saved endpoints count. */
     public Optional<ClusterDirectory> cluster() {
-        Session session = sessions.current();
-        return session.cluster()
-                .filter(_ -> session.layers().line().find(SettingName.ENDPOINTS).isEmpty())
-                .map(name -> new ClusterDirectory(stateDirectory.cluster(name)));
+        return endpoints()
+                .filter(own -> sessions.current().etcd().endpoints().stream().allMatch(own.saved()) || own.file().get().isPresent())
+                .map(OwnEndpoints::directory);
+    }
+
+    /** The directory of the cluster in use, if {@code state} came from its members. */
+    public Optional<ClusterDirectory> cluster(ClusterState state) {
+        return endpoints().filter(own -> own.include(state)).map(OwnEndpoints::directory);
+    }
+
+    private Optional<OwnEndpoints> endpoints() {
+        return OwnEndpoints.inUse(stateDirectory, sessions);
     }
 }

@@ -1,5 +1,7 @@
 package dev.quorate.diagnosis.collect;
 
+import dev.quorate.session.health.ClusterState;
+import dev.quorate.cluster.records.OwnEndpoints;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.base.failure.Failure;
@@ -40,6 +42,11 @@ public record AssessedCluster(
     /** Where its revision is recorded. */
     Optional<ClusterDirectory> revisionDirectory() {
         return clusterDirectory().or(() -> context);
+    }
+
+    /** The same, unless {@code state} is that of another cluster. */
+    Optional<ClusterDirectory> revisionDirectory(ClusterState state) {
+        return revisionDirectory().filter(directory -> new OwnEndpoints(directory, () -> known.map(KnownCluster::spec), _ -> true).include(state));
     }
 
     EvidenceSubject subject() {

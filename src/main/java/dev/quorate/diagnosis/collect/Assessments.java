@@ -65,10 +65,14 @@ public record Assessments(
     public Assessment asRoutine(AssessedCluster cluster, Depth depth) throws InterruptedException {
         Instant start = auditor.clock().instant();
         if (!depth.hosts()) {
-            return withoutHosts.of(collector.of(cluster, depth));
+            return withoutHosts.of(guard(cluster).require(collector.of(cluster, depth)));
         }
         Assessment found = assess(cluster, depth, Optional.empty());
         return found.diagnosis().healthy() ? found : logged(found, start);
+    }
+
+    private EndpointGuard guard(AssessedCluster cluster) {
+        return EndpointGuard.of(cluster, withoutHosts.records());
     }
 
     private Assessment logged(Assessment found, Instant start) {
@@ -93,7 +97,7 @@ public record Assessments(
 
     private Assessment look(AssessedCluster cluster, Depth depth, Optional<RestorableSnapshot> snapshot)
             throws InterruptedException {
-        ClusterEvidence collected = new RecordProbe(collector, endpoints.stateDirectory()).collect(cluster, depth);
+        ClusterEvidence collected = guard(cluster).require(new RecordProbe(collector, endpoints.stateDirectory()).collect(cluster, depth));
         ClusterEvidence evidence =
                 endpoints.addTo(cluster, collected.with(collected.subject().with(sudoFlags)), snapshot);
         Assessment found = DiagnosisRules.assess(evidence);

@@ -92,8 +92,8 @@ record EndpointAnswers(
                 return withoutReadings(Optional.of(together), each.get(), start);
             }
             answered.accept(state);
-            if (depth.hosts() && assessed.revisionDirectory().isPresent()) {
-                new LastWrite(assessed.revisionDirectory().get()).update(client, state);
+            if (depth.hosts() && assessed.revisionDirectory(state).isPresent()) {
+                new LastWrite(assessed.revisionDirectory().orElseThrow()).update(client, state);
             }
             try (var paths = Pending.of(
                     true,

@@ -56,8 +56,7 @@ public record EndpointDiagnosis(RecordWarnings records) {
         List<Duration> uptimes =
                 members.stream().flatMap(member -> member.uptime(now).stream()).toList();
         if (uptimes.size() == state.members().size()) {
-            records.cluster()
-                    .ifPresent(directory -> SeenDiagnosis.endBefore(
+            records.cluster(state).ifPresent(directory -> SeenDiagnosis.endBefore(
                             directory,
                             state,
                             now.minus(Collections.max(uptimes)).minusSeconds(1),
@@ -75,17 +74,14 @@ public record EndpointDiagnosis(RecordWarnings records) {
 
     private Assessment assess(ClusterEvidence evidence) {
         Assessment found = DiagnosisRules.assess(evidence);
-        records.cluster()
-                .ifPresent(clusterDirectory ->
+        evidence.state().flatMap(records::cluster).ifPresent(clusterDirectory ->
                         new RememberedFindings(found, clusterDirectory).rememberRevision(RECORD_INTERVAL));
         return found;
     }
 
     private ClusterEvidence evidence(ProbeResult result, Map<Endpoint, Long> quotas, Instant asked) {
         Optional<ClusterState> state = result instanceof ClusterState answer ? Optional.of(answer) : Optional.empty();
-        Optional<RevisionRecord> highest = state.flatMap(ClusterState::leader)
-                .flatMap(MemberState::status)
-                .flatMap(leader -> records.highestRevision(leader.header(), asked));
+        Optional<RevisionRecord> highest = state.flatMap(seen -> records.highestRevision(seen, asked));
         return ClusterEvidence.ofEndpoints(
                         result, "", ServingEvidence.of(MemberHashes.NONE, quotas), highest, local(state))
                 .with(subject());
@@ -103,7 +99,7 @@ public record EndpointDiagnosis(RecordWarnings records) {
     private LocalRecords local(Optional<ClusterState> state) {
         Instant now = records.clock().instant();
         List<SeenDiagnosis> remembered = state.flatMap(
-                        seen -> records.cluster().map(directory -> SeenDiagnosis.of(directory, seen, now)))
+                        seen -> records.cluster(seen).map(directory -> SeenDiagnosis.of(directory, seen, now)))
                 .orElse(List.of());
         List<UnfinishedOperation> unfinished = records.unfinished();
         boolean recoveryOpen = unfinished.stream()

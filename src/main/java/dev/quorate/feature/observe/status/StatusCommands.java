@@ -40,7 +40,8 @@ public record StatusCommands(ClusterStatus status, RecordWarnings records) imple
         if (report instanceof MembersReport found) {
             status.nonMembers(found.state()).forEach(invocation::note);
             records.retired(found.state())
-                    .or(() -> lostWrites(found.state(), asked))
+                    .or(() -> records.otherCluster(found.state()))
+.or(() -> lostWrites(found.state(), asked))
                     .ifPresent(invocation::note);
         }
         report.requireWorking();
@@ -48,9 +49,7 @@ public record StatusCommands(ClusterStatus status, RecordWarnings records) imple
 
     /** Only the leader is sure to have applied all writes. */
     private Optional<String> lostWrites(ClusterState state, Instant asked) {
-        return state.leader()
-                .flatMap(MemberState::status)
-                .filter(_ -> state.split().isEmpty())
-                .flatMap(leader -> records.noteRevision(leader.header(), asked));
+        Optional<MemberState> leader = state.split().isEmpty() ? state.leader() : Optional.empty();
+ return leader.flatMap(MemberState::status).flatMap(status -> leader.flatMap(MemberState::endpoint).flatMap(endpoint -> records.noteRevision(endpoint, status.header(), state.listed(), asked)));
     }
 }

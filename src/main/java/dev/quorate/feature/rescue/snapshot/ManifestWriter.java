@@ -49,11 +49,12 @@ public record ManifestWriter(Sessions sessions, Connections connections, Clock c
     void write(Path file, Saved saved, Consumer<String> note) throws InterruptedException {
         Instant asked = clock.instant();
         Optional<EndpointStatus> status = status(saved);
-        SnapshotManifest manifest = manifest(file, saved, status);
+        Facts facts = Facts.of(new SnapshotFile(file));
+SnapshotManifest manifest = manifest(facts, saved, status);
         status.map(EndpointStatus::header)
                 .flatMap(header -> records.retired(saved.endpoint(), header)
                         .map(why -> "warning: " + why)
-                        .or(() -> records.noteRevision(header, asked)))
+                        .or(() -> records.noteRevision(saved.endpoint(), header, facts.cluster().members(), asked)))
                 .ifPresent(note);
         try {
             AtomicFile.write(SnapshotDirectory.manifest(file), manifest.json());
@@ -62,8 +63,7 @@ public record ManifestWriter(Sessions sessions, Connections connections, Clock c
         }
     }
 
-    private SnapshotManifest manifest(Path file, Saved saved, Optional<EndpointStatus> status) {
-        Facts facts = Facts.of(new SnapshotFile(file));
+    private SnapshotManifest manifest(Facts facts, Saved saved, Optional<EndpointStatus> status) {
         String member = status.map(answer ->
                         name(facts.cluster().members(), answer.header().memberId()))
                 .orElse("");

@@ -38,7 +38,8 @@ class OlderRevisionIT {
                     .asString()
                     .endsWith(":1 is not responding, and no member advertises it");
 
-            node.host().services().kill(node.service());
+            assertAnotherClusterIsNoLoss();
+node.host().services().kill(node.service());
             Shell.run(node.dataDirectory(), List.of("sh", "-c", "rm -r member && mv ../earlier member"));
 
             assertThat(program().runScript("recover").output()).contains("do: recover force-new-cluster --from etcd1");
@@ -88,6 +89,18 @@ class OlderRevisionIT {
                     .doesNotContain("reset or replaced", "data lost")
                     .contains("shop: ");
         }
+    }
+
+    private void assertAnotherClusterIsNoLoss() throws Exception {
+        try (EtcdCluster other = EtcdCluster.of(EtcdBinaries.V3_5).start()) {
+            String elsewhere = "set endpoints " + other.endpoints().getFirst() + ";";
+            for (String command : List.of("status", "recover", "doctor --no-hosts --period 1ms")) {
+                Program.Result result = program().runScript(elsewhere + command);
+
+                assertThat(result.output() + result.error()).contains("belongs to another cluster, not to lab").doesNotContain("lost");
+            }
+        }
+        program().scriptSucceeds("recover");
     }
 
     private Program program() {
