@@ -22,6 +22,7 @@ import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.cluster.node.RunningCluster;
+import dev.quorate.cluster.records.LearnedRecord;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.model.pki.PkiStore;
@@ -186,7 +187,11 @@ public record OperationContext(
                 .map(Endpoint::new)
                 .forEach(endpoints::add);
         return new RunningCluster(
-                spec().name(), tools.clients(), settings.withEndpoints(List.copyOf(endpoints)), tools.polling());
+                spec().name(),
+                tools.clients(),
+                settings.withEndpoints(List.copyOf(endpoints)),
+                tools.polling(),
+                member -> LearnedRecord.excludes(cluster, nodes(reached), member));
     }
 
     /** How a client on this machine connects to {@code members}. */

@@ -15,6 +15,7 @@ import dev.quorate.cluster.hosts.ClusterHosts;
 import dev.quorate.cluster.hosts.ClusterHosts.Hosts;
 import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.RunningCluster;
+import dev.quorate.cluster.records.OwnEndpoints;
 import dev.quorate.cluster.records.SeenRevision;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.plan.Plan;
@@ -30,7 +31,6 @@ import dev.quorate.model.spec.file.ClusterFiles;
 import dev.quorate.session.Connections;
 import dev.quorate.session.Session;
 import dev.quorate.session.Sessions;
-import dev.quorate.session.SettingName;
 import dev.quorate.session.StateDirectory;
 import dev.quorate.session.audit.Auditor;
 import dev.quorate.session.health.ClusterState;
@@ -96,10 +96,9 @@ public final class ApiOperationRunner {
                 report.requireClearAsShown();
                 return report;
             }
-            if (session.layers().line().find(SettingName.ENDPOINTS).isEmpty()
-                    && session.cluster().isPresent()) {
-                new SeenRevision(clusterDirectory(session.cluster(), state)).raiseTo(state);
-            }
+            OwnEndpoints.inUse(stateDirectory, sessions)
+                    .filter(own -> own.include(state))
+                    .ifPresent(own -> new SeenRevision(own.directory()).raiseTo(state));
             LockKind kind = state.alarms().isEmpty() ? LockKind.CHANGE : LockKind.RECOVERY;
             Optional<LockRequest> lock =
                     known.map(found -> new LockRequest(invocation, found, operation.name(), kind, tools));

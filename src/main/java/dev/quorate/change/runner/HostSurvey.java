@@ -43,6 +43,10 @@ record HostSurvey(List<NodeLayout> members, List<Stage> stages, List<StepOutcome
     private static final String UNREACHABLE =
             "skipped because the host cannot be reached, so nothing is changed there. If it comes back, run 'cluster up'";
 
+    /** After a recovery, that host may have data of the old cluster. */
+    private static final String NOT_JOINED =
+            "skipped because the host cannot be reached. Its member is not in the cluster, so run 'recover' before you bring that host back";
+
     HostSurvey {
         members = List.copyOf(members);
         stages = List.copyOf(stages);
@@ -92,7 +96,9 @@ record HostSurvey(List<NodeLayout> members, List<Stage> stages, List<StepOutcome
      */
     HostSurvey check(PlanRunner runner, ClusterOperation operation, List<NodeLayout> all, PlanListener listener) {
         Set<String> unreachable = obstacles().targets();
+        List<NodeSpec> joining = specs(all.stream().filter(NodeLayout::joins).toList());
         HostSurvey needed = new HostSurvey(of(specs(members), all), stages, outcomes)
+                .without(member -> joining.contains(member) && operation.succeedsWithout(member), _ -> NOT_JOINED)
                 .without(operation::succeedsWithout, _ -> UNREACHABLE);
         stages.forEach(stage -> new Telling(listener).stageFinished(stage, needed.outcomes(), Duration.ZERO));
         Function<Stage, PlanReport> inspect = inspection(runner, operation, listener);

@@ -1,6 +1,5 @@
 package dev.quorate.change.stages;
 
-import dev.quorate.base.job.Tolerated;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.ResponseHeader;
@@ -8,6 +7,7 @@ import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
+import dev.quorate.base.job.Tolerated;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.step.member.StopMember;
 import dev.quorate.cluster.identity.ClusterRecord;
@@ -139,9 +139,9 @@ public final class FenceMember implements Step {
     /** What is at the member's client port. */
     private enum ClientPort {
         CLOSED,
-/** This machine has nothing to connect with, which must not keep it from stopping the member over SSH. */
-UNCHECKED,
-/** It accepts connections, but does not say who it is. */
+        /** This machine has nothing to connect with, which must not keep it from stopping the member over SSH. */
+        UNCHECKED,
+        /** It accepts connections, but does not say who it is. */
         UNIDENTIFIED,
         OLD_MEMBER,
         OTHER_MEMBER
@@ -172,7 +172,8 @@ UNCHECKED,
     /** A failed login does not show that a host is off. Its client port shows whether the member can do harm now. */
     private StepState uninspected(Failure why) throws InterruptedException {
         return switch (clientPort()) {
-            case CLOSED, UNCHECKED, OTHER_MEMBER -> hasMovedWithItsData()
+            case CLOSED, UNCHECKED, OTHER_MEMBER ->
+                hasMovedWithItsData()
                         ? StepState.done("its host has a new address")
                         : StepState.done(
                                 "skipped",
@@ -204,7 +205,11 @@ UNCHECKED,
     private StepState stopped() {
         return switch (clientPort()) {
             case CLOSED, OTHER_MEMBER -> StepState.done("fenced");
- case UNCHECKED -> StepState.done("the service is stopped", List.of("this machine cannot check whether another etcd process still listens at " + member.endpoint()));
+            case UNCHECKED ->
+                StepState.done(
+                        "the service is stopped",
+                        List.of("this machine cannot check whether another etcd process still listens at "
+                                + member.endpoint()));
             case OLD_MEMBER ->
                 StepState.blocked(
                         "%s still responds at %s as a member of the old cluster, although its service is stopped"
@@ -265,10 +270,13 @@ UNCHECKED,
             throw erasure.get().failure();
         }
         try {
- if (node.runtime().lifeCycle().startsAtBoot(node)) { node.runtime().lifeCycle().disable(node); }
- } finally {
- // Also if it cannot be disabled, as on a read-only disk.
- StopMember.regardlessOfQuorum(node).apply(); }
+            if (node.runtime().lifeCycle().startsAtBoot(node)) {
+                node.runtime().lifeCycle().disable(node);
+            }
+        } finally {
+            // Also if it cannot be disabled, as on a read-only disk.
+            StopMember.regardlessOfQuorum(node).apply();
+        }
         RecordCopies.write(record.get().orElseThrow(), List.of(node));
     }
 }

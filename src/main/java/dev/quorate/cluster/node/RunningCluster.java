@@ -32,7 +32,8 @@ import java.util.function.Predicate;
  *
  * @param polling how long to wait for a member to take part
  */
-public record RunningCluster(String name, EtcdClientFactory clients, EtcdSettings settings, Polling polling) {
+public record RunningCluster(
+        String name, EtcdClientFactory clients, EtcdSettings settings, Polling polling, Exclusions exclusions) {
 
     private static final Set<Refusal> NOT_NOW = EnumSet.of(Refusal.MEMBERS_NOT_CONNECTED, Refusal.NO_MEMBER);
 
@@ -42,13 +43,25 @@ public record RunningCluster(String name, EtcdClientFactory clients, EtcdSetting
     private static final int MAX_ATTEMPTS = 3;
     private static final Duration TO_APPLY = Duration.ofSeconds(2);
 
+    /** What this machine and the other hosts know of recoveries. A host that was off during one knows nothing. */
+    @FunctionalInterface
+    public interface Exclusions {
+        /** Whether a recovery has excluded {@code member}, and it still has the old data. */
+        boolean include(Node member) throws InterruptedException;
+    }
+
+    /** A cluster whose records are not at hand. */
+    public RunningCluster(String name, EtcdClientFactory clients, EtcdSettings settings, Polling polling) {
+        this(name, clients, settings, polling, _ -> false);
+    }
+
     public RunningCluster with(Polling newPolling) {
-        return new RunningCluster(name, clients, settings, newPolling);
+        return new RunningCluster(name, clients, settings, newPolling, exclusions);
     }
 
     /** The same cluster, reached at {@code endpoints} only. */
     public RunningCluster at(List<Endpoint> endpoints) {
-        return new RunningCluster(name, clients, settings.withEndpoints(endpoints), polling);
+        return new RunningCluster(name, clients, settings.withEndpoints(endpoints), polling, exclusions);
     }
 
     public EtcdClient connect() {

@@ -1,7 +1,9 @@
 package dev.quorate.cluster.records;
 
+import dev.quorate.adapter.remote.OnDemandHost;
 import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.job.Tolerated;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.cluster.home.KnownCluster;
@@ -27,10 +29,25 @@ public final class LearnedRecord {
                 .max(ClusterRecord.BY_AGE);
     }
 
+    /** Whether {@code member} has data of a cluster that a recovery has replaced, according to the {@link #newest} record. */
+    public static boolean excludes(KnownCluster cluster, List<Node> nodes, Node member) throws InterruptedException {
+        List<Node> asked = nodes.stream()
+                .filter(node -> !(node.host() instanceof OnDemandHost host && host.hasServingMember()))
+                .toList();
+        Optional<ClusterRecord> record = newest(cluster, asked)
+                .filter(found ->
+                        found.leftOut().stream().anyMatch(old -> old.name().equals(member.name())));
+        return record.isPresent()
+                && member.readData()
+                        .filter(data -> record.get().retires(member.name(), data.clusterId(), data.memberId()))
+                        .isPresent();
+    }
+
     private static Optional<ClusterRecord> on(Node node) throws InterruptedException {
         try {
             return RecordCopies.on(node);
         } catch (OperatorException e) {
+            Tolerated.failure("read the cluster record on " + node.name(), e);
             return Optional.empty();
         }
     }

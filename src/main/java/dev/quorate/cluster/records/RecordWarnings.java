@@ -1,17 +1,15 @@
 package dev.quorate.cluster.records;
 
-import dev.quorate.session.health.MemberState;
-import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.cluster.home.ClusterDirectory;
-import dev.quorate.session.Session;
 import dev.quorate.session.Sessions;
-import dev.quorate.session.SettingName;
 import dev.quorate.session.StateDirectory;
 import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.MemberState;
 import dev.quorate.session.health.SizeLog;
 import java.time.Clock;
 import java.time.Instant;
@@ -32,7 +30,9 @@ public record RecordWarnings(StateDirectory stateDirectory, Sessions sessions, S
      * @param asked see {@link SeenRevision#contradicting}
      */
     public Optional<RevisionRecord> highestRevision(ClusterState state, Instant asked) {
-        return state.leader().flatMap(MemberState::status).flatMap(leader -> cluster(state).flatMap(known -> highest(known, leader.header(), asked)));
+        return state.leader()
+                .flatMap(MemberState::status)
+                .flatMap(leader -> cluster(state).flatMap(known -> highest(known, leader.header(), asked)));
     }
 
     private Optional<RevisionRecord> highest(ClusterDirectory known, ResponseHeader header, Instant asked) {
@@ -46,11 +46,14 @@ public record RecordWarnings(StateDirectory stateDirectory, Sessions sessions, S
      * @param listed the member list of {@code endpoint}, which has sent {@code header}
      */
     public Optional<String> noteRevision(Endpoint endpoint, ResponseHeader header, List<Member> listed, Instant asked) {
-        Optional<ClusterDirectory> known = endpoints().filter(own -> own.include(endpoint, header.clusterId(), listed)).map(OwnEndpoints::directory);
+        Optional<ClusterDirectory> known = endpoints()
+                .filter(own -> own.include(endpoint, header.clusterId(), listed))
+                .map(OwnEndpoints::directory);
         Optional<String> warning = known.flatMap(directory -> highest(directory, header, asked))
                 .filter(earlier -> earlier.isLostAt(header.revision()))
-                .map(earlier -> "warning: the revision is %d, but it was %d earlier, so data may have been lost. To investigate, run recover"
-                        .formatted(header.revision(), earlier.revision()));
+                .map(earlier ->
+                        "warning: the revision is %d, but it was %d earlier, so data may have been lost. To investigate, run recover"
+                                .formatted(header.revision(), earlier.revision()));
         if (warning.isEmpty()) {
             known.ifPresent(directory -> new SeenRevision(directory).raiseTo(header));
         }
@@ -88,7 +91,8 @@ public record RecordWarnings(StateDirectory stateDirectory, Sessions sessions, S
     /** The directory of the cluster in use, before any answer is known. Without a cluster file, only its saved endpoints count. */
     public Optional<ClusterDirectory> cluster() {
         return endpoints()
-                .filter(own -> sessions.current().etcd().endpoints().stream().allMatch(own.saved()) || own.file().get().isPresent())
+                .filter(own -> sessions.current().etcd().endpoints().stream().allMatch(own.saved())
+                        || own.file().get().isPresent())
                 .map(OwnEndpoints::directory);
     }
 

@@ -1,15 +1,15 @@
 package dev.quorate.diagnosis.collect;
 
-import dev.quorate.session.health.ClusterState;
-import dev.quorate.cluster.records.OwnEndpoints;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.records.OwnEndpoints;
 import dev.quorate.cluster.records.SeenRevision;
 import dev.quorate.diagnosis.evidence.EvidenceSubject;
 import dev.quorate.diagnosis.evidence.UnknownCluster;
+import dev.quorate.session.health.ClusterState;
 import java.util.Optional;
 
 /**
@@ -46,7 +46,9 @@ public record AssessedCluster(
 
     /** The same, unless {@code state} is that of another cluster. */
     Optional<ClusterDirectory> revisionDirectory(ClusterState state) {
-        return revisionDirectory().filter(directory -> new OwnEndpoints(directory, () -> known.map(KnownCluster::spec), _ -> true).include(state));
+        return revisionDirectory()
+                .filter(directory ->
+                        new OwnEndpoints(directory, () -> known.map(KnownCluster::spec), _ -> true).include(state));
     }
 
     EvidenceSubject subject() {

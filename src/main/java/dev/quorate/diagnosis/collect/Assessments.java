@@ -97,9 +97,10 @@ public record Assessments(
 
     private Assessment look(AssessedCluster cluster, Depth depth, Optional<RestorableSnapshot> snapshot)
             throws InterruptedException {
-        ClusterEvidence collected = guard(cluster).require(new RecordProbe(collector, endpoints.stateDirectory()).collect(cluster, depth));
-        ClusterEvidence evidence =
-                endpoints.addTo(cluster, collected.with(collected.subject().with(sudoFlags)), snapshot);
+        ClusterEvidence collected =
+                guard(cluster).require(new RecordProbe(collector, endpoints.stateDirectory()).collect(cluster, depth));
+        ClusterEvidence evidence = endpoints.addTo(
+                cluster, withRetired(collected).with(collected.subject().with(sudoFlags)), snapshot);
         Assessment found = DiagnosisRules.assess(evidence);
         if (found.diagnosis().healthy() && !found.diagnosis().concernsClients()) {
             return found; // the audit log is large, so it is read only if there is something to explain
@@ -112,6 +113,13 @@ public record Assessments(
                 .map(known -> MemberRuntime.of(known.spec()).site().connectTimeout())
                 .orElse(MemberRuntime.SSH_TIMEOUT);
         return tried(found, failures(entries, found), DRY_RUN_TIMEOUT.plus(connecting));
+    }
+
+    /** Without the hosts, only the records of this machine show that a recovery has excluded the members that answer. */
+    private ClusterEvidence withRetired(ClusterEvidence evidence) {
+        boolean retired = !evidence.hosts()
+                && evidence.state().flatMap(withoutHosts.records()::retired).isPresent();
+        return evidence.with(evidence.records().withRetired(retired));
     }
 
     /** A failure can lead to other advice, which may have failed too. */

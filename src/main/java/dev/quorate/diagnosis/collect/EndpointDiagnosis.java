@@ -20,7 +20,6 @@ import dev.quorate.diagnosis.rules.DiagnosisRules;
 import dev.quorate.session.ConnectionFlags;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberHashes;
-import dev.quorate.session.health.MemberState;
 import dev.quorate.session.health.ProbeResult;
 import java.time.Duration;
 import java.time.Instant;
@@ -56,7 +55,8 @@ public record EndpointDiagnosis(RecordWarnings records) {
         List<Duration> uptimes =
                 members.stream().flatMap(member -> member.uptime(now).stream()).toList();
         if (uptimes.size() == state.members().size()) {
-            records.cluster(state).ifPresent(directory -> SeenDiagnosis.endBefore(
+            records.cluster(state)
+                    .ifPresent(directory -> SeenDiagnosis.endBefore(
                             directory,
                             state,
                             now.minus(Collections.max(uptimes)).minusSeconds(1),
@@ -74,7 +74,9 @@ public record EndpointDiagnosis(RecordWarnings records) {
 
     private Assessment assess(ClusterEvidence evidence) {
         Assessment found = DiagnosisRules.assess(evidence);
-        evidence.state().flatMap(records::cluster).ifPresent(clusterDirectory ->
+        evidence.state()
+                .flatMap(records::cluster)
+                .ifPresent(clusterDirectory ->
                         new RememberedFindings(found, clusterDirectory).rememberRevision(RECORD_INTERVAL));
         return found;
     }

@@ -79,6 +79,21 @@ public record LocalRecords(
                 changes);
     }
 
+    public LocalRecords withRetired(boolean answers) {
+        return new LocalRecords(
+                now,
+                remembered,
+                failures,
+                dryRuns,
+                answers,
+                recoveryOpen,
+                replacements,
+                snapshot,
+                lastPlan,
+                unfinished,
+                changes);
+    }
+
     public LocalRecords afterPlan(Optional<Instant> end) {
         return new LocalRecords(
                 now,

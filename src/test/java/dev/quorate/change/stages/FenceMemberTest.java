@@ -1,11 +1,10 @@
 package dev.quorate.change.stages;
 
-import dev.quorate.cluster.node.Node;
-import dev.quorate.adapter.etcd.EtcdClientFactory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EtcdClientFactory;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ServiceStatus;
@@ -16,6 +15,7 @@ import dev.quorate.base.failure.Refusal;
 import dev.quorate.base.time.Polling;
 import dev.quorate.cluster.identity.ClusterRecord;
 import dev.quorate.cluster.identity.ExcludedMember;
+import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.format.datadir.LogEnd;
@@ -42,7 +42,7 @@ class FenceMemberTest {
 
     private final FakeCluster port = new FakeCluster(URL);
     private EtcdClientFactory clients = _ -> port;
-private Failure ofHost = Failure.of(ExitCode.BAD_CONNECTION, "login refused");
+    private Failure ofHost = Failure.of(ExitCode.BAD_CONNECTION, "login refused");
 
     @Test
     void aVolumeThatAPreviewSparesIsLeftToTheRealRun() {
@@ -71,7 +71,10 @@ private Failure ofHost = Failure.of(ExitCode.BAD_CONNECTION, "login refused");
             throw OperatorException.of(ExitCode.IO, "cannot read client.crt");
         };
 
-        assertThat(inspect(OLD_CLUSTER)).isInstanceOfSatisfying(StepState.Done.class, done -> assertThat(done.warnings()).hasSize(1));
+        assertThat(inspect(OLD_CLUSTER))
+                .isInstanceOfSatisfying(
+                        StepState.Done.class,
+                        done -> assertThat(done.warnings()).hasSize(1));
     }
 
     @Test
@@ -137,9 +140,13 @@ private Failure ofHost = Failure.of(ExitCode.BAD_CONNECTION, "login refused");
 
     @Test
     void aMemberThatCannotBeDisabledIsStillStopped() throws Exception {
-        FakeHost host = new FakeHost("c").withService("etcd.service", ServiceStatus.State.RUNNING).answeringBeginning("systemctl is-enabled", "enabled\n").failingBeginning("systemctl disable");
+        FakeHost host = new FakeHost("c")
+                .withService("etcd.service", ServiceStatus.State.RUNNING)
+                .answeringBeginning("systemctl is-enabled", "enabled\n")
+                .failingBeginning("sh -c 'set -eu\nsystemctl disable");
         Node node = TestNode.on(host, Path.of("/var/lib/etcd"));
-        var fence = new FenceMember(new ExcludedMember("c", "10.0.0.3", URL, OLD_CLUSTER, 3), node, () -> null, Optional::empty);
+        var fence = new FenceMember(
+                new ExcludedMember("c", "10.0.0.3", URL, OLD_CLUSTER, 3), node, () -> null, Optional::empty);
 
         assertThatThrownBy(fence::apply).isInstanceOf(OperatorException.class);
         assertThat(node.status().alive()).isFalse();

@@ -1,17 +1,18 @@
 package dev.quorate.cluster.records;
 
-import java.util.Optional;
-import java.util.List;
-import dev.quorate.model.spec.NodeSpec;
-import dev.quorate.model.spec.ClusterSpec;
-import dev.quorate.cluster.home.ClusterDirectory;
-import dev.quorate.adapter.etcd.ResponseHeader;
-import dev.quorate.adapter.etcd.Member;
-import dev.quorate.adapter.etcd.Endpoint;
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.Member;
+import dev.quorate.adapter.etcd.ResponseHeader;
+import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.NodeSpec;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class OwnEndpointsTest {
     private static final long ID = 7;
@@ -49,6 +50,9 @@ class OwnEndpointsTest {
         new SeenRevision(directory).raiseTo(new ResponseHeader(ID, 1, 100, 5));
         ClusterSpec spec = ClusterSpec.of("prod", List.of(NodeSpec.of("etcd1", "10.0.0.1")));
         return new OwnEndpoints(directory, () -> Optional.of(spec), new Endpoint("saved:2379")::equals)
-                .include(new Endpoint(endpoint), clusterId, List.of(new Member(1, "etcd1", List.of(peerUrl), List.of(), false)));
+                .include(
+                        new Endpoint(endpoint),
+                        clusterId,
+                        List.of(new Member(1, "etcd1", List.of(peerUrl), List.of(), false)));
     }
 }

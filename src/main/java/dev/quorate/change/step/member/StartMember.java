@@ -107,6 +107,9 @@ public final class StartMember extends InformedStep<StartMember.Found> implement
         if (state == State.RUNNING && cluster.isPresent() && !started && precautions.hangs()) {
             state = State.DEAD;
         }
+        if (state != State.RUNNING && !started && isExcluded()) {
+            return new Found(state, status.startPending(), Optional.of(excluded()), OnlyCopy.SAFE);
+        }
         boolean down = state == State.DEAD || state == State.STOPPED;
         if (!down || started) {
             return new Found(state, status.startPending(), Optional.empty(), OnlyCopy.SAFE);
@@ -139,10 +142,6 @@ public final class StartMember extends InformedStep<StartMember.Found> implement
         if (withoutLog.isPresent() || cluster.isEmpty()) {
             return withoutLog;
         }
-        Optional<StepState.Blocked> leftOut = leftOut();
-        if (leftOut.isPresent()) {
-            return leftOut;
-        }
         Optional<StepState.Blocked> byHost = node.runtime().isolation().refusalOfStart(node);
         if (byHost.isPresent()) {
             return byHost;
@@ -152,13 +151,22 @@ public final class StartMember extends InformedStep<StartMember.Found> implement
         return byCluster.isPresent() ? byCluster : OnDemandHost.unlessSpared(() -> data.refusalAmong(peers));
     }
 
-    /** A fenced host has the record of the recovery, which the console of another operator may not know of. */
-    private Optional<StepState.Blocked> leftOut() throws InterruptedException {
-        return RecordCopies.on(node)
-                .filter(record -> record.leavesOut(node))
-                .map(_ -> new StepState.Blocked(
-                        node.name() + " was excluded from a recovery, and still has data of the old cluster",
-                        Hint.diagnose("run 'recover' to see how to add the member again")));
+    /** With others, it would form the old cluster again. A fenced host has the record of the recovery itself. */
+    private boolean isExcluded() throws InterruptedException {
+        if (cluster.isEmpty()) {
+            return false;
+        }
+        return cluster.get().exclusions().include(node)
+                || (node.joined()
+                        && RecordCopies.on(node)
+                                .filter(record -> record.leavesOut(node))
+                                .isPresent());
+    }
+
+    private StepState.Blocked excluded() {
+        return new StepState.Blocked(
+                node.name() + " was excluded from a recovery, and must not start with the data of the old cluster",
+                Hint.diagnose("run 'recover' to see how to add the member again"));
     }
 
     /** Refuses to end a process that could not start again with its data. A deleted database exists only while etcd has it open. */

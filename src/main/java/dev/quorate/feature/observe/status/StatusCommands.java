@@ -41,7 +41,7 @@ public record StatusCommands(ClusterStatus status, RecordWarnings records) imple
             status.nonMembers(found.state()).forEach(invocation::note);
             records.retired(found.state())
                     .or(() -> records.otherCluster(found.state()))
-.or(() -> lostWrites(found.state(), asked))
+                    .or(() -> lostWrites(found.state(), asked))
                     .ifPresent(invocation::note);
         }
         report.requireWorking();
@@ -50,6 +50,8 @@ public record StatusCommands(ClusterStatus status, RecordWarnings records) imple
     /** Only the leader is sure to have applied all writes. */
     private Optional<String> lostWrites(ClusterState state, Instant asked) {
         Optional<MemberState> leader = state.split().isEmpty() ? state.leader() : Optional.empty();
- return leader.flatMap(MemberState::status).flatMap(status -> leader.flatMap(MemberState::endpoint).flatMap(endpoint -> records.noteRevision(endpoint, status.header(), state.listed(), asked)));
+        return leader.flatMap(MemberState::status)
+                .flatMap(status -> leader.flatMap(MemberState::endpoint)
+                        .flatMap(endpoint -> records.noteRevision(endpoint, status.header(), state.listed(), asked)));
     }
 }

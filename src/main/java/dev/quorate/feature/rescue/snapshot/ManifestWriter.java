@@ -50,11 +50,12 @@ public record ManifestWriter(Sessions sessions, Connections connections, Clock c
         Instant asked = clock.instant();
         Optional<EndpointStatus> status = status(saved);
         Facts facts = Facts.of(new SnapshotFile(file));
-SnapshotManifest manifest = manifest(facts, saved, status);
+        SnapshotManifest manifest = manifest(facts, saved, status);
         status.map(EndpointStatus::header)
                 .flatMap(header -> records.retired(saved.endpoint(), header)
                         .map(why -> "warning: " + why)
-                        .or(() -> records.noteRevision(saved.endpoint(), header, facts.cluster().members(), asked)))
+                        .or(() -> records.noteRevision(
+                                saved.endpoint(), header, facts.cluster().members(), asked)))
                 .ifPresent(note);
         try {
             AtomicFile.write(SnapshotDirectory.manifest(file), manifest.json());

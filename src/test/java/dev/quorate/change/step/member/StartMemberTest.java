@@ -2,14 +2,22 @@ package dev.quorate.change.step.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.adapter.remote.ServiceStatus;
+import dev.quorate.base.time.Polling;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.MemberSettings;
 import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.testing.FakeCluster;
 import dev.quorate.testing.FakeHost;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class StartMemberTest {
@@ -24,5 +32,30 @@ class StartMemberTest {
 
         assertThat(StartMember.withNewData(node).inspect())
                 .isEqualTo(StepState.needed("exited, and about to be restarted"));
+    }
+
+    @Test
+    void neitherStartsNorResumesAMemberThatARecoveryCouldNotFence() throws Exception {
+        var settings = new EtcdSettings(
+                List.of(new Endpoint("10.0.0.1:2379")),
+                EtcdSettings.Tls.NONE,
+                Optional.empty(),
+                EtcdSettings.Timeouts.DEFAULT,
+                EtcdSettings.KeepAlive.DEFAULT);
+        var polling = new Polling(_ -> {}, Duration.ofSeconds(1), Duration.ofSeconds(1));
+        var cluster = new RunningCluster("prod", _ -> new FakeCluster("10.0.0.1:2379"), settings, polling, _ -> true);
+        NodeSpec member = NodeSpec.of("etcd2", "10.0.0.2");
+
+        for (ServiceStatus.State state : List.of(ServiceStatus.State.STOPPED, ServiceStatus.State.PAUSED)) {
+            FakeHost host = new FakeHost("etcd2").withService("etcd.service", state);
+            Node node = new NodeLayout(
+                            ClusterSpec.of("prod", List.of(member)), member, host, MemberSettings.State.EXISTING, false)
+                    .node();
+
+            assertThat(new StartMember(node, cluster).inspect())
+                    .isInstanceOfSatisfying(
+                            StepState.Blocked.class,
+                            blocked -> assertThat(blocked.reason()).contains("etcd2 was excluded"));
+        }
     }
 }

@@ -11,6 +11,8 @@ import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.etcd.PutRequest;
 import dev.quorate.adapter.etcd.grpc.GrpcClients;
 import dev.quorate.cluster.home.JoinedMembers;
+import dev.quorate.cluster.records.LearnedRecord;
+import dev.quorate.session.ConnectionFlags;
 import dev.quorate.testing.LocalCluster;
 import dev.quorate.testing.LoggedProcess;
 import dev.quorate.testing.etcd.IndependentClient;
@@ -47,6 +49,12 @@ class OldMajorityIT {
                             .error())
                     .anyMatch(line -> line.contains("they can form the old cluster again"))
                     .anyMatch(line -> line.contains("restart the API server at 192.0.2.1"));
+            assertThat(LearnedRecord.excludes(
+                            cluster.known(), List.of(), cluster.layout("etcd2").node()))
+                    .isTrue();
+            assertThat(LearnedRecord.excludes(
+                            cluster.known(), List.of(), cluster.layout("etcd1").node()))
+                    .isFalse();
             cluster.host("etcd2").services().start("etcd");
             cluster.host("etcd3").services().start("etcd");
             await().atMost(Duration.ofSeconds(60))
@@ -193,6 +201,8 @@ class OldMajorityIT {
                         .runScript("get stray-key --context lab --endpoints " + all.get(1))
                         .output())
                 .contains("stray-key");
+        assertThat(program().runScript("recover" + ConnectionFlags.of(old)).output())
+                .contains("different clusters", "do: recover --hosts");
         assertThat(IndependentClient.missing(old, List.of("later", "refused"))).containsExactly("later", "refused");
         assertThat(program()
                         .runScript("snapshot save " + home.resolve("saved.db"))

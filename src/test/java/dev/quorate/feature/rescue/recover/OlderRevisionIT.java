@@ -39,7 +39,7 @@ class OlderRevisionIT {
                     .endsWith(":1 is not responding, and no member advertises it");
 
             assertAnotherClusterIsNoLoss();
-node.host().services().kill(node.service());
+            node.host().services().kill(node.service());
             Shell.run(node.dataDirectory(), List.of("sh", "-c", "rm -r member && mv ../earlier member"));
 
             assertThat(program().runScript("recover").output()).contains("do: recover force-new-cluster --from etcd1");
@@ -97,7 +97,9 @@ node.host().services().kill(node.service());
             for (String command : List.of("status", "recover", "doctor --no-hosts --period 1ms")) {
                 Program.Result result = program().runScript(elsewhere + command);
 
-                assertThat(result.output() + result.error()).contains("belongs to another cluster, not to lab").doesNotContain("lost");
+                assertThat(result.output() + result.error())
+                        .contains("belongs to another cluster, not to lab")
+                        .doesNotContain("lost");
             }
         }
         program().scriptSucceeds("recover");
