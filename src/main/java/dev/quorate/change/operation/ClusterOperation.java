@@ -77,6 +77,10 @@ public interface ClusterOperation {
         return isRecovery();
     }
 
+    default RecordUse recordUse() {
+        return isRepair() ? RecordUse.REPAIR : RecordUse.CHANGE;
+    }
+
     /** Whether the host of {@code member} still belongs to the cluster afterwards. */
     default boolean keepsHost(NodeSpec member) {
         return true;

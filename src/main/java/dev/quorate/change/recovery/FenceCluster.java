@@ -4,6 +4,7 @@ import dev.quorate.backup.snapshot.HostRestoreTools;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.operation.RecordUse;
 import dev.quorate.change.stages.FenceMember;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.identity.ClusterRecord;
@@ -31,6 +32,11 @@ public final class FenceCluster implements ClusterOperation {
     @Override
     public boolean isRecovery() {
         return true;
+    }
+
+    @Override
+    public RecordUse recordUse() {
+        return RecordUse.FENCE;
     }
 
     @Override

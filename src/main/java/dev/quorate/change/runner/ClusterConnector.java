@@ -10,6 +10,7 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.journal.ChangeRecords;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.OperationTools;
+import dev.quorate.change.operation.RecordUse;
 import dev.quorate.change.stages.TlsProgress;
 import dev.quorate.cluster.home.ClientSettings;
 import dev.quorate.cluster.home.ClusterLock;
@@ -68,7 +69,8 @@ public record ClusterConnector(ClusterHosts hosts, OperationTools tools, Auditor
      */
     public void requireCurrentCopy(Invocation invocation, KnownCluster cluster, boolean repair)
             throws InterruptedException {
-        copyCheck(invocation, cluster, repair).require(HostRecords.read(hosts, cluster, _ -> true));
+        copyCheck(invocation, cluster, repair ? RecordUse.REPAIR : RecordUse.CHANGE)
+                .require(HostRecords.read(hosts, cluster, _ -> true));
     }
 
     /** Works on the records of a rolling change. Takes no lock: the console that runs the change may hold it. */
@@ -117,7 +119,7 @@ public record ClusterConnector(ClusterHosts hosts, OperationTools tools, Auditor
         new SeenRevision(cluster.clusterDirectory()).update(tools.clients(), () -> connection(cluster));
     }
 
-    CopyCheck copyCheck(Invocation invocation, KnownCluster cluster, boolean repair) {
-        return new CopyCheck(invocation, cluster, repair, new CopyCheck.Access(hosts, tools, saved));
+    CopyCheck copyCheck(Invocation invocation, KnownCluster cluster, RecordUse use) {
+        return new CopyCheck(invocation, cluster, use, new CopyCheck.Access(hosts, tools, saved));
     }
 }

@@ -6,19 +6,23 @@ import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
 import dev.quorate.change.operation.OperationTools;
+import dev.quorate.change.operation.RecordUse;
+import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.home.SavedConnection;
 import dev.quorate.cluster.hosts.ClusterHosts;
 import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.cluster.records.ExistingMembers;
 import dev.quorate.cluster.shared.CopyComparison;
 import dev.quorate.cluster.shared.CopyUpdate;
-import dev.quorate.cluster.shared.HostRecord;
 import dev.quorate.cluster.shared.HostRecords;
+import dev.quorate.cluster.shared.LocalCopy;
 import dev.quorate.cluster.shared.ReplacedSettings;
 import dev.quorate.cluster.shared.SharedRecord;
 import dev.quorate.kernel.command.CommandRestart;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Confirmation;
+import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.file.PortableFile;
 import dev.quorate.model.spec.file.SettingPath;
 import java.nio.file.Path;
@@ -28,7 +32,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Keeps a command from undoing what was changed from another machine. It runs before each plan, and again under the lock. */
+/**
+ * Keeps a command from undoing what was changed from another machine. It runs before each plan, and again under the lock. A command that
+ * only shows a plan never changes the copy: it begins again on a {@link ScratchCopy}.
+ */
 final class CopyCheck {
 
     /** How the check reaches the hosts, this machine and the saved login. */
@@ -36,16 +43,26 @@ final class CopyCheck {
 
     private final Invocation invocation;
     private final KnownCluster cluster;
-    private final boolean repair;
+    private final RecordUse use;
+    private final boolean preview;
     private final Access access;
     private final Set<String> said = new HashSet<>();
 
-    /** @param repair see {@link ClusterOperation#isRepair} */
-    CopyCheck(Invocation invocation, KnownCluster cluster, boolean repair, Access access) {
+    CopyCheck(Invocation invocation, KnownCluster cluster, RecordUse use, Access access) {
+        this(invocation, cluster, use, invocation.dryRun(), access);
+    }
+
+    private CopyCheck(Invocation invocation, KnownCluster cluster, RecordUse use, boolean preview, Access access) {
         this.invocation = invocation;
         this.cluster = cluster;
-        this.repair = repair;
+        this.use = use;
+        this.preview = preview;
         this.access = access;
+    }
+
+    /** For a command that only shows a plan, even without {@code --dry-run}. */
+    CopyCheck forPreview() {
+        return new CopyCheck(invocation, cluster, use, true, access);
     }
 
     /**
@@ -63,20 +80,46 @@ final class CopyCheck {
     }
 
     CopyComparison require(HostRecords records) throws InterruptedException {
-        requireKnownFormat(records);
+        try {
+            return requireCurrent(records);
+        } catch (OperatorException e) {
+            if (use != RecordUse.FENCE) {
+                throw e;
+            }
+            say("warning: continuing without the shared record: "
+                    + e.failure().what().lines().findFirst().orElse(""));
+            return withoutRecord();
+        }
+    }
+
+    /** With this result, the operation writes to no host's record. */
+    private CopyComparison withoutRecord() {
+        return new CopyComparison(new LocalCopy(cluster), Optional.empty(), HostRecords.NONE);
+    }
+
+    private CopyComparison requireCurrent(HostRecords records) throws InterruptedException {
+        if (!use.isUrgent()) {
+            records.requireKnownFormat();
+        }
         CopyComparison found = CopyComparison.of(cluster, records);
         switch (found.standing()) {
             case CURRENT -> {}
             case BEHIND -> found = catchUp(found);
             case STALE -> updateOrRefuse(found);
-            case FORKED -> throw found.refusal();
+            case FORKED, REPLACED -> throw found.refusal();
+            case REMOVED -> {
+                if (use != RecordUse.REMOVAL) {
+                    throw found.refusal();
+                }
+                found = withoutRecord();
+            }
         }
         if (found.base().isPresent()) {
             requireNothingUndone(found, found.base().get());
             records.unrecorded()
                     .ifPresent(
                             change -> say(
-                                    repair
+                                    use.isUrgent()
                                             ? change.details()
                                             : "warning: " + change.details()
                                                     + ". Unless the cluster file has the same changes, applying it undoes them"));
@@ -91,23 +134,29 @@ final class CopyCheck {
         }
     }
 
-    private void requireKnownFormat(HostRecords records) {
-        List<String> newer = records.in(HostRecord.State.NEWER);
-        if (!newer.isEmpty() && !repair) {
-            throw OperatorException.of(
-                    ExitCode.INVALID_INPUT,
-                    "the shared record on %s was written by a newer release of Quorate, so this command could undo a change"
-                            .formatted(String.join(", ", newer)),
-                    "upgrade Quorate on this machine; until then, only repairs are possible");
+    /** For hosts without a record: notes the members that {@code reached} show to exist. */
+    void learnMembers(List<NodeLayout> reached) {
+        Optional<ClusterSpec> existing = ExistingMembers.find(cluster, reached);
+        if (existing.isEmpty()) {
+            return;
         }
+        if (preview) {
+            throw ScratchRestart.after(cluster, copy -> JoinedMembers.keep(copy.clusterDirectory(), existing.get()));
+        }
+        JoinedMembers.keep(cluster.clusterDirectory(), existing.get());
     }
 
     private CopyComparison catchUp(CopyComparison found) throws InterruptedException {
         CopyUpdate update = CopyUpdate.of(found);
         if (cluster.isNew()) {
             requireNothingUndone(found, update.record());
-            say("%s already exists; copying its record from the hosts to %s"
-                    .formatted(cluster.name(), cluster.clusterDirectory().directory()));
+            say(
+                    preview
+                            ? cluster.name() + " already exists; using the record on its hosts"
+                            : "%s already exists; copying its record from the hosts to %s"
+                                    .formatted(
+                                            cluster.name(),
+                                            cluster.clusterDirectory().directory()));
         } else if (!update.record().changesSince(found.base()).isEmpty()) {
             say("%s was changed from another machine:".formatted(cluster.name()));
             CopyComparison.listed(update.record().changesSince(found.base())).forEach(this::say);
@@ -115,17 +164,18 @@ final class CopyCheck {
         if (found.copy().differsFrom(update.record())) {
             throw restartAfter(update);
         }
+        if (preview) {
+            return new CopyComparison(found.copy(), Optional.of(update.record()), found.hosts());
+        }
         update.apply(this::say);
         return CopyComparison.of(cluster, found.hosts());
     }
 
     private void updateOrRefuse(CopyComparison found) throws InterruptedException {
         CopyUpdate update = CopyUpdate.of(found);
-        boolean unasked = repair && found.isSafeToUpdate(update.record());
-        // Only the operator's own command moves a CA aside.
-        if (invocation.dryRun()
-                || found.retiresOwnAuthority(update.record())
-                || !(unasked || invocation.interactive())) {
+        boolean unasked = use.isUrgent() && found.isSafeToUpdate(update.record());
+        boolean asks = invocation.interactive() && use != RecordUse.FENCE;
+        if (preview || !update.isAllowed() || !(unasked || asks)) {
             throw found.refusal();
         }
         found.statement().lines().forEach(invocation::note);
@@ -143,9 +193,19 @@ final class CopyCheck {
     }
 
     private CommandRestart restartAfter(CopyUpdate update) throws InterruptedException {
+        if (preview) {
+            return ScratchRestart.after(
+                    cluster,
+                    copy -> apply(CopyUpdate.of(
+                            CopyComparison.of(copy, update.comparison().hosts()))));
+        }
+        apply(update);
+        return new CommandRestart();
+    }
+
+    private void apply(CopyUpdate update) throws InterruptedException {
         update.apply(this::say);
         update.copyAccess(access.hosts(), access.saved().to(cluster.name()), this::say);
-        return new CommandRestart();
     }
 
     private void requireNothingUndone(CopyComparison found, SharedRecord record) throws InterruptedException {

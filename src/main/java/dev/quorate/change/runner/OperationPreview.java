@@ -14,7 +14,7 @@ import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.hosts.ClusterHosts;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.UsableHints;
-import dev.quorate.cluster.records.ExistingMembers;
+import dev.quorate.kernel.command.Effect;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.plan.Plan;
 import dev.quorate.kernel.plan.PlanListener;
@@ -50,7 +50,11 @@ public record OperationPreview(ClusterConnector access) {
     }
 
     private PlanReport withCurrentCopy(Invocation invocation, KnownCluster cluster, ClusterOperation operation) {
-        return onlyShown(cluster, operation, Optional.of(access.copyCheck(invocation, cluster, operation.isRepair())));
+        CopyCheck check = access.copyCheck(invocation, cluster, operation.recordUse());
+        return onlyShown(
+                cluster,
+                operation,
+                Optional.of(invocation.command().effect() == Effect.READS ? check.forPreview() : check));
     }
 
     /**
@@ -106,7 +110,7 @@ public record OperationPreview(ClusterConnector access) {
             checks.lock().ifPresent(request -> request.requireFree(readOnly, reached::isFit));
             checks.copy().ifPresent(check -> {
                 check.require(reached.fit());
-                ExistingMembers.learn(cluster, reached.fit());
+                check.learnMembers(reached.fit());
             });
             List<NodeLayout> members = cluster.layouts(readOnly);
             HostSurvey survey = reached.check(runner, operation, members, PlanListener.NONE);

@@ -15,7 +15,6 @@ import dev.quorate.cluster.home.ClusterLock;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.UsableHints;
-import dev.quorate.cluster.records.ExistingMembers;
 import dev.quorate.kernel.plan.CheckPreconditions;
 import dev.quorate.kernel.plan.Plan;
 import dev.quorate.kernel.plan.PlanListener;
@@ -66,7 +65,7 @@ final class OperationRun implements AutoCloseable {
         LockKind kind = operation.isRecovery() ? LockKind.RECOVERY : request.lock();
         this.lock = new LockRequest(request.invocation(), cluster, operation.name(), kind, tools);
         this.held = new HeldHosts(access.hosts(), cluster);
-        this.copy = access.copyCheck(request.invocation(), cluster, operation.isRepair());
+        this.copy = access.copyCheck(request.invocation(), cluster, operation.recordUse());
         this.unfinished = new UnfinishedCheck(operation, cluster);
         this.applied = new AppliedRecorder(cluster, operation, request.invocation()::note);
         this.down = new DownMembers(cluster, operation, request.lock());
@@ -124,7 +123,7 @@ final class OperationRun implements AutoCloseable {
         HostSurvey reached = HostSurvey.reach(
                 planRunner(), cluster, operation, HostSurvey.except(spared, members()), operator.listener());
         held.take(lock, copy, operation, member -> !spared.contains(member) && locks(member, reached));
-        ExistingMembers.learn(cluster, reached.fit());
+        copy.learnMembers(reached.fit());
         return reached;
     }
 

@@ -4,6 +4,7 @@ import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.ClusterOperation;
+import dev.quorate.change.operation.RecordUse;
 import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.records.UnfinishedOperation;
@@ -82,7 +83,7 @@ final class RecordWriter implements StepGate {
         this.external = copy.externalFile().map(PortableFile::shared);
         this.atStart = last.files().settings();
         found.hosts().hosts().stream()
-                .filter(host -> host.state() != HostRecord.State.NEWER && host.state() != HostRecord.State.NOT_REACHED)
+                .filter(host -> host.state() != HostRecord.State.NOT_REACHED)
                 .forEach(targets::add);
     }
 
@@ -122,6 +123,10 @@ final class RecordWriter implements StepGate {
     private void write(RecordedChange.Outcome outcome) throws InterruptedException {
         KnownCluster cluster = copy.cluster();
         if (cluster.isNew()) {
+            if (hadRecord && outcome != RecordedChange.Outcome.STARTED && operation.recordUse() == RecordUse.REMOVAL) {
+                sendRemoval(last.endedBy(
+                        change.with(outcome, "", request.tools().clock().instant())));
+            }
             copy.forget();
             return;
         }
@@ -142,7 +147,7 @@ final class RecordWriter implements StepGate {
                 ? (differs || !written)
                         && (next.files().hasRecovery() || last.files().hasRecovery())
                 : differs || (changing && (ends || !written));
-        if (due) {
+        if (due && !targets.isEmpty()) {
             send(next, ends && !onlyRecoveries);
         }
     }
@@ -195,6 +200,16 @@ final class RecordWriter implements StepGate {
             }
             warn(member, e.failure().what());
             return HostRecord.Answer.SKIPPED;
+        }
+    }
+
+    private void sendRemoval(SharedRecord end) throws InterruptedException {
+        for (HostRecord host : targets) {
+            try {
+                host.writeRemoval(end);
+            } catch (OperatorException e) {
+                warn(host.node().name(), e.failure().what());
+            }
         }
     }
 

@@ -78,7 +78,7 @@ public final class ClientSettings {
     private static EtcdSettings ofColleague(ClusterSpec spec, ClusterDirectory directory, SavedConnection wayIn) {
         Optional<EtcdSettings> saved = wayIn.to(spec.name());
         boolean hasFiles = saved.flatMap(settings -> settings.tls().caCertificate())
-                .filter(Files::exists)
+                .filter(file -> Files.exists(file) && !directory.hasScratchCopyOf(file))
                 .isPresent();
         EtcdSettings.Tls tls = hasFiles || !Files.exists(directory.memberAuthority())
                 ? wayIn.require(spec.name()).tls()

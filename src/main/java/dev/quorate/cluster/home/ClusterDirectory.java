@@ -11,8 +11,25 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The directory in which the console keeps the files of one cluster. */
-public record ClusterDirectory(Path directory) {
+/**
+ * The directory in which the console keeps the files of one cluster.
+ *
+ * @param copies has the files that come from the hosts; it is {@code directory}, except in a {@link ScratchCopy}
+ */
+public record ClusterDirectory(Path directory, Path copies) {
+
+    public ClusterDirectory(Path directory) {
+        this(directory, ScratchCopy.placeOf(directory));
+    }
+
+    /** Whether the journal and the login last only for one preview. */
+    public boolean isScratch() {
+        return !copies.equals(directory);
+    }
+
+    boolean hasScratchCopyOf(Path file) {
+        return isScratch() && file.startsWith(directory) && Files.exists(copies.resolve(directory.relativize(file)));
+    }
 
     /** The name of the cluster. */
     public String name() {
@@ -20,7 +37,8 @@ public record ClusterDirectory(Path directory) {
     }
 
     public Path file() {
-        return directory.resolve(ClusterFile.NAME);
+        Path saved = directory.resolve(ClusterFile.NAME);
+        return isScratch() && !Files.exists(saved) ? copies.resolve(ClusterFile.NAME) : saved;
     }
 
     public Path pki() {
@@ -29,17 +47,17 @@ public record ClusterDirectory(Path directory) {
 
     /** The copy of a certificate of a member's host, with which this machine logs in to an adopted cluster. */
     public Path memberCertificate() {
-        return directory.resolve("member.crt");
+        return copies.resolve("member.crt");
     }
 
     /** The copy of the CAs that the host of {@link #memberCertificate} trusts. */
     public Path memberAuthority() {
-        return directory.resolve("member-ca.crt");
+        return copies.resolve("member-ca.crt");
     }
 
     /** The key of {@link #memberCertificate}. */
     public Path memberKey() {
-        return directory.resolve("member.key");
+        return copies.resolve("member.key");
     }
 
     /** Contains a directory for each member that runs as a process on this machine. */
@@ -64,7 +82,7 @@ public record ClusterDirectory(Path directory) {
 
     /** Contains the {@link StateFile}s. */
     public Path journal() {
-        return directory.resolve("journal");
+        return copies.resolve("journal");
     }
 
     public Path path(StateFile kind) {

@@ -4,8 +4,8 @@ import dev.quorate.adapter.etcd.Member;
 import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.job.Tolerated;
 import dev.quorate.cluster.home.ClusterDirectory;
-import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.identity.ClusterRecord;
 import dev.quorate.cluster.node.MemberOwner;
@@ -13,6 +13,7 @@ import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
 import java.nio.file.Files;
 import java.util.HashSet;
@@ -29,22 +30,22 @@ public final class ExistingMembers {
 
     private ExistingMembers() {}
 
-    /** Records the members that {@code reached} show to have joined, unless this machine knows some. A recovery keeps that record itself. */
-    public static void learn(KnownCluster cluster, List<NodeLayout> reached) {
+    /** The cluster with the members that {@code reached} show to have joined, unless this machine knows some. A recovery keeps that record itself. */
+    public static Optional<ClusterSpec> find(KnownCluster cluster, List<NodeLayout> reached) {
         ClusterDirectory directory = cluster.clusterDirectory();
         if (!cluster.isNew()
                 || Files.exists(directory.recovery())
                 || !MemberOwner.of(cluster.spec()).allows(OwnerTask.CREATE)) {
-            return;
+            return Optional.empty();
         }
         try {
             Set<String> names = joined(cluster, withData(reached));
             List<NodeSpec> members = cluster.spec().members().stream()
                     .filter(member -> names.contains(member.name()))
                     .toList();
-            if (!members.isEmpty()) {
-                JoinedMembers.keep(directory, cluster.spec().withMembers(members));
-            }
+            return members.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(cluster.spec().withMembers(members));
         } catch (InterruptedException e) {
             throw new Interruption(e);
         }
@@ -66,7 +67,8 @@ public final class ExistingMembers {
                             .presentText(node.configuration().file())
                             .filter(text -> text.contains(layout.spec().token()))
                             .isPresent();
-        } catch (OperatorException _) {
+        } catch (OperatorException e) {
+            Tolerated.failure("look for data on " + node.name(), e);
             return false;
         }
     }

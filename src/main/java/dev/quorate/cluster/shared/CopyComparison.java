@@ -30,25 +30,70 @@ public record CopyComparison(LocalCopy copy, Optional<SharedRecord> base, HostRe
         BEHIND,
         /** The cluster file lacks a change, the CA was replaced, or only a minority of the hosts vouches for the newer record. */
         STALE,
-        /** Changes were made that did not know of each other. */
-        FORKED
+        /** Changes were made that did not know of each other, and they cannot be merged. */
+        FORKED,
+        /** The cluster was removed from its hosts. */
+        REMOVED,
+        /** The hosts have a new cluster in its place. */
+        REPLACED
     }
 
     public static CopyComparison of(KnownCluster cluster, HostRecords hosts) {
         var copy = new LocalCopy(cluster);
-        return new CopyComparison(copy, cluster.isNew() ? Optional.empty() : copy.base(hosts.records()), hosts);
+        var found = new CopyComparison(copy, cluster.isNew() ? Optional.empty() : copy.base(hosts.records()), hosts);
+        // If this machine has the side that lacks nothing, its next change writes the merged history.
+        return SharedRecord.merged(found.sides())
+                .filter(found::hasSeen)
+                .map(merged -> new CopyComparison(copy, Optional.of(merged), hosts))
+                .orElse(found);
     }
 
     private KnownCluster cluster() {
         return copy.cluster();
     }
 
-    /** The latest versions on the hosts that this machine has not seen. */
+    /** The latest versions on the hosts that this machine has not seen; only one if they can be merged. */
     public List<SharedRecord> unseen() {
+        List<SharedRecord> unmerged = unmerged();
+        return unmerged.isEmpty()
+                ? unmerged
+                : SharedRecord.merged(sides()).map(List::of).orElse(unmerged);
+    }
+
+    private List<SharedRecord> unmerged() {
+        Optional<SharedRecord> removal = removal();
         return hosts.latest().stream()
-                .filter(record -> base.filter(own -> own.includes(record)).isEmpty())
-                .filter(record -> !isOfAnotherCluster(record))
+                .filter(record -> !hasSeen(record) && !isOfAnotherCluster(record))
+                .filter(record -> removal.filter(end -> end.includes(record)).isEmpty())
                 .toList();
+    }
+
+    private boolean hasSeen(SharedRecord record) {
+        return base.filter(own -> own.includes(record)).isPresent();
+    }
+
+    /** The versions that neither this machine nor a host knows a successor of. */
+    private List<SharedRecord> sides() {
+        List<SharedRecord> others = unmerged();
+        return Stream.concat(
+                        base.filter(own -> others.stream().noneMatch(other -> other.includes(own))).stream(),
+                        others.stream())
+                .toList();
+    }
+
+    private Optional<SharedRecord> removal() {
+        return base.flatMap(hosts::removalOf);
+    }
+
+    /** Whether {@code record} is that of a cluster which has taken the place of this one. Earlier releases left no note of a removal. */
+    boolean isReplacedBy(SharedRecord record) {
+        if (base.isEmpty() || record.isRelatedTo(base.get())) {
+            return false;
+        }
+        return removal().isPresent()
+                || (!record.files().token().equals(base.get().files().token())
+                        && hosts.records().stream().filter(record::isRelatedTo).count() * 2
+                                > hosts.records().size());
     }
 
     /** The hosts of a new cluster or of a new member may have belonged to another one. Other checks protect what is left of that. */
@@ -57,11 +102,7 @@ public record CopyComparison(LocalCopy copy, Optional<SharedRecord> base, HostRe
             return base.filter(record::includes).isEmpty()
                     && hosts.holders(record).stream().allMatch(this::isOnNewHost);
         }
-        return record.files()
-                .clusterFile()
-                .filter(file ->
-                        file.document().spec().token().equals(cluster().spec().token()))
-                .isEmpty();
+        return !record.files().token().equals(Optional.of(cluster().spec().token()));
     }
 
     private boolean isOnNewHost(String member) {
@@ -76,9 +117,12 @@ public record CopyComparison(LocalCopy copy, Optional<SharedRecord> base, HostRe
     public Standing standing() {
         List<SharedRecord> unseen = unseen();
         if (unseen.isEmpty()) {
-            return Standing.CURRENT;
+            return removal().isPresent() ? Standing.REMOVED : Standing.CURRENT;
         }
         SharedRecord newer = unseen.getFirst();
+        if (unseen.size() == 1 && isReplacedBy(newer)) {
+            return Standing.REPLACED;
+        }
         if (unseen.size() > 1 || base.filter(own -> !newer.includes(own)).isPresent()) {
             return Standing.FORKED;
         }
@@ -88,7 +132,7 @@ public record CopyComparison(LocalCopy copy, Optional<SharedRecord> base, HostRe
     }
 
     /** Whether a rotation on another machine has replaced the CA of this one. */
-    public boolean retiresOwnAuthority(SharedRecord record) {
+    boolean retiresOwnAuthority(SharedRecord record) {
         return copy.retiredAuthorities().includeOwn(record);
     }
 
@@ -152,23 +196,33 @@ public record CopyComparison(LocalCopy copy, Optional<SharedRecord> base, HostRe
                 .toList();
     }
 
-    /** What is wrong with a copy that is stale or forked. */
+    /** What is wrong with a copy that is not current. */
     public String summary() {
-        return (standing() == Standing.FORKED
-                        ? "the record of %s has forked: changes were made without knowledge of each other"
-                        : "this machine's copy of %s is out of date")
-                .formatted(cluster().name());
+        String name = cluster().name();
+        return switch (standing()) {
+            case CURRENT, BEHIND, STALE -> "this machine's copy of %s is out of date".formatted(name);
+            case FORKED ->
+                "the record of %s has forked: changes were made without knowledge of each other".formatted(name);
+            case REMOVED -> name + " was removed from its hosts";
+            case REPLACED ->
+                "the hosts of %s have a new cluster; this machine's copy describes the previous one".formatted(name);
+        };
     }
 
-    /** For a copy that is stale or forked: who has changed what, on several lines. */
+    /** For a copy that is not current: who has changed what, on several lines. */
     public String statement() {
         List<String> lines = new ArrayList<>();
         boolean forked = standing() == Standing.FORKED;
         lines.add(summary());
+        removal().ifPresent(end -> lines.addAll(listed(end.changes())));
         for (SharedRecord record : forked ? hosts.latest() : unseen()) {
             lines.add("  Recorded on %s:".formatted(String.join(", ", hosts.holders(record))));
             lines.addAll(
                     listed(record.changesSince(unseen().contains(record) ? base : Optional.of(unseen().getFirst()))));
+            if (forked && base.filter(own -> !own.isRelatedTo(record)).isPresent()) {
+                lines.add(
+                        "  That record shares no history with this machine's copy, so it probably belongs to another cluster.");
+            }
             lines.addAll(differenceLines(missing(record), record));
             if (retiresOwnAuthority(record)) {
                 lines.add("  The CA in %s was replaced. An update moves that directory aside."
@@ -215,16 +269,20 @@ public record CopyComparison(LocalCopy copy, Optional<SharedRecord> base, HostRe
                                         + Quoting.of(cluster().document().file().toString()));
     }
 
-    /** What to do about a copy that is stale or forked, as an imperative. */
+    /** What to do about a copy that is not current, as an imperative. */
     public String remedy() {
-        return (standing() == Standing.FORKED
-                                ? "choose the member whose record is right, and run '%s --from MEMBER'"
-                                : "run '%s'")
-                        .formatted(updateCommand())
-                + "; your own edits of the cluster file are kept";
+        String kept = "; your own edits of the cluster file are kept";
+        return switch (standing()) {
+            case CURRENT, BEHIND, STALE, REPLACED -> "run '%s'".formatted(updateCommand()) + kept;
+            case FORKED ->
+                "choose the member whose record is right, and run '%s --from MEMBER'".formatted(updateCommand()) + kept;
+            case REMOVED ->
+                "run '%s' to record the removal on this machine; the cluster file, the CA and the snapshots are kept"
+                        .formatted(updateCommand());
+        };
     }
 
-    /** Why nothing may be changed from a copy that is stale or forked. */
+    /** Why nothing may be changed from a copy that is not current. */
     public OperatorException refusal() {
         return OperatorException.of(ExitCode.INVALID_INPUT, statement(), remedy());
     }

@@ -17,34 +17,68 @@ import java.util.stream.Stream;
 /**
  * Brings the copy on this machine up to {@code record}. Edits of the cluster file that were made here are kept. Where the hosts have
  * changed the same setting, they win, and the local edit becomes a comment.
+ *
+ * @param requested whether the operator has run a command whose purpose is this update
  */
-public record CopyUpdate(CopyComparison comparison, SharedRecord record) {
+public record CopyUpdate(CopyComparison comparison, SharedRecord record, boolean requested) {
 
-    /** The update to the only version that this machine has not seen. */
+    /** The update to the only version that this machine has not seen, on the way to something else. */
     public static CopyUpdate of(CopyComparison comparison) {
-        return new CopyUpdate(comparison, comparison.unseen().getFirst());
+        return new CopyUpdate(comparison, comparison.unseen().getFirst(), false);
+    }
+
+    /** The update of {@code cluster adopt}. */
+    public static CopyUpdate requested(CopyComparison comparison, SharedRecord record) {
+        return new CopyUpdate(comparison, record, true);
+    }
+
+    /** A record can be forged, so only the operator's own command moves a CA aside or drops the journal of a cluster. */
+    public boolean isAllowed() {
+        return requested || !(comparison.retiresOwnAuthority(record) || comparison.isReplacedBy(record));
     }
 
     private LocalCopy copy() {
         return comparison.copy();
     }
 
+    /** A new cluster does not inherit the history of the previous one, or other copies would take it for the same cluster. */
     private SharedRecord chosen() {
+        if (comparison.isReplacedBy(record)) {
+            return record.replacing(comparison.hosts().records());
+        }
         return record.replacing(Stream.concat(comparison.hosts().records().stream(), comparison.base().stream())
                 .toList());
     }
 
     /** Updates the cluster's directory. */
     public void apply(Consumer<String> notes) {
-        copy().retiredAuthorities().moveOwnAside(record, notes);
         PortableFile saved = copy().savedFile();
-        copy().update(chosen(), record.files().clusterFile().isEmpty() ? saved : merged(saved, notes));
+        PortableFile file = record.files().clusterFile().isEmpty() ? saved : merged(saved, notes);
+        dropObsolete(notes);
+        copy().update(chosen(), file);
     }
 
     /** Accepts the record, but keeps the cluster file as it is. Its differences then count as local edits. */
     public void applyExceptFile(Consumer<String> notes) {
-        copy().retiredAuthorities().moveOwnAside(record, notes);
+        dropObsolete(notes);
         copy().updateExceptFile(chosen());
+    }
+
+    private void dropObsolete(Consumer<String> notes) {
+        if (!isAllowed()) {
+            throw comparison.refusal();
+        }
+        RetiredAuthorities authorities = copy().retiredAuthorities();
+        boolean replaced = comparison.isReplacedBy(record);
+        if (authorities.includeOwn(record)
+                || (replaced
+                        && authorities.isOwnUnknownTo(
+                                comparison.hosts(), copy().cluster().spec()))) {
+            authorities.moveOwnAside(notes);
+        }
+        if (replaced) {
+            copy().forgetCluster();
+        }
     }
 
     /** Gives the updated copy the cluster's ID and a login, both from the hosts. */

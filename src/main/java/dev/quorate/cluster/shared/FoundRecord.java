@@ -13,12 +13,14 @@ import java.util.Optional;
 public record FoundRecord(ClusterSpec found, HostRecords hosts, SharedRecord record) {
 
     /**
-     * Empty if no host has a usable record. Of a fork, this is the version that most hosts have. The others stay unseen, so the operator
+     * Empty if no host has a usable record. Of a fork that cannot be merged, this is the version that most hosts have. The others stay unseen, so the operator
      * must choose before the first change.
      */
     public static Optional<FoundRecord> of(ClusterSpec found, HostRecords hosts) {
-        return hosts.latest().stream()
-                .max(Comparator.comparingInt(record -> hosts.holders(record).size()))
+        return SharedRecord.merged(hosts.latest())
+                .or(() -> hosts.latest().stream()
+                        .max(Comparator.comparingInt(
+                                record -> hosts.holders(record).size())))
                 .map(record -> new FoundRecord(found, hosts, record));
     }
 

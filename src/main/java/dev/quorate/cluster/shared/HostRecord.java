@@ -3,6 +3,7 @@ package dev.quorate.cluster.shared;
 import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.job.Tolerated;
 import dev.quorate.cluster.identity.RecordCopies;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.model.nodeconfig.Setting;
@@ -21,20 +22,28 @@ import java.util.stream.Stream;
  * What one host has of the {@link SharedRecord}. Reading and writing take one command each.
  *
  * @param changed the member's files that have changed since the last recorded change, with the times by the host's clock
+ * @param removal the last version of the cluster that was last removed from this host
  */
-public record HostRecord(Node node, State state, Optional<SharedRecord> record, Map<String, Instant> changed) {
+public record HostRecord(
+        Node node,
+        State state,
+        Optional<SharedRecord> record,
+        Map<String, Instant> changed,
+        Optional<SharedRecord> removal) {
 
     private static final ShellScript READ = ShellScript.file("shared-record", "read the shared record");
     private static final ShellScript WRITE = new ShellScript("write the shared record", READ.text());
     private static final Duration LIMIT = Duration.ofSeconds(15);
     private static final Pattern CHANGED = Pattern.compile("(?m)^changed (\\d{1,10}) (/\\P{C}*)$");
 
+    private static final String REMOVED = "removed ";
+
     public enum State {
         PRESENT,
         MISSING,
         /** Or it contains what a record must not contain. */
         DAMAGED,
-        /** In a format of a later release. */
+        /** In a format, or with a setting, of a later release. */
         NEWER,
         UNREADABLE,
         /** The host does not answer, or its volume is not to be mounted. */
@@ -64,13 +73,17 @@ public record HostRecord(Node node, State state, Optional<SharedRecord> record, 
             output = node.output(READ.reads("read", file(node), SharedRecordText.MAX_BYTES + 1)
                     .within(LIMIT));
         } catch (OperatorException e) {
+            Tolerated.failure("read the shared record on " + node.name(), e);
             boolean absent = e.failure().exitCode() == ExitCode.BAD_CONNECTION
                     || e.failure().refusal().sparesVolume();
             return without(node, absent ? State.NOT_REACHED : State.UNREADABLE);
         }
         String[] parts = output.split("(?m)^record\n", 2);
+        Optional<SharedRecord> removal = SharedRecordText.parse(SharedFiles.lines(parts[0].lines()
+                .filter(line -> line.startsWith(REMOVED))
+                .map(line -> line.substring(REMOVED.length()))));
         if (parts.length < 2) {
-            return without(node, State.MISSING);
+            return new HostRecord(node, State.MISSING, Optional.empty(), Map.of(), removal);
         }
         Optional<SharedRecord> record = parser.apply(parts[1]);
         if (record.isEmpty()) {
@@ -80,11 +93,11 @@ public record HostRecord(Node node, State state, Optional<SharedRecord> record, 
         CHANGED.matcher(parts[0])
                 .results()
                 .forEach(line -> changed.put(line.group(2), Instant.ofEpochSecond(Long.parseLong(line.group(1)))));
-        return new HostRecord(node, State.PRESENT, record, changed);
+        return new HostRecord(node, State.PRESENT, record, changed, removal);
     }
 
     private static HostRecord without(Node node, State state) {
-        return new HostRecord(node, state, Optional.empty(), Map.of());
+        return new HostRecord(node, state, Optional.empty(), Map.of(), Optional.empty());
     }
 
     /**
@@ -93,6 +106,9 @@ public record HostRecord(Node node, State state, Optional<SharedRecord> record, 
      * @throws OperatorException if the host fails
      */
     public Answer write(SharedRecord next, boolean create, boolean watch) throws InterruptedException {
+        if (state == State.NEWER) {
+            return Answer.SKIPPED;
+        }
         String ifPresent = state == State.DAMAGED ? "force" : "create";
         Stream<Object> watched = watch ? Stream.concat(definition(), certificates()) : Stream.empty();
         Object[] arguments = Stream.concat(
@@ -107,6 +123,14 @@ public record HostRecord(Node node, State state, Optional<SharedRecord> record, 
             case "other" -> Answer.OTHER;
             default -> Answer.SKIPPED;
         };
+    }
+
+    /** Tells other machines that the cluster was removed. Copies of the clusters that were here before it still learn of their removal too. */
+    public void writeRemoval(SharedRecord last) throws InterruptedException {
+        String text = SharedRecordText.of(last.replacing(removal.stream().toList()));
+        node.output(WRITE.changes("end", file())
+                .withInput(text.getBytes(StandardCharsets.UTF_8))
+                .within(LIMIT));
     }
 
     /** The cluster record is among them because every release rewrites it when the members change. */

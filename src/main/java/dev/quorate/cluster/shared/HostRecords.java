@@ -2,6 +2,8 @@ package dev.quorate.cluster.shared;
 
 import dev.quorate.adapter.remote.ReadOnlyHost;
 import dev.quorate.base.concurrent.ParallelWork;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.hosts.ClusterHosts;
 import dev.quorate.cluster.identity.RecordCopies;
@@ -69,7 +71,24 @@ public record HostRecords(List<HostRecord> hosts) {
 
     /** The members whose hosts have {@code record}. */
     public List<String> holders(SharedRecord record) {
-        return names(host -> host.record().equals(Optional.of(record)));
+        return names(host -> host.record()
+                .filter(own -> own.id().equals(record.id()) && own.files().equals(record.files()))
+                .isPresent());
+    }
+
+    /** The removal of the cluster that {@code version} belongs to, if more hosts report it than still have a record of that cluster. */
+    Optional<SharedRecord> removalOf(SharedRecord version) {
+        List<SharedRecord> removals = hosts.stream()
+                .flatMap(host -> host.removal().stream())
+                .filter(removal -> removal.includes(version))
+                .toList();
+        return !removals.isEmpty()
+                        && removals.size()
+                                > records().stream()
+                                        .filter(version::isRelatedTo)
+                                        .count()
+                ? Optional.of(removals.getFirst())
+                : Optional.empty();
     }
 
     /** The members whose hosts are in {@code state}. */
@@ -117,6 +136,18 @@ public record HostRecords(List<HostRecord> hosts) {
                                 .distinct(),
                         unrecorded().stream())
                 .toList();
+    }
+
+    /** @throws OperatorException if a later release has written one of the records */
+    public void requireKnownFormat() {
+        List<String> newer = in(HostRecord.State.NEWER);
+        if (!newer.isEmpty()) {
+            throw OperatorException.of(
+                    ExitCode.INVALID_INPUT,
+                    "the shared record on %s was written by a newer release of Quorate, so this command could undo a change"
+                            .formatted(String.join(", ", newer)),
+                    "upgrade Quorate on this machine; until then, only repairs are possible");
+        }
     }
 
     /** A warning for each reason why records could not be used. */

@@ -63,6 +63,12 @@ public record LocalCopy(KnownCluster cluster) {
         directory().files(StateFile.Deletion.WITH_HISTORY).forEach(LocalCopy::delete);
     }
 
+    /** Deletes what {@code cluster down} has deleted on the machine that ran it. */
+    public void forgetCluster() {
+        directory().files(StateFile.Deletion.WITH_CLUSTER).forEach(LocalCopy::delete);
+        forget();
+    }
+
     /** The saved cluster file, or else the one that the command was given. */
     public PortableFile savedFile() {
         return validFile(directory().file())
@@ -126,7 +132,8 @@ public record LocalCopy(KnownCluster cluster) {
      * update is repeated.
      */
     public void update(SharedRecord record, PortableFile file) {
-        if (!Files.exists(directory().file()) || !savedFile().equals(file)) {
+        if (!Files.exists(directory().file())
+                || !(directory().isScratch() || savedFile().equals(file))) {
             ClusterFile.write(directory().file(), file.text(), true);
         }
         updateJournal(record, file, _ -> false);
@@ -150,6 +157,11 @@ public record LocalCopy(KnownCluster cluster) {
             return;
         }
         Map<String, String> texts = journalOf(record, file);
+        if (!SharedFiles.areOnlyOfRecoveries(cluster.spec())
+                && !SharedBackups.services(read(directory().backupServices()).orElse(""))
+                        .equals(record.files().text(StateFile.BACKUP_SERVICES).orElse(""))) {
+            delete(directory().schedule()); // that check was of other timers
+        }
         if (RevisionRecord.of(directory()).isEmpty()) {
             RevisionRecord.write(directory(), 0);
         }

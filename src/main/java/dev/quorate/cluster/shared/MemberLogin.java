@@ -49,14 +49,14 @@ public record MemberLogin(ClusterSpec spec, Path directory) {
         }
         try {
             boolean first = !Files.exists(directory.memberKey());
-            new MemberLogin(spec, directory.directory())
+            new MemberLogin(spec, directory.copies())
                     .copy(
                             hosts,
                             members.stream()
                                     .flatMap(name -> spec.member(name).stream())
                                     .map(NodeSpec::sshHost)
                                     .toList());
-            if (first) {
+            if (first && !directory.isScratch()) {
                 notes.accept("copied the certificate and key of a member to " + directory.directory());
             }
         } catch (OperatorException | IOException e) {

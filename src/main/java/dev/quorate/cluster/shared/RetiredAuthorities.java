@@ -1,19 +1,28 @@
 package dev.quorate.cluster.shared;
 
 import dev.quorate.adapter.x509.Certificate;
+import dev.quorate.adapter.x509.CertificateChain;
+import dev.quorate.adapter.x509.PemFiles;
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.Sha256;
+import dev.quorate.base.job.Tolerated;
 import dev.quorate.base.time.PointInTime;
+import dev.quorate.cluster.home.ClientSettings;
 import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.state.StateFile;
+import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.pki.AuthorityRotation;
 import dev.quorate.model.pki.PkiStore;
+import dev.quorate.model.spec.ClusterSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -55,11 +64,42 @@ record RetiredAuthorities(ClusterDirectory directory) {
         return Sha256.of(authority.x509().getPublicKey().getEncoded());
     }
 
-    /** Renames the {@code pki} directory if {@code record} has retired its CA. */
-    void moveOwnAside(SharedRecord record, Consumer<String> notes) {
-        if (!includeOwn(record)) {
-            return;
+    /** Whether the members trust only other CAs, as those of a cluster do that a colleague has created. False if that cannot be read. */
+    boolean isOwnUnknownTo(HostRecords hosts, ClusterSpec cluster) {
+        if (!store().hasAuthority()) {
+            return false;
         }
+        List<String> trusted = hosts.hosts().stream()
+                .filter(host -> host.record().isPresent())
+                .flatMap(host -> trustedBy(host.node()).stream())
+                .map(RetiredAuthorities::checksum)
+                .toList();
+        return !trusted.isEmpty()
+                && PemFiles.certificates(ClientSettings.authority(cluster, store())).stream()
+                        .map(RetiredAuthorities::checksum)
+                        .noneMatch(trusted::contains);
+    }
+
+    private static List<Certificate> trustedBy(Node node) {
+        Optional<Path> file = node.settings()
+                .path(Setting.TRUSTED_CA_FILE)
+                .or(() -> node.settings().path(Setting.PEER_TRUSTED_CA_FILE));
+        try {
+            return file.isEmpty()
+                    ? List.of()
+                    : PemFiles.chain(node.host().files().read(file.get()))
+                            .map(CertificateChain::certificates)
+                            .orElse(List.of());
+        } catch (OperatorException e) {
+            Tolerated.failure("read the CAs that " + node.name() + " trusts", e);
+            return List.of();
+        } catch (InterruptedException e) {
+            throw new Interruption(e);
+        }
+    }
+
+    /** Renames the {@code pki} directory. */
+    void moveOwnAside(Consumer<String> notes) {
         Path aside = directory
                 .pki()
                 .resolveSibling("pki.retired-"

@@ -1,5 +1,6 @@
 package dev.quorate.cluster.shared;
 
+import dev.quorate.base.job.Tolerated;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
@@ -68,7 +69,8 @@ final class SharedBackups {
         try {
             all.load(new StringReader(text));
             return all;
-        } catch (IOException | IllegalArgumentException _) {
+        } catch (IOException | IllegalArgumentException e) {
+            Tolerated.failure("parse the record of backup services", e);
             return new Properties(); // as for a damaged file on this machine
         }
     }

@@ -81,6 +81,10 @@ public record SharedFiles(Map<String, String> texts) {
                 name.equals(ClusterFile.NAME) ? text(StateFile.APPLIED).orElse(text) : text);
     }
 
+    Optional<String> token() {
+        return clusterFile().map(file -> file.document().faulty().token());
+    }
+
     public boolean hasRecovery() {
         return text(StateFile.RECOVERY).isPresent();
     }
@@ -135,7 +139,7 @@ public record SharedFiles(Map<String, String> texts) {
 
     /** What may be used of these files from a host of {@code cluster}; empty if they must not be used at all. */
     Optional<SharedFiles> fromHost(ClusterSpec cluster, String sharedName) {
-        if (texts.size() > MAX_FILES || texts.values().stream().anyMatch(text -> text.length() > MAX_FILE_LENGTH)) {
+        if (isTooLarge()) {
             return Optional.empty();
         }
         SharedFiles files = filtered(cluster, sharedName);
@@ -145,6 +149,19 @@ public record SharedFiles(Map<String, String> texts) {
         boolean complete = files.text(StateFile.JOINED).isPresent()
                 && (files.clusterFile().isPresent() || areOnlyOfRecoveries(cluster));
         return safe && complete ? Optional.of(files) : Optional.empty();
+    }
+
+    private boolean isTooLarge() {
+        return texts.size() > MAX_FILES || texts.values().stream().anyMatch(text -> text.length() > MAX_FILE_LENGTH);
+    }
+
+    /** No release shares a cluster file that it rejects itself, so a setting or a value that is rejected here comes from a later one. */
+    boolean hasUnknownSettings() {
+        return !isTooLarge()
+                && only((name, _) -> isClusterFile(name)).texts.values().stream()
+                        .map(text -> new PortableFile(text).document())
+                        .anyMatch(file -> !file.faults().isEmpty()
+                                && !file.faulty().members().isEmpty());
     }
 
     SharedFiles renamed(String from, String to) {

@@ -4,8 +4,10 @@ import dev.quorate.base.files.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -13,12 +15,14 @@ import java.util.stream.Stream;
  *
  * @param id random, and new with every version
  * @param ancestors the versions that this one replaces, the latest first
+ * @param filesSince the version in which the files last changed. Earlier releases did not record that, so it is then this version
  * @param name of the cluster, as its first author called it
  * @param changes in the order in which they were made
  */
 public record SharedRecord(
         String id,
         List<String> ancestors,
+        String filesSince,
         String name,
         List<RecordedChange> changes,
         ReplacedSettings replaced,
@@ -36,7 +40,8 @@ public record SharedRecord(
 
     /** What the first version of a cluster's record follows. It is never stored. */
     public static SharedRecord origin(String name, SharedFiles files) {
-        return new SharedRecord(randomId(), List.of(), name, List.of(), ReplacedSettings.NONE, files);
+        String id = randomId();
+        return new SharedRecord(id, List.of(), id, name, List.of(), ReplacedSettings.NONE, files);
     }
 
     private static String randomId() {
@@ -49,11 +54,63 @@ public record SharedRecord(
 
     /** Whether this is the version {@code other}, or a later one. */
     public boolean includes(SharedRecord other) {
-        return id.equals(other.id) || ancestors.contains(other.id);
+        return includes(other.id);
+    }
+
+    private boolean includes(String version) {
+        return id.equals(version) || ancestors.contains(version);
+    }
+
+    /** Whether both come from a common version. The record of a cluster that was created again does not. */
+    boolean isRelatedTo(SharedRecord other) {
+        return history().anyMatch(other.history().collect(Collectors.toSet())::contains);
+    }
+
+    /**
+     * Joins histories that have diverged, if one of them lacks nothing that the others have done to the files. That side is returned, with
+     * the ancestors and the changes of all; of several such sides, the first. Empty if the operator must choose.
+     */
+    static Optional<SharedRecord> merged(List<SharedRecord> sides) {
+        List<SharedRecord> complete = sides.stream()
+                .filter(side -> sides.stream().allMatch(side::covers))
+                .toList();
+        if (complete.isEmpty() || !complete.stream().allMatch(side -> side.files.isSameAs(complete.getFirst().files))) {
+            return Optional.empty();
+        }
+        return Optional.of(complete.getFirst().replacing(sides).withChangesOf(sides));
+    }
+
+    private boolean covers(SharedRecord other) {
+        return includes(other.filesSince) || (isRelatedTo(other) && files.isSameAs(other.files));
+    }
+
+    private SharedRecord withChangesOf(List<SharedRecord> sides) {
+        Stream<RecordedChange> more = sides.stream()
+                .flatMap(side -> side.changes.reversed().stream()
+                        .takeWhile(change -> !changes.contains(change))
+                        .toList()
+                        .reversed()
+                        .stream())
+                .distinct();
+        return new SharedRecord(
+                id,
+                ancestors,
+                filesSince,
+                name,
+                Stream.concat(changes.stream(), more).toList(),
+                replaced,
+                files);
+    }
+
+    /** The last version of a cluster that {@code removal} has removed. It has no files. */
+    public SharedRecord endedBy(RecordedChange removal) {
+        return next(List.of(removal), ReplacedSettings.NONE, new SharedFiles(Map.of()));
     }
 
     public SharedRecord next(List<RecordedChange> allChanges, ReplacedSettings allReplaced, SharedFiles newFiles) {
-        return new SharedRecord(randomId(), history().toList(), name, allChanges, allReplaced, newFiles);
+        String next = randomId();
+        String since = newFiles.isSameAs(files) ? filesSince : next;
+        return new SharedRecord(next, history().toList(), since, name, allChanges, allReplaced, newFiles);
     }
 
     /** This version as the one that was chosen over {@code others}, so that its successor replaces them too. */
@@ -66,6 +123,7 @@ public record SharedRecord(
         return new SharedRecord(
                 id,
                 Stream.of(latest, ancestors.stream(), more).flatMap(ids -> ids).toList(),
+                filesSince,
                 name,
                 changes,
                 replaced,
@@ -77,7 +135,7 @@ public record SharedRecord(
     }
 
     SharedRecord with(SharedFiles other) {
-        return new SharedRecord(id, ancestors, name, changes, replaced, other);
+        return new SharedRecord(id, ancestors, filesSince, name, changes, replaced, other);
     }
 
     /** The changes that {@code earlier} does not have. */

@@ -1,6 +1,7 @@
 package dev.quorate.cluster.shared;
 
 import dev.quorate.base.files.Sha256;
+import dev.quorate.base.job.Tolerated;
 import dev.quorate.model.spec.NodeSpec;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
@@ -35,6 +36,9 @@ final class SharedRecordText {
                 "id " + record.id(),
                 "ancestors " + String.join(" ", record.ancestors()),
                 "name " + record.name()));
+        if (!record.filesSince().equals(record.id())) {
+            lines.add("files-since " + record.filesSince());
+        }
         record.changes()
                 .forEach(change -> lines.add("change "
                         + String.join(
@@ -61,10 +65,13 @@ final class SharedRecordText {
         return body + CHECKSUM + Sha256.of(body.getBytes(StandardCharsets.UTF_8)) + "\n";
     }
 
-    /** Whether a later release has written {@code text} in a format of its own. */
+    /** Whether a later release has written {@code text} in a format of its own, or with settings of its own. */
     static boolean isNewer(String text) {
         Matcher first = FIRST_LINE.matcher(text);
-        return first.lookingAt() && Integer.parseInt(first.group(1)) > FORMAT;
+        return (first.lookingAt() && Integer.parseInt(first.group(1)) > FORMAT)
+                || parse(text)
+                        .filter(record -> record.files().hasUnknownSettings())
+                        .isPresent();
     }
 
     /** Empty if {@code text} is damaged, too large or newer. The content of its files is not checked here. */
@@ -77,7 +84,8 @@ final class SharedRecordText {
         }
         try {
             return Optional.of(parse(body.lines().toList()));
-        } catch (IllegalArgumentException | DateTimeException _) {
+        } catch (IllegalArgumentException | DateTimeException e) {
+            Tolerated.failure("parse a shared record", e);
             return Optional.empty();
         }
     }
@@ -87,12 +95,14 @@ final class SharedRecordText {
         if (!NodeSpec.isValidName(name)) {
             throw new IllegalArgumentException("invalid name");
         }
+        String id = id(values(lines, "id").findFirst().orElse(""));
         return new SharedRecord(
-                id(values(lines, "id").findFirst().orElse("")),
+                id,
                 values(lines, "ancestors")
                         .flatMap(line -> Stream.of(line.split(" ")))
                         .map(SharedRecordText::id)
                         .toList(),
+                id(values(lines, "files-since").findFirst().orElse(id)),
                 name,
                 values(lines, "change").map(SharedRecordText::change).toList(),
                 new ReplacedSettings(values(lines, "replaced")

@@ -71,14 +71,19 @@ record RecordProbe(EvidenceCollector collector, StateDirectory stateDirectory) {
             return Optional.empty();
         }
         KnownCluster known = found.copy().cluster();
+        String warning = "warning: %s; %s".formatted(found.summary(), found.remedy());
+        if (standing != CopyComparison.Standing.BEHIND && standing != CopyComparison.Standing.STALE) {
+            CommandNotes.say(warning);
+            return Optional.empty();
+        }
         CopyUpdate update = CopyUpdate.of(found);
         if (standing == CopyComparison.Standing.BEHIND && !known.isNew() && !found.outdatesLogin(update.record())) {
             boolean differs = found.copy().differsFrom(update.record());
             update.apply(CommandNotes::say);
             return differs ? Optional.of(cluster.as(known.withoutDraft(), Optional.empty())) : Optional.empty();
         }
-        CommandNotes.say("warning: %s; %s".formatted(found.summary(), found.remedy()));
-        if (standing == CopyComparison.Standing.FORKED || !found.isSafeToUpdate(update.record())) {
+        CommandNotes.say(warning);
+        if (!found.isSafeToUpdate(update.record())) {
             return Optional.empty();
         }
         PortableFile file =

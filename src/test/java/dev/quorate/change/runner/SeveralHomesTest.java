@@ -8,11 +8,13 @@ import dev.quorate.adapter.x509.AuthorityRequest;
 import dev.quorate.adapter.x509.Subject;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.files.Sha256;
 import dev.quorate.base.time.Sleeper;
 import dev.quorate.base.time.WorkingClock;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.OperationTools;
+import dev.quorate.change.operation.RecordUse;
 import dev.quorate.change.step.host.KeepRecord;
 import dev.quorate.cluster.binary.EtcdBinaries;
 import dev.quorate.cluster.home.ClusterDirectory;
@@ -30,6 +32,7 @@ import dev.quorate.cluster.shared.CopyUpdate;
 import dev.quorate.cluster.shared.HostRecords;
 import dev.quorate.cluster.shared.RecordedChange;
 import dev.quorate.diagnosis.result.SeenDiagnosis;
+import dev.quorate.kernel.command.CommandRestart;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
@@ -42,15 +45,19 @@ import dev.quorate.testing.Auditors;
 import dev.quorate.testing.FakeHost;
 import dev.quorate.testing.FakeInvocation;
 import dev.quorate.testing.etcd.Shell;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -85,7 +92,7 @@ class SeveralHomesTest {
     private List<String> reachable = ALL;
 
     /** Applies the cluster file, by writing it to each host. */
-    private record Apply(boolean isRepair, Runnable halfway) implements ClusterOperation {
+    private record Apply(RecordUse recordUse, Runnable halfway) implements ClusterOperation {
 
         @Override
         public String name() {
@@ -136,6 +143,44 @@ class SeveralHomesTest {
         }
     }
 
+    /** Changes something on each host, but applies no file. {@code ending} changes the journal, as a recovery or a removal would. */
+    private record Touch(RecordUse recordUse, Consumer<KnownCluster> ending) implements ClusterOperation {
+
+        @Override
+        public String name() {
+            return "touch";
+        }
+
+        @Override
+        public List<Stage> plan(OperationContext cluster) {
+            Optional<String> text = Optional.of(UUID.randomUUID().toString());
+            return List.of(Stage.parallel(
+                    cluster.current(),
+                    member -> new KeepRecord(
+                            member.host(), "raise flag", member.host().root().resolve("flag"), text)));
+        }
+
+        @Override
+        public Risk risk(PlanReport preview) {
+            return new Risk.Disruption("the hosts will be touched");
+        }
+
+        @Override
+        public boolean needs(NodeSpec member, KnownCluster cluster) {
+            return false;
+        }
+
+        @Override
+        public boolean succeedsWithout(NodeSpec member) {
+            return true;
+        }
+
+        @Override
+        public void done(Invocation invocation, KnownCluster cluster, PlanReport report) {
+            ending.accept(cluster);
+        }
+    }
+
     private final class Home {
         final ClusterDirectory directory;
         Path file;
@@ -159,7 +204,7 @@ class SeveralHomesTest {
         }
 
         KnownCluster cluster() {
-            return KnownCluster.of(ClusterFile.read(file), directory);
+            return KnownCluster.of(ClusterFile.read(file), new ClusterDirectory(directory.directory()));
         }
 
         Home edit(String old, String replacement) {
@@ -169,11 +214,46 @@ class SeveralHomesTest {
         }
 
         String apply() throws Exception {
-            return run(FlagCommand.line().assumingYes(), new Apply(false, () -> {}));
+            return run(FlagCommand.line().assumingYes(), new Apply(RecordUse.CHANGE, () -> {}));
         }
 
         String repair() throws Exception {
-            return run(FlagCommand.line().assumingYes(), new Apply(true, () -> {}));
+            return run(FlagCommand.line().assumingYes(), new Apply(RecordUse.REPAIR, () -> {}));
+        }
+
+        String touch(RecordUse use) throws Exception {
+            return run(FlagCommand.line().assumingYes(), new Touch(use, _ -> {}));
+        }
+
+        /** Afterwards, only the members on the reachable hosts have joined. */
+        void recover() throws Exception {
+            run(
+                    FlagCommand.line().assumingYes(),
+                    new Touch(
+                            RecordUse.REPAIR,
+                            cluster -> JoinedMembers.keep(
+                                    directory,
+                                    cluster.spec()
+                                            .withMembers(reachable.stream()
+                                                    .map(cluster::member)
+                                                    .toList()))));
+        }
+
+        void remove() throws Exception {
+            run(
+                    FlagCommand.line().assumingYes(),
+                    new Touch(
+                            RecordUse.REMOVAL,
+                            _ -> Stream.concat(
+                                            ALL.stream().map(SeveralHomesTest.this::record),
+                                            Stream.of(directory.joined()))
+                                    .forEach(path ->
+                                            assertThat(path.toFile().delete()).isTrue())));
+        }
+
+        void update() {
+            CopyComparison found = compare();
+            CopyUpdate.requested(found, found.unseen().getFirst()).apply(_ -> {});
         }
 
         String run(FakeInvocation invocation, ClusterOperation operation) throws Exception {
@@ -224,7 +304,7 @@ class SeveralHomesTest {
         alice.edit("3.5.16", "3.5.30").apply();
 
         bob.edit("50000", "20000 # mine")
-                .run(FlagCommand.line().atTerminal().typing("yes", "yes"), new Apply(false, () -> {}));
+                .run(FlagCommand.line().atTerminal().typing("yes", "yes"), new Apply(RecordUse.CHANGE, () -> {}));
 
         assertThat(applied("etcd1")).content().contains("version: 3.5.30 # pinned", "snapshot-count: 20000 # mine");
     }
@@ -279,8 +359,11 @@ class SeveralHomesTest {
         alice.apply();
 
         assertThatThrownBy(bob::repair).hasMessageContainingAll("out of date", "pki was replaced");
+        assertThatThrownBy(() -> CopyUpdate.of(bob.compare()).apply(_ -> {})).hasMessageContaining("pki was replaced");
+        assertThatThrownBy(() -> CopyUpdate.of(bob.compare()).applyExceptFile(_ -> {}))
+                .hasMessageContaining("pki was replaced");
         assertThat(bob.directory.pki()).exists();
-        CopyUpdate.of(bob.compare()).apply(_ -> {});
+        bob.update();
         bob.apply();
         alice.apply();
         assertThat(bob.directory.pki()).doesNotExist();
@@ -292,7 +375,7 @@ class SeveralHomesTest {
     void aColleagueSeesAChangeThatHasNotEnded() throws Exception {
         alice.run(
                 FlagCommand.line().assumingYes(),
-                new Apply(false, () -> CopyUpdate.of(bob.compare()).apply(_ -> {})));
+                new Apply(RecordUse.CHANGE, () -> CopyUpdate.of(bob.compare()).apply(_ -> {})));
 
         assertThat(UnfinishedOperations.of(bob.directory))
                 .singleElement()
@@ -347,6 +430,120 @@ class SeveralHomesTest {
         bob.apply();
         assertThat(bob.compare().hosts().latest()).hasSize(1);
         assertThat(applied("etcd1")).content().contains("3.5.30", "50000");
+    }
+
+    @Test
+    void historiesWithTheSameFilesMerge() throws Exception {
+        reachable = List.of("etcd1");
+        alice.repair();
+        reachable = List.of("etcd2", "etcd3");
+        bob.repair();
+        reachable = ALL;
+
+        alice.apply();
+        bob.apply();
+
+        assertThat(bob.compare().hosts().latest())
+                .singleElement()
+                .satisfies(record -> assertThat(record.changes()).hasSize(5));
+    }
+
+    @Test
+    void aRecoveryOnOneHostOutweighsAStartOnTwo() throws Exception {
+        reachable = List.of("etcd1");
+        alice.recover();
+        reachable = List.of("etcd2", "etcd3");
+        bob.touch(RecordUse.REPAIR);
+        reachable = ALL;
+
+        assertThat(alice.compare().standing()).isEqualTo(CopyComparison.Standing.CURRENT);
+        assertThat(bob.compare().standing()).isEqualTo(CopyComparison.Standing.STALE);
+        bob.update();
+
+        assertThat(JoinedMembers.of(bob.directory).names()).containsExactly("etcd1");
+    }
+
+    @Test
+    void twoRecoveriesStayAForkThatDoesNotStopFencing() throws Exception {
+        reachable = List.of("etcd1");
+        alice.recover();
+        reachable = List.of("etcd2", "etcd3");
+        bob.recover();
+        reachable = ALL;
+        Path flag = node("etcd1").host().root().resolve("flag");
+        Files.delete(flag);
+
+        assertThat(alice.touch(RecordUse.FENCE)).contains("continuing without the shared record");
+
+        assertThat(flag).exists();
+        assertThatThrownBy(alice::repair).hasMessageContaining("forked");
+    }
+
+    @Test
+    void aColleagueLearnsOfARemovalAndOfTheNextCluster() throws Exception {
+        bob.apply();
+        Files.writeString(bob.directory.schedule(), "1 1 ok\n");
+
+        alice.remove();
+        assertThatThrownBy(bob::repair).hasMessageContainingAll("prod was removed", " ran touch");
+        alice.withCopy().apply();
+        assertThatThrownBy(bob::repair).hasMessageContaining("have a new cluster");
+        bob.update();
+
+        assertThat(bob.directory.schedule()).doesNotExist();
+        assertThat(bob.apply()).doesNotContain("warning");
+    }
+
+    @Test
+    void hostsThatHaveLostTheirRecordsAreNotARemoval() throws Exception {
+        alice.remove();
+        alice.withCopy().apply();
+        for (String member : ALL) {
+            Files.delete(record(member));
+        }
+
+        assertThat(alice.compare().standing()).isEqualTo(CopyComparison.Standing.CURRENT);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"manager: process, later: true", "manager: later"})
+    void aSettingOfALaterReleaseIsNeverOverwritten(String service) throws Exception {
+        String body = Files.readString(record("etcd2"))
+                .replace("manager: process", service)
+                .replaceFirst("sha256 .*\n$", "");
+        String newer = body + "sha256 " + Sha256.of(body.getBytes(StandardCharsets.UTF_8)) + "\n";
+        Files.writeString(record("etcd2"), newer);
+
+        assertThatThrownBy(alice::apply).hasMessageContaining("etcd2 was written by a newer release");
+        alice.repair();
+
+        assertThat(record("etcd2")).hasContent(newer);
+    }
+
+    @Test
+    void aDryRunUsesTheRecordWithoutCopyingIt() throws Exception {
+        bob.apply();
+        alice.run(
+                FlagCommand.line().assumingYes(),
+                new Touch(RecordUse.CHANGE, _ -> ClusterFile.write(alice.directory.joined(), "etcd1\n", true)));
+        String base = Files.readString(bob.directory.sharedBase());
+        Home job = new Home("job").withCheckout(FILE);
+
+        for (Home home : List.of(bob, job)) {
+            List<PlanReport> plans = new ArrayList<>();
+            CommandRestart.around(line -> plans.add(
+                            runner().run(RunRequest.of(line, home.cluster(), new Touch(RecordUse.CHANGE, _ -> {})))))
+                    .run(FlagCommand.line().asDryRun());
+            assertThat(plans.getFirst().outcomes())
+                    .filteredOn(outcome -> outcome.step().title().equals("raise flag"))
+                    .extracting(outcome -> outcome.step().target())
+                    .containsExactly("etcd1");
+        }
+
+        assertThat(bob.directory.sharedBase()).hasContent(base);
+        assertThat(JoinedMembers.of(bob.directory).names()).isEqualTo(ALL);
+        assertThat(job.directory.directory()).doesNotExist();
+        assertThat(root.resolve("tmp")).isEmptyDirectory();
     }
 
     @Test
@@ -415,7 +612,7 @@ class SeveralHomesTest {
     void aDryRunWritesNothingOnTheHosts() throws Exception {
         String before = Files.readString(record("etcd1"));
 
-        bob.edit("50000", "20000").run(FlagCommand.line().asDryRun(), new Apply(false, () -> {}));
+        bob.edit("50000", "20000").run(FlagCommand.line().asDryRun(), new Apply(RecordUse.CHANGE, () -> {}));
 
         assertThat(record("etcd1")).hasContent(before);
     }

@@ -5,6 +5,7 @@ import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.operation.RecordUse;
 import dev.quorate.change.operation.SnapshotTaker;
 import dev.quorate.change.stages.LeaveStages;
 import dev.quorate.change.stages.RemovalStages;
@@ -100,6 +101,11 @@ record ClusterDown(
     @Override
     public List<NodeSpec> hosts(ClusterSpec cluster) {
         return cluster.members().stream().filter(this::leaves).toList();
+    }
+
+    @Override
+    public RecordUse recordUse() {
+        return RecordUse.REMOVAL;
     }
 
     @Override

@@ -56,7 +56,11 @@ record CopyUpdater(MemberChanges changes, ClusterHosts hosts) {
         KnownCluster cluster = changes.choice().cluster(invocation, invocation.get(AdoptCommands.NAME));
         CopyComparison found = CopyComparison.of(cluster, HostRecords.read(hosts, cluster, _ -> true));
         found.hosts().warnings().forEach(invocation::note);
-        var update = new CopyUpdate(found, chosen(invocation, found));
+        if (found.standing() == CopyComparison.Standing.REMOVED) {
+            forget(invocation, found);
+            return;
+        }
+        var update = CopyUpdate.requested(found, chosen(invocation, found));
         List<String> unasked = found.hosts().in(HostRecord.State.NOT_REACHED);
         if (!unasked.isEmpty()) {
             invocation.note(
@@ -76,6 +80,19 @@ record CopyUpdater(MemberChanges changes, ClusterHosts hosts) {
         } else {
             apply(invocation, update, cluster);
         }
+    }
+
+    private void forget(Invocation invocation, CopyComparison found) {
+        KnownCluster cluster = found.copy().cluster();
+        found.statement().lines().forEach(invocation::note);
+        if (invocation.dryRun()) {
+            invocation.note("would update " + cluster.clusterDirectory().directory());
+            return;
+        }
+        changes.contexts().get().forget(cluster.name(), invocation::note);
+        found.copy().forgetCluster();
+        invocation.note("updated %s; to create an empty cluster, run 'cluster up %s'"
+                .formatted(cluster.clusterDirectory().directory(), cluster.name()));
     }
 
     private void apply(Invocation invocation, CopyUpdate update, KnownCluster cluster) throws InterruptedException {
@@ -106,6 +123,7 @@ record CopyUpdater(MemberChanges changes, ClusterHosts hosts) {
         }
         Optional<SharedRecord> latest = found.unseen().stream().findFirst().or(found::base);
         if (latest.isEmpty() || found.hosts().records().isEmpty()) {
+            found.hosts().requireKnownFormat();
             throw OperatorException.of(
                     ExitCode.ERROR,
                     "no record of %s could be read on its hosts".formatted(cluster.name()),

@@ -3,9 +3,12 @@
 # the last recorded change.
 #   read FILE LIMIT         prints "changed TIME PATH" for each of those files that differs now, then "record" and the record
 #   write FILE MODE PATH... stores the record from standard input, with the checksums of the paths; prints written, skipped or other
+#   end FILE                stores the last version of a removed cluster beside the record's directory, which is gone by then;
+#                           "read" prints that first, with "removed" before each line
 # A record replaces only one of its ancestors, unless MODE is "force". With "replace", a missing record is not created.
 set -eu
 action=$1 file=$2
+removed=${file%/*}.removed
 umask 077
 
 # A program is too large to be read each time, so its size stands for it.
@@ -19,7 +22,15 @@ fingerprint() {
     fi
 }
 
+if [ "$action" = end ]; then
+    cat >"$removed"
+    exit
+fi
+
 if [ "$action" = read ]; then
+    if [ -f "$removed" ]; then
+        head -c 20000 -- "$removed" | while IFS= read -r line; do printf 'removed %s\n' "$line"; done
+    fi
     [ -f "$file" ] || exit 0
     if [ -f "$file.files" ]; then
         head -n 50 "$file.files" | cut -c 1-1000 | while read -r before path; do
