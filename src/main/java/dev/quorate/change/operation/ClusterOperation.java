@@ -96,21 +96,9 @@ public interface ClusterOperation {
         return record(cluster).stream().toList();
     }
 
-    /** Whether nothing is left of {@code other} when this operation is complete. */
-    default boolean ends(UnfinishedOperation other, KnownCluster cluster) {
-        return record(cluster)
-                .filter(own -> own.member().isEmpty()
-                        ? own.isSameAs(other)
-                        : own.member().equals(other.member()))
-                .isPresent();
-    }
-
-    /**
-     * Whether it may run although {@code other} keeps planned changes from running. An operation that {@link #ends} it is not asked.
-     * What repairs a cluster must always be possible.
-     */
-    default boolean runsBeside(UnfinishedOperation other) {
-        return isRecovery() || access() == MemberAccess.READS;
+    /** Its row in {@link OperationRules}, which says what it does about unfinished operations. */
+    default OperationKind kind() {
+        return isRecovery() || access() == MemberAccess.READS ? OperationKind.UNRESTRICTED : OperationKind.PLANNED;
     }
 
     /** What decides the result although the plan does not show it, without secrets. It is part of the {@link PlanHash}. */

@@ -4,6 +4,7 @@ import dev.quorate.backup.snapshot.HostRestoreTools;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.operation.OperationKind;
 import dev.quorate.change.recovery.clients.ApplicationData;
 import dev.quorate.change.recovery.clients.ClientWarnings;
 import dev.quorate.change.recovery.clients.PresentState;
@@ -19,7 +20,6 @@ import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.cluster.records.RevisionRecord;
-import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.CheckPreconditions;
@@ -119,7 +119,7 @@ public record ForceInPlace(KnownCluster cluster, NodeSpec survivor, Recovery rec
     }
 
     @Override
-    public boolean runsBeside(UnfinishedOperation other) {
-        return other.kind() != UnfinishedOperation.Kind.TLS_SWITCH;
+    public OperationKind kind() {
+        return OperationKind.FORCE_IN_PLACE;
     }
 }

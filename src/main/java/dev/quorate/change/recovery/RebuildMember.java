@@ -4,6 +4,7 @@ import dev.quorate.change.kubernetes.ApiServers;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.operation.OperationKind;
 import dev.quorate.change.stages.RemovalStages;
 import dev.quorate.change.stages.ReplaceMember;
 import dev.quorate.change.step.member.MoveLeader;
@@ -125,7 +126,7 @@ public record RebuildMember(ReplaceMember replacement, ApiServers apiServers, Ow
     }
 
     @Override
-    public boolean runsBeside(UnfinishedOperation other) {
-        return true;
+    public OperationKind kind() {
+        return OperationKind.UNRESTRICTED;
     }
 }

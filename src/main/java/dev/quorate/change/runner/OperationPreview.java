@@ -27,7 +27,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** Finds out what an operation would do, on hosts that cannot be changed. */
-public record OperationPreview(ClusterConnector access) {
+public record OperationPreview(ClusterServices access) {
 
     /**
      * What the preview checks besides the plan.

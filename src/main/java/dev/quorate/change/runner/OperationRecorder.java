@@ -4,6 +4,7 @@ import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.Refusal;
+import dev.quorate.base.job.Tolerated;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.UpdateClusterFile;
@@ -20,24 +21,27 @@ import dev.quorate.kernel.plan.StepOutcome;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
  * Keeps an operation on record from its first change, so that it is known as unfinished whatever ends the console. A journal that cannot
- * be written stops nothing here; {@link RecordOperation} writes the entries that keep other changes from doing harm.
+ * be written is only a warning here; {@link RecordOperation} writes the entries that keep other changes from doing harm.
  */
 final class OperationRecorder implements StepGate, PlanListener {
 
     private final OperationContext cluster;
     private final OperationJournal journal;
     private final List<UnfinishedOperation> records;
+    private final Consumer<String> warnings;
     private boolean begun;
 
     /** Whether a failure leaves something to continue. */
     private boolean leftTraces;
 
-    OperationRecorder(ClusterOperation operation, OperationContext cluster) {
+    OperationRecorder(ClusterOperation operation, OperationContext cluster, Consumer<String> warnings) {
+        this.warnings = warnings;
         this.cluster = cluster;
         this.journal = new OperationJournal(cluster.clusterDirectory());
         this.records = operation.records(cluster.cluster());
@@ -68,18 +72,34 @@ final class OperationRecorder implements StepGate, PlanListener {
                 || records.stream().anyMatch(own -> step.target().equals(own.member()));
     }
 
-    /** A run that continues keeps what the earlier one has recorded. */
     private void begin(UnfinishedOperation own) throws InterruptedException {
         Optional<UnfinishedOperation> earlier = journal.find(own);
         leftTraces |= earlier.isPresent();
-        UnfinishedOperation entry = earlier.filter(found -> !own.progress().exclusive()
-                        && (found.progress().exclusive() || found.title().equals(own.title())))
-                .orElse(own);
+        UnfinishedOperation entry = earlier.map(found -> continuing(found, own)).orElse(own);
         try {
             journal.put(entry.in(State.RUNNING, LockOwner.user(cluster.tools())));
-        } catch (IOException _) {
-            // The hosts still show what the operation has done.
+        } catch (IOException e) {
+            Tolerated.failure("write " + cluster.clusterDirectory().operations(), e);
+            warnings.accept(
+                    "warning: cannot write %s, so 'status' will not report %s if it stops halfway. In that case, run '%s'"
+                            .formatted(
+                                    cluster.clusterDirectory().operations(),
+                                    own.name(),
+                                    own.commands().toContinue()));
         }
+    }
+
+    /** A run that continues keeps what the earlier one has recorded. */
+    static UnfinishedOperation continuing(UnfinishedOperation earlier, UnfinishedOperation own) {
+        if (own.progress().exclusive()) {
+            return own;
+        }
+        if (earlier.progress().exclusive()) {
+            return earlier;
+        }
+        return earlier.hasArgumentsOf(own)
+                ? own.withCompleted(earlier.progress().completedOn())
+                : own;
     }
 
     @Override
@@ -125,8 +145,8 @@ final class OperationRecorder implements StepGate, PlanListener {
             Function<UnfinishedOperation, Optional<UnfinishedOperation>> change) {
         try {
             journal.update(chosen, change);
-        } catch (IOException _) {
-            // The entry then says less than is known.
+        } catch (IOException e) {
+            Tolerated.failure("record the progress in " + journal.cluster().operations(), e);
         }
     }
 }

@@ -37,7 +37,7 @@ final class OperationRun implements AutoCloseable {
     private final RunRequest request;
     private final KnownCluster cluster;
     private final ClusterOperation operation;
-    private final ClusterConnector access;
+    private final ClusterServices access;
     private final OperationTools tools;
     private final String timestamp;
     private final OperatorDialogue operator;
@@ -51,7 +51,7 @@ final class OperationRun implements AutoCloseable {
     private final Lazy<PlanAudit> audit;
 
     /** A recovery gives all members the same phase of a switch to TLS, and must not wait for lost hosts to tell theirs. */
-    OperationRun(RunRequest given, ClusterConnector access) {
+    OperationRun(RunRequest given, ClusterServices access) {
         this.recordedPhase = given.cluster().applied().tlsSwitch();
         this.request = given.operation().isRecovery()
                 ? given
@@ -145,7 +145,7 @@ final class OperationRun implements AutoCloseable {
     }
 
     void requireNothingToWaitFor(HostSurvey reached) {
-        unfinished.require(reached.fit(), tools, true);
+        unfinished.afresh().require(reached.fit(), tools, true);
     }
 
     void requirePrerequisites(HostSurvey reached) throws InterruptedException {
@@ -177,7 +177,7 @@ final class OperationRun implements AutoCloseable {
         Plan plan = OperationPreview.plan(operation, context);
         PlanListener listener = audit.get().and(operator.listener());
         RefusalGate clients = RefusalGate.of(operation, context, listener);
-        OperationRecorder recorder = new OperationRecorder(operation, context);
+        OperationRecorder recorder = new OperationRecorder(operation, context, listener::warned);
         operation.clientChanges(context).forEach(change -> change.begin(context.clusterDirectory()));
         // The gates that can refuse a step come first, so that nothing is recorded for a step that does not run.
         StepGate gates = held.lock()

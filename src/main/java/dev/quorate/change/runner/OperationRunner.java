@@ -39,7 +39,7 @@ import java.util.Optional;
  */
 public final class OperationRunner {
 
-    private final ClusterConnector access;
+    private final ClusterServices access;
     private final CorruptionRecorder corruption;
 
     public OperationRunner(
@@ -48,7 +48,7 @@ public final class OperationRunner {
             Auditor auditor,
             SavedConnection saved,
             CorruptionRecorder corruption) {
-        this.access = new ClusterConnector(hosts, tools, auditor, saved);
+        this.access = new ClusterServices(hosts, tools, auditor, saved);
         this.corruption = corruption;
     }
 
@@ -115,7 +115,7 @@ public final class OperationRunner {
     }
 
     /** For commands that need no plan. */
-    public ClusterConnector access() {
+    public ClusterServices access() {
         return access;
     }
 }

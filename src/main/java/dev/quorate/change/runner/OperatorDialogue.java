@@ -23,14 +23,14 @@ final class OperatorDialogue implements AutoCloseable {
     private final Invocation invocation;
     private final KnownCluster cluster;
     private final ClusterOperation operation;
-    private final ClusterConnector access;
+    private final ClusterServices access;
     private final RunRequest request;
     private final PlanListener unasked;
 
     /** Present from the confirmation on, if there is one. */
     private Optional<ProgressLine> progress = Optional.empty();
 
-    OperatorDialogue(RunRequest request, ClusterConnector access) {
+    OperatorDialogue(RunRequest request, ClusterServices access) {
         this.request = request;
         this.invocation = request.invocation();
         this.cluster = request.cluster();

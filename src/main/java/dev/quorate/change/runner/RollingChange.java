@@ -9,6 +9,7 @@ import dev.quorate.change.journal.ChangeRecord;
 import dev.quorate.change.journal.ChangeRecords;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.operation.OperationRules;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.records.OperationJournal;
@@ -190,7 +191,7 @@ public final class RollingChange {
         /** This machine is no longer the one to finish the change. */
         private void forget() {
             new OperationJournal(cluster.clusterDirectory())
-                    .remove(entry -> entry.kind() == order.kind().operation() && entry.endsByAbort());
+                    .remove(entry -> entry.kind() == order.kind().operation() && OperationRules.abortEnds(entry));
         }
 
         private void requireRunning(ChangeRecord copy, String what) {

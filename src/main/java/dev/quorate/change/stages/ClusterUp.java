@@ -4,6 +4,8 @@ import dev.quorate.change.clients.ClientStages;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.operation.OperationKind;
+import dev.quorate.change.operation.OperationRules;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.step.host.KeepRecord;
 import dev.quorate.cluster.clients.AddressChange;
@@ -196,27 +198,19 @@ public record ClusterUp(List<NodeSpec> added, PlanOptions options, Ending ending
                 : UnfinishedOperations.growth(added, cluster.name());
     }
 
-    /** The hosts then match the cluster file and the certificates on this machine, which is all that most operations want. */
     @Override
-    public boolean ends(UnfinishedOperation other, KnownCluster cluster) {
-        return switch (other.kind()) {
-            case SETTINGS -> added.isEmpty() || !other.progress().exclusive();
-            case RENEWAL ->
-                !other.progress().exclusive() && !cluster.clusterDirectory().hasCertificatesOfColleague();
-            case VERSION, GROW, SHRINK, REPLACEMENT, TLS_SWITCH ->
-                !other.progress().exclusive();
-            case RESTART, ROTATION, RECOVERY -> false;
-        };
+    public OperationKind kind() {
+        if (options.recovering() || options.comparing()) {
+            return OperationKind.UNRESTRICTED;
+        }
+        if (!added.isEmpty()) {
+            return OperationKind.GROW;
+        }
+        return editsFile ? OperationKind.EDIT : OperationKind.UP;
     }
 
-    @Override
-    public boolean runsBeside(UnfinishedOperation other) {
-        return options.recovering() || options.comparing() || onlyStartsBeside(other);
-    }
-
-    /** Applying the cluster file would undo the steps of {@code other}, which cannot finish without a quorum. */
     private boolean onlyStartsBeside(UnfinishedOperation other) {
-        return !editsFile && !options.recovering() && !options.comparing() && other.isAheadOfClusterFile();
+        return OperationRules.of(kind(), other) == OperationRules.Verdict.ONLY_STARTS_MEMBERS;
     }
 
     @Override

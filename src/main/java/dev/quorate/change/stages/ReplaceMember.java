@@ -4,6 +4,7 @@ import dev.quorate.adoption.CheckCertificates;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.operation.OperationKind;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.operation.SnapshotTaker;
 import dev.quorate.change.step.host.CheckHostIdentity;
@@ -213,8 +214,8 @@ public record ReplaceMember(
     }
 
     @Override
-    public boolean runsBeside(UnfinishedOperation other) {
-        return isRepair();
+    public OperationKind kind() {
+        return isRepair() ? OperationKind.UNRESTRICTED : OperationKind.PLANNED;
     }
 
     private Stage checkJoin(OperationContext cluster) {

@@ -6,6 +6,7 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.operation.OperationKind;
 import dev.quorate.change.operation.OperationTools;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.step.member.AwaitHealthy;
@@ -117,10 +118,9 @@ public record StartStoppedMembers(ClusterUp.Ending ending) implements ClusterOpe
         return true;
     }
 
-    /** While only some members have the new data of a recovery, starting them would create two clusters. */
     @Override
-    public boolean runsBeside(UnfinishedOperation other) {
-        return other.kind() != UnfinishedOperation.Kind.RECOVERY;
+    public OperationKind kind() {
+        return OperationKind.START;
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.quorate.change.stages;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.operation.OperationKind;
 import dev.quorate.cluster.clients.ClientChange;
 import dev.quorate.cluster.clients.LimitChange;
 import dev.quorate.cluster.home.KnownCluster;
@@ -106,13 +107,8 @@ public record TurnOnTls(ClusterUp up, Reconnection reconnection) implements Clus
     }
 
     @Override
-    public boolean ends(UnfinishedOperation other, KnownCluster cluster) {
-        return other.kind() == UnfinishedOperation.Kind.TLS_SWITCH || up.ends(other, cluster);
-    }
-
-    @Override
-    public boolean runsBeside(UnfinishedOperation other) {
-        return up.runsBeside(other);
+    public OperationKind kind() {
+        return up.kind() == OperationKind.UP ? OperationKind.TLS_SWITCH : up.kind();
     }
 
     @Override

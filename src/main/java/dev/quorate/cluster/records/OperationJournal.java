@@ -3,6 +3,7 @@ package dev.quorate.cluster.records;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.AtomicFile;
+import dev.quorate.base.job.Tolerated;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.records.UnfinishedOperation.Commands;
 import dev.quorate.cluster.records.UnfinishedOperation.Kind;
@@ -16,6 +17,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -29,6 +31,9 @@ public record OperationJournal(ClusterDirectory cluster) {
 
     private static final String SEPARATOR = "\t";
     private static final int FIELDS = 10;
+
+    /** The journal has these as exclusive only when they are ahead of the cluster file. A pause is recorded on the hosts. */
+    private static final Set<Kind> CAN_BE_AHEAD = Set.of(Kind.ROTATION, Kind.SHRINK, Kind.REPLACEMENT);
 
     /** A line that is damaged, or of a kind that a later release has added, is skipped. */
     public List<UnfinishedOperation> read() {
@@ -122,19 +127,19 @@ public record OperationJournal(ClusterDirectory cluster) {
         try {
             List<String> completedOn =
                     fields.get(6).isEmpty() ? List.of() : List.of(fields.get(6).split(" "));
+            Kind kind = Kind.valueOf(fields.getFirst());
+            boolean exclusive = Boolean.parseBoolean(fields.get(7));
             var progress = new Progress(
                     State.valueOf(fields.get(3)),
                     fields.get(4),
                     fields.get(5),
                     completedOn,
-                    Boolean.parseBoolean(fields.get(7)));
+                    exclusive,
+                    exclusive && CAN_BE_AHEAD.contains(kind));
             return Optional.of(new UnfinishedOperation(
-                    Kind.valueOf(fields.getFirst()),
-                    fields.get(1),
-                    fields.get(2),
-                    progress,
-                    new Commands(fields.get(8), fields.get(9), "")));
-        } catch (IllegalArgumentException _) {
+                    kind, fields.get(1), fields.get(2), progress, new Commands(fields.get(8), fields.get(9), "")));
+        } catch (IllegalArgumentException e) {
+            Tolerated.failure("read an entry of the journal", e);
             return Optional.empty();
         }
     }

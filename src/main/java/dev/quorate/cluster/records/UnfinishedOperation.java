@@ -8,7 +8,6 @@ import dev.quorate.kernel.plan.StepDescription;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -30,7 +29,12 @@ public record UnfinishedOperation(Kind kind, String title, String member, Progre
         SHRINK,
         REPLACEMENT,
         TLS_SWITCH,
-        RECOVERY
+        RECOVERY;
+
+        /** The kind under which the hosts know the rolling change. A switch to TLS is a {@code cluster up} like any other. */
+        public Kind onHosts() {
+            return this == TLS_SWITCH ? SETTINGS : this;
+        }
     }
 
     /** Whether a console is working on it. */
@@ -49,8 +53,10 @@ public record UnfinishedOperation(Kind kind, String title, String member, Progre
      * @param phase a statement; empty if the operation has no phases
      * @param completedOn the members that a rolling change has finished with
      * @param exclusive whether another planned change would undo its steps, or get in its way
+     * @param aheadOfFile whether it has removed a member, or begun to bring back a CA, and the files on this machine do not show that yet
      */
-    public record Progress(State state, String by, String phase, List<String> completedOn, boolean exclusive) {
+    public record Progress(
+            State state, String by, String phase, List<String> completedOn, boolean exclusive, boolean aheadOfFile) {
 
         public Progress {
             completedOn = List.copyOf(completedOn);
@@ -71,7 +77,7 @@ public record UnfinishedOperation(Kind kind, String title, String member, Progre
                 kind,
                 title,
                 "",
-                new Progress(State.STOPPED, "", "", List.of(), false),
+                new Progress(State.STOPPED, "", "", List.of(), false, false),
                 new Commands(title + " " + cluster, "cluster abort " + cluster, ""));
     }
 
@@ -96,11 +102,13 @@ public record UnfinishedOperation(Kind kind, String title, String member, Progre
     }
 
     public UnfinishedOperation in(State state, String by) {
-        return with(new Progress(state, by, progress.phase, progress.completedOn, progress.exclusive));
+        return with(new Progress(
+                state, by, progress.phase, progress.completedOn, progress.exclusive, progress.aheadOfFile));
     }
 
     public UnfinishedOperation inPhase(String phase, boolean exclusive) {
-        return with(new Progress(progress.state, progress.by, phase, progress.completedOn, exclusive));
+        return with(new Progress(
+                progress.state, progress.by, phase, progress.completedOn, exclusive, progress.aheadOfFile));
     }
 
     /** The same operation, when it has finished with one more member. */
@@ -108,7 +116,17 @@ public record UnfinishedOperation(Kind kind, String title, String member, Progre
         List<String> all = Stream.concat(progress.completedOn.stream(), Stream.of(name))
                 .distinct()
                 .toList();
-        return with(new Progress(progress.state, progress.by, progress.phase, all, progress.exclusive));
+        return withCompleted(all);
+    }
+
+    public UnfinishedOperation withCompleted(List<String> members) {
+        return with(new Progress(
+                progress.state, progress.by, progress.phase, members, progress.exclusive, progress.aheadOfFile));
+    }
+
+    /** The same operation in a phase that applying the cluster file would undo. */
+    UnfinishedOperation aheadOfFile(String phase) {
+        return with(new Progress(progress.state, progress.by, phase, progress.completedOn, true, true));
     }
 
     /** Whether both are the same operation, however far each has come. */
@@ -116,16 +134,9 @@ public record UnfinishedOperation(Kind kind, String title, String member, Progre
         return kind == other.kind && member.equals(other.member);
     }
 
-    /** Whether {@code cluster abort} ends it. The others leave something behind that must be completed or undone. */
-    public boolean endsByAbort() {
-        return !progress.exclusive
-                && !Set.of(Kind.ROTATION, Kind.GROW, Kind.TLS_SWITCH, Kind.RECOVERY)
-                        .contains(kind);
-    }
-
-    /** Whether it has removed a member, or begun to bring back a CA, and the files on this machine do not show that yet. */
-    public boolean isAheadOfClusterFile() {
-        return progress.exclusive && !progress.phase.isEmpty() && (kind == Kind.ROTATION || !member.isEmpty());
+    /** Whether both were begun with the same arguments, so that what one has completed counts for the other. */
+    public boolean hasArgumentsOf(UnfinishedOperation other) {
+        return commands.toContinue.equals(other.commands.toContinue);
     }
 
     /** How a sentence refers to it. */

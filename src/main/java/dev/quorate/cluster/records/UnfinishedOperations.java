@@ -1,6 +1,8 @@
 package dev.quorate.cluster.records;
 
+import dev.quorate.base.concurrent.Lazy;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.job.Tolerated;
 import dev.quorate.cluster.home.AppliedSettings;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.ClusterLock;
@@ -10,8 +12,10 @@ import dev.quorate.cluster.records.UnfinishedOperation.Kind;
 import dev.quorate.cluster.records.UnfinishedOperation.State;
 import dev.quorate.model.pki.AuthorityRotation;
 import dev.quorate.model.pki.PkiStore;
+import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.TlsSwitch;
+import dev.quorate.model.spec.file.ClusterDocument;
 import java.nio.file.Files;
 import java.time.Clock;
 import java.util.List;
@@ -27,10 +31,14 @@ public final class UnfinishedOperations {
 
     private final ClusterDirectory cluster;
     private final List<UnfinishedOperation> journal;
+    private final Lazy<Optional<ClusterSpec>> file;
+    private final Lazy<Optional<ClusterLock.Holder>> lock;
 
     private UnfinishedOperations(ClusterDirectory cluster) {
         this.cluster = cluster;
         this.journal = new OperationJournal(cluster).read();
+        this.file = new Lazy<>(() -> readFile(cluster));
+        this.lock = new Lazy<>(() -> ClusterLock.holder(cluster));
     }
 
     public static List<UnfinishedOperation> of(ClusterDirectory cluster) {
@@ -56,14 +64,14 @@ public final class UnfinishedOperations {
         return rotation(cluster)
                 .continuedBy("pki rotate-ca %s --until-step 2".formatted(cluster))
                 .abandonedBy("pki rotate-ca " + cluster)
-                .inPhase("the members are being made to trust the old CA again", true);
+                .aheadOfFile("the members are being made to trust the old CA again");
     }
 
     /** {@code operation} when its member has left the cluster. Applying the cluster file meanwhile would add it again. */
     public static UnfinishedOperation afterLeaving(UnfinishedOperation operation, String cluster) {
         return operation
                 .abandonedBy("member replace %s %s".formatted(operation.member(), cluster))
-                .inPhase(operation.member() + " has left the cluster, but the cluster file has not been updated", true);
+                .aheadOfFile(operation.member() + " has left the cluster, but the cluster file has not been updated");
     }
 
     /** The addition of {@code members} as it begins. Each of them can be abandoned by itself. */
@@ -100,13 +108,15 @@ public final class UnfinishedOperations {
     }
 
     private boolean isInClusterFile(String member) {
+        return file.get().map(spec -> spec.member(member).isPresent()).orElse(true);
+    }
+
+    private static Optional<ClusterSpec> readFile(ClusterDirectory cluster) {
         try {
-            return AppliedSettings.read(cluster)
-                    .inForce()
-                    .map(file -> file.spec().member(member).isPresent())
-                    .orElse(true);
-        } catch (OperatorException _) {
-            return true;
+            return AppliedSettings.read(cluster).inForce().map(ClusterDocument::spec);
+        } catch (OperatorException e) {
+            Tolerated.failure("read the members in " + cluster.file(), e);
+            return Optional.empty();
         }
     }
 
@@ -182,7 +192,7 @@ public final class UnfinishedOperations {
 
     /** A console that was killed could not record that. */
     private UnfinishedOperation withPresentState(UnfinishedOperation operation) {
-        boolean runs = ClusterLock.holder(cluster)
+        boolean runs = lock.get()
                 .filter(holder -> isRunBy(operation, holder.command()))
                 .isPresent();
         if (runs || operation.progress().state() == State.RUNNING) {

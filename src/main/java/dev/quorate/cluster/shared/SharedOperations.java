@@ -32,8 +32,7 @@ final class SharedOperations {
         if (progress.state() != UnfinishedOperation.State.RUNNING) {
             return operation;
         }
-        return operation.with(new UnfinishedOperation.Progress(
-                progress.state(), progress.by(), progress.phase(), List.of(), progress.exclusive()));
+        return operation.withCompleted(List.of());
     }
 
     /** The name of the cluster is the last argument of each command. */

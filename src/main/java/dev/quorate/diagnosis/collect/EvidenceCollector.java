@@ -183,7 +183,10 @@ public record EvidenceCollector(
                     Stream.concat(own.stream(), list.others(members)).toList();
             ClusterEvidence evidence =
                     evidence(assessed, endpoints, all, onHosts(assessed, endpoints, layouts, found, members));
-            return evidence.with(evidence.records().with(unfinished.get()))
+            return evidence.with(evidence.records()
+                            .withUnfinished(
+                                    unfinished.get().operations(),
+                                    unfinished.get().unchecked()))
                     .with(compared)
                     .with(load.get());
         }

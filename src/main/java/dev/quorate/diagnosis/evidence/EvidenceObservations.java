@@ -49,6 +49,9 @@ public record EvidenceObservations(ClusterEvidence evidence) {
         }
         evidence.state().filter(ClusterState::quorum).ifPresent(state -> all.addAll(serving(state)));
         all.addAll(evidence.client().load().unchecked());
+        evidence.records()
+                .unfinishedUnchecked()
+                .ifPresent(why -> all.add(Observation.unknown(Subject.UNFINISHED_CHANGES, "", why.what())));
         return all;
     }
 

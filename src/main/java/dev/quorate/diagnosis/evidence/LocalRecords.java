@@ -1,5 +1,6 @@
 package dev.quorate.diagnosis.evidence;
 
+import dev.quorate.base.failure.Failure;
 import dev.quorate.cluster.records.Replacement;
 import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.cluster.shared.RecordedChange;
@@ -23,6 +24,7 @@ import java.util.Optional;
  * @param snapshot what a cluster without a cluster file can be restored from
  * @param lastPlan when a plan was last completed on the cluster
  * @param unfinished the operations that have begun and not ended, also those of which only the hosts know
+ * @param unfinishedUnchecked why the hosts could not be asked for those
  * @param changes the latest ones that the hosts have on record, whoever made them; they are only shown
  */
 public record LocalRecords(
@@ -36,6 +38,7 @@ public record LocalRecords(
         Optional<RestorableSnapshot> snapshot,
         Optional<Instant> lastPlan,
         List<UnfinishedOperation> unfinished,
+        Optional<Failure> unfinishedUnchecked,
         List<RecordedChange> changes) {
     public static final LocalRecords NONE = new LocalRecords(Instant.EPOCH, List.of(), List.of(), false, false);
 
@@ -56,12 +59,24 @@ public record LocalRecords(
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
+                Optional.empty(),
                 List.of());
     }
 
     public LocalRecords with(List<Replacement> open, Optional<RestorableSnapshot> source) {
         return new LocalRecords(
-                now, remembered, failures, dryRuns, retired, recoveryOpen, open, source, lastPlan, unfinished, changes);
+                now,
+                remembered,
+                failures,
+                dryRuns,
+                retired,
+                recoveryOpen,
+                open,
+                source,
+                lastPlan,
+                unfinished,
+                unfinishedUnchecked,
+                changes);
     }
 
     public LocalRecords with(List<FailedRepair> failed, Map<String, DryRunResult> tried) {
@@ -76,6 +91,7 @@ public record LocalRecords(
                 snapshot,
                 lastPlan,
                 unfinished,
+                unfinishedUnchecked,
                 changes);
     }
 
@@ -91,6 +107,7 @@ public record LocalRecords(
                 snapshot,
                 lastPlan,
                 unfinished,
+                unfinishedUnchecked,
                 changes);
     }
 
@@ -106,10 +123,15 @@ public record LocalRecords(
                 snapshot,
                 end,
                 unfinished,
+                unfinishedUnchecked,
                 changes);
     }
 
     public LocalRecords with(List<UnfinishedOperation> operations) {
+        return withUnfinished(operations, Optional.empty());
+    }
+
+    public LocalRecords withUnfinished(List<UnfinishedOperation> operations, Optional<Failure> unchecked) {
         return new LocalRecords(
                 now,
                 remembered,
@@ -121,6 +143,7 @@ public record LocalRecords(
                 snapshot,
                 lastPlan,
                 operations,
+                unchecked,
                 changes);
     }
 
@@ -136,6 +159,7 @@ public record LocalRecords(
                 snapshot,
                 lastPlan,
                 unfinished,
+                unfinishedUnchecked,
                 recent);
     }
 

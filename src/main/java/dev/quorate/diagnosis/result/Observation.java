@@ -38,6 +38,7 @@ public record Observation(Subject subject, String member, Answer answer, String 
         QUOTA("database quota", false),
         DELETIONS("recent mass deletions", false),
         MEMBERS("members", false),
+        UNFINISHED_CHANGES("unfinished changes of other consoles", false),
         BLOCKERS("certificates, backups and latencies", true),
         ADVICE("whether the advice can be followed", false);
 

@@ -81,7 +81,8 @@ class OperationRulesTest {
     @BeforeEach
     void oneMember() {
         cluster = KnownCluster.of(
-                ClusterDocument.parse(home.resolve("prod.yaml"), "name: prod\nmembers: [{name: etcd1, address: 10.0.0.1}]\n"),
+                ClusterDocument.parse(
+                        home.resolve("prod.yaml"), "name: prod\nmembers: [{name: etcd1, address: 10.0.0.1}]\n"),
                 new ClusterDirectory(home.resolve("prod")));
         JoinedMembers.keep(cluster.clusterDirectory(), cluster.spec());
     }
@@ -90,25 +91,30 @@ class OperationRulesTest {
     void theAnswersAreTheFrozenOnes() throws ReflectiveOperationException {
         StringBuilder answers = new StringBuilder();
 
-        operations().forEach((name, operation) -> answers.append("%s\n  ends:%s\n  waits for:%s\n"
-                .formatted(name, those(other -> ends(operation, other)), those(other -> waits(operation, other)))));
-        answers.append("cluster abort\n  ends:%s\n".formatted(those(UnfinishedOperation::endsByAbort)));
+        operations()
+                .forEach((name, operation) -> answers.append("%s\n  ends:%s\n  waits for:%s\n"
+                        .formatted(
+                                name,
+                                those(other -> ends(operation, other)),
+                                those(other -> waits(operation, other)))));
+        answers.append("cluster abort\n  ends:%s\n".formatted(those(OperationRules::abortEnds)));
 
         Golden.of(OperationRulesTest.class).check("answers.txt", answers.toString());
     }
 
     @Test
     void fencingAndComparingWaitForNothing() {
-assertThat(those(other -> waits(new ClusterUp(PlanOptions.COMPARISON), other))).isEmpty();
+        assertThat(those(other -> waits(new ClusterUp(PlanOptions.COMPARISON), other)))
+                .isEmpty();
         assertThat(those(other -> waits(new FenceCluster(), other))).isEmpty();
     }
 
     private boolean ends(ClusterOperation operation, UnfinishedOperation other) {
-        return operation.ends(other, cluster);
+        return OperationRules.of(operation, other, cluster) == OperationRules.Verdict.ENDS;
     }
 
     private boolean waits(ClusterOperation operation, UnfinishedOperation other) {
-        return !ends(operation, other) && !operation.runsBeside(other) && (other.progress().exclusive() || other.kind() == Kind.RECOVERY);
+        return OperationRules.of(operation, other, cluster) == OperationRules.Verdict.WAITS;
     }
 
     private static String those(Predicate<UnfinishedOperation> chosen) {
@@ -132,7 +138,9 @@ assertThat(those(other -> waits(new ClusterUp(PlanOptions.COMPARISON), other))).
                     for (String member : List.of("etcd1", "etcd2")) {
                         all.put(kind + "/" + member, begun.about(member));
                         if (kind != Kind.GROW) {
-                            all.put(kind + "/" + member + "-left", UnfinishedOperations.afterLeaving(begun.about(member), "prod"));
+                            all.put(
+                                    kind + "/" + member + "-left",
+                                    UnfinishedOperations.afterLeaving(begun.about(member), "prod"));
                         }
                     }
                 }
@@ -157,7 +165,7 @@ assertThat(those(other -> waits(new ClusterUp(PlanOptions.COMPARISON), other))).
 
     private Object create(Class<?> type) throws ReflectiveOperationException {
         Constructor<?> constructor = Stream.of(type.getDeclaredConstructors())
-                .max(Comparator.comparing(Constructor::getParameterCount))
+                .max(Comparator.comparingInt(Constructor::getParameterCount))
                 .orElseThrow();
         List<Object> arguments = new ArrayList<>();
         for (Class<?> parameter : constructor.getParameterTypes()) {
@@ -176,8 +184,8 @@ assertThat(those(other -> waits(new ClusterUp(PlanOptions.COMPARISON), other))).
             case "List" -> List.of();
             case "Set" -> Set.of();
             case "KnownCluster" -> cluster;
-case "Recovery" -> new Recovery(PlanOptions.NONE, 0, "token", Set.of(), Clock.systemUTC());
-case "NodeSpec" -> cluster.member("etcd1");
+            case "Recovery" -> new Recovery(PlanOptions.NONE, 0, "token", Set.of(), Clock.systemUTC());
+            case "NodeSpec" -> cluster.member("etcd1");
             case "EtcdVersion" -> cluster.spec().etcd().version();
             case "PlanOptions" -> PlanOptions.NONE;
             case "ClusterUp", "ReplaceMember", "VersionHop" -> create(type);

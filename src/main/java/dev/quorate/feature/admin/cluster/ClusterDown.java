@@ -5,6 +5,7 @@ import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.operation.OperationKind;
 import dev.quorate.change.operation.RecordUse;
 import dev.quorate.change.operation.SnapshotTaker;
 import dev.quorate.change.stages.LeaveStages;
@@ -14,7 +15,6 @@ import dev.quorate.cluster.clients.ClientChange;
 import dev.quorate.cluster.clients.ServiceOutage;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.NodeLayout;
-import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.Obstacles;
@@ -165,8 +165,8 @@ record ClusterDown(
     }
 
     @Override
-    public boolean runsBeside(UnfinishedOperation other) {
-        return true;
+    public OperationKind kind() {
+        return OperationKind.UNRESTRICTED;
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.operation.OperationKind;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.stages.ClusterStages;
 import dev.quorate.change.stages.ManifestGuards;
@@ -13,7 +14,6 @@ import dev.quorate.change.step.member.RestartRules;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.node.OwnerTask;
-import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
@@ -69,7 +69,7 @@ record GuardCluster(RestartRules rules) implements ClusterOperation {
     }
 
     @Override
-    public boolean runsBeside(UnfinishedOperation other) {
-        return other.kind() != UnfinishedOperation.Kind.RECOVERY;
+    public OperationKind kind() {
+        return OperationKind.START;
     }
 }

@@ -6,6 +6,7 @@ import dev.quorate.change.journal.ChangeRecords;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.operation.OperationKind;
 import dev.quorate.change.stages.ClusterUp;
 import dev.quorate.change.step.host.KeepRecord;
 import dev.quorate.change.step.member.ExpectedVotes;
@@ -122,10 +123,8 @@ record RestartMembers(Set<String> members, RestartRules rules, boolean resumed) 
         return Optional.of(UnfinishedOperation.of(UnfinishedOperation.Kind.RESTART, name() + chosen, cluster.name()));
     }
 
-    /** It applies no file, but must not restart a member in the middle of another rolling change. */
     @Override
-    public boolean runsBeside(UnfinishedOperation other) {
-        return other.kind() == UnfinishedOperation.Kind.TLS_SWITCH
-                || !other.member().isEmpty();
+    public OperationKind kind() {
+        return OperationKind.RESTART;
     }
 }

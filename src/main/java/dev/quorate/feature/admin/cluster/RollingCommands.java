@@ -7,15 +7,12 @@ import dev.quorate.change.journal.ChangeOrder;
 import dev.quorate.change.journal.ChangeRecord;
 import dev.quorate.change.journal.ChangeRecords;
 import dev.quorate.change.journal.RollingFlags;
+import dev.quorate.change.runner.ChangeAbort;
 import dev.quorate.change.runner.MemberChanges;
 import dev.quorate.change.runner.OperationRunner;
-import dev.quorate.change.runner.ShareJournal;
 import dev.quorate.change.view.PlanHash;
-import dev.quorate.cluster.home.AppliedJournal;
 import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.cluster.home.KnownCluster;
-import dev.quorate.cluster.records.OperationJournal;
-import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.cluster.records.UnfinishedOperations;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
@@ -23,7 +20,6 @@ import dev.quorate.kernel.command.Effect;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.session.passphrase.PassphraseFlags;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -47,7 +43,7 @@ record RollingCommands(
               cluster resume prod
               cluster resume prod --dry-run""";
     private static final String ABORT = """
-            The console that is running the change finishes the current member and then stops. Nothing is undone. The command also abandons a change that was interrupted, so that 'status' no longer reports it. To roll back an unfinished upgrade, use 'cluster downgrade'.
+            The console that is running the change finishes the current member and then stops. Nothing is undone. The command also abandons a change that was interrupted, so that 'status' no longer reports it. It cannot stop a running shrink, grow, replacement, renewal or recovery. To roll back an unfinished upgrade, use 'cluster downgrade'.
 
               cluster abort prod""";
 
@@ -79,7 +75,7 @@ record RollingCommands(
 
     private void pause(Invocation invocation) throws InterruptedException {
         KnownCluster cluster = choice.cluster(invocation);
-        ChangeOrder order = set(invocation, cluster, ChangeRecord.State.PAUSED);
+        ChangeOrder order = setPaused(invocation, cluster);
         invocation.note("%s %s before the next member"
                 .formatted(order.title(), invocation.dryRun() ? "would pause" : "will pause"));
         invocation.note("to continue, run: cluster resume " + cluster.spec().name());
@@ -93,51 +89,16 @@ record RollingCommands(
 
     private void abort(Invocation invocation) throws Exception {
         KnownCluster cluster = current(invocation, true);
-        List<UnfinishedOperation> local = UnfinishedOperations.of(cluster.clusterDirectory());
-        List<UnfinishedOperation> ended =
-                local.stream().filter(UnfinishedOperation::endsByAbort).toList();
-        if (ended.isEmpty()
-                || operations
-                        .get()
-                        .access()
-                        .withRecords(cluster, ChangeRecords::open)
-                        .isPresent()) {
-            afterAbort(invocation, set(invocation, cluster, ChangeRecord.State.ABORTED));
+        if (!new ChangeAbort(operations.get(), invocation, cluster).run()) {
+            throw noRollingChange(cluster);
         }
-        if (!invocation.dryRun()) {
-            new AppliedJournal(cluster.clusterDirectory()).abandonTarget();
-            new OperationJournal(cluster.clusterDirectory()).remove(UnfinishedOperation::endsByAbort);
-            ShareJournal.run(operations.get(), invocation, cluster);
-        }
-        local.forEach(each -> invocation.note(each.endsByAbort() ? abandoned(each, invocation) : each.note()));
     }
 
-    private static String abandoned(UnfinishedOperation operation, Invocation invocation) {
-        return "%s %s abandoned. Nothing is undone; run 'cluster drift' to see how the hosts differ from the cluster file"
-                .formatted(operation.name(), invocation.dryRun() ? "would be" : "is");
-    }
-
-    private static void afterAbort(Invocation invocation, ChangeOrder order) {
-        invocation.note(order.title() + (invocation.dryRun() ? " would" : " will") + " stop before the next member");
-        invocation.note(
-                switch (order.kind()) {
-                    case RESTART -> "the next 'cluster restart' will restart all members again";
-                    case UP -> "to roll back, undo the changes in the cluster file and run 'cluster up'";
-                    case UPGRADE ->
-                        "run 'status' to see the version of each member; to roll back, run: cluster downgrade VERSION";
-                    case DOWNGRADE ->
-                        "run 'status' to see the version of each member; to roll back, run 'downgrade cancel' and"
-                                + " then 'cluster upgrade VERSION'";
-                    case ROTATE_CA -> "members may trust both CAs until you complete the rotation with 'pki rotate-ca'";
-                });
-    }
-
-    private ChangeOrder set(Invocation invocation, KnownCluster cluster, ChangeRecord.State state)
-            throws InterruptedException {
+    private ChangeOrder setPaused(Invocation invocation, KnownCluster cluster) throws InterruptedException {
         return operations.get().access().withRecords(cluster, records -> {
             ChangeRecord change = open(records, cluster);
             if (!invocation.dryRun()) {
-                records.set(change, state);
+                records.set(change, ChangeRecord.State.PAUSED);
             }
             return change.order();
         });
@@ -155,16 +116,16 @@ record RollingCommands(
     }
 
     private static ChangeRecord open(ChangeRecords records, KnownCluster cluster) throws InterruptedException {
-        Optional<ChangeRecord> open = records.open();
-        if (open.isPresent()) {
-            return open.get();
-        }
+        return records.open().orElseThrow(() -> noRollingChange(cluster));
+    }
+
+    private static OperatorException noRollingChange(KnownCluster cluster) {
         Hint hint = UnfinishedOperations.of(cluster.clusterDirectory()).stream()
                 .findFirst()
                 .map(operation -> Hint.repeat(operation.text()))
                 .orElseGet(() -> Hint.repeat(
                         "only a rolling restart, change of settings, upgrade, downgrade or CA rotation can be paused or resumed;"
                                 + " to continue another command that was interrupted, run it again"));
-        throw OperatorException.of(ExitCode.ERROR, "no rolling change of " + cluster.name() + " is in progress", hint);
+        return OperatorException.of(ExitCode.ERROR, "no rolling change of " + cluster.name() + " is in progress", hint);
     }
 }

@@ -2,6 +2,7 @@ package dev.quorate.feature.admin.cluster;
 
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.operation.OperationKind;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.operation.SnapshotTaker;
 import dev.quorate.change.stages.ClusterStages;
@@ -119,8 +120,8 @@ record ShrinkCluster(NodeSpec member, PlanOptions options, SnapshotTaker snapsho
 
     /** A host that is lost for good can keep another operation from finishing. */
     @Override
-    public boolean runsBeside(UnfinishedOperation other) {
-        return true;
+    public OperationKind kind() {
+        return OperationKind.UNRESTRICTED;
     }
 
     @Override

@@ -5,13 +5,13 @@ import dev.quorate.adapter.etcd.PeerUrls;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.operation.OperationKind;
 import dev.quorate.change.runner.RunRequest;
 import dev.quorate.change.stages.ClusterUp;
 import dev.quorate.change.step.member.RemoveStartGuard;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.MemberRuntime;
-import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.kernel.command.CommandRestart;
 import dev.quorate.kernel.command.Invocation;
@@ -87,8 +87,8 @@ record ManualStart(SharedServices shared) {
         }
 
         @Override
-        public boolean runsBeside(UnfinishedOperation other) {
-            return true;
+        public OperationKind kind() {
+            return OperationKind.UNRESTRICTED;
         }
     }
 }

@@ -4,6 +4,7 @@ import dev.quorate.adapter.x509.PassphraseSource;
 import dev.quorate.change.certificate.CertificateInstallation;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.operation.OperationKind;
 import dev.quorate.change.step.certificate.OutdatedCertificates;
 import dev.quorate.change.step.member.RestartRules;
 import dev.quorate.cluster.home.KnownCluster;
@@ -66,10 +67,8 @@ record InstallCertificates(RestartRules rules, Optional<PendingRenewal> renewal,
                 .continuedBy("cluster up " + cluster.name()));
     }
 
-    /** Certificates can expire while those wait. */
     @Override
-    public boolean runsBeside(UnfinishedOperation other) {
-        return other.kind() == UnfinishedOperation.Kind.TLS_SWITCH
-                || !other.member().isEmpty();
+    public OperationKind kind() {
+        return OperationKind.RESTART;
     }
 }

@@ -4,9 +4,9 @@ import dev.quorate.adapter.x509.PassphraseSource;
 import dev.quorate.adoption.CheckAdoption;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.operation.OperationKind;
 import dev.quorate.change.step.certificate.IssueCertificates;
 import dev.quorate.cluster.home.KnownCluster;
-import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.feature.SharedServices;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
@@ -74,8 +74,7 @@ record IssueForAdopted(String name, SharedServices shared, PassphraseSource pass
 
     /** Like {@link InstallCertificates}, which follows it. */
     @Override
-    public boolean runsBeside(UnfinishedOperation other) {
-        return other.kind() == UnfinishedOperation.Kind.TLS_SWITCH
-                || !other.member().isEmpty();
+    public OperationKind kind() {
+        return OperationKind.RESTART;
     }
 }

@@ -5,10 +5,10 @@ import dev.quorate.change.certificate.CertificateInstallation;
 import dev.quorate.change.certificate.StoreStep;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.operation.OperationKind;
 import dev.quorate.change.step.certificate.OutdatedCertificates;
 import dev.quorate.change.step.member.RestartRules;
 import dev.quorate.cluster.home.KnownCluster;
-import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
@@ -85,7 +85,7 @@ record ReplaceExpiredAuthority(Clock clock, PassphraseSource passphrases, boolea
     }
 
     @Override
-    public boolean runsBeside(UnfinishedOperation other) {
-        return true;
+    public OperationKind kind() {
+        return OperationKind.UNRESTRICTED;
     }
 }

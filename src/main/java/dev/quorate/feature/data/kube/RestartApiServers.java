@@ -6,9 +6,9 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.kubernetes.ApiServers;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.operation.OperationKind;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.RunningCluster;
-import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.CheckStep;
@@ -86,7 +86,7 @@ record RestartApiServers(ApiServers apiServers) implements ClusterOperation {
     }
 
     @Override
-    public boolean runsBeside(UnfinishedOperation other) {
-        return true;
+    public OperationKind kind() {
+        return OperationKind.UNRESTRICTED;
     }
 }

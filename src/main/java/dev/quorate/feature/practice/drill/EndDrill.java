@@ -10,6 +10,7 @@ import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.operation.OperationKind;
 import dev.quorate.change.stages.RemovalStages;
 import dev.quorate.change.step.member.ReturningStep;
 import dev.quorate.change.step.member.StartMember;
@@ -18,7 +19,6 @@ import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.RunningCluster;
-import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
@@ -168,7 +168,7 @@ record EndDrill(KnownCluster cluster, DrillRecord record, DrillTools tools) impl
     }
 
     @Override
-    public boolean runsBeside(UnfinishedOperation other) {
-        return true;
+    public OperationKind kind() {
+        return OperationKind.UNRESTRICTED;
     }
 }

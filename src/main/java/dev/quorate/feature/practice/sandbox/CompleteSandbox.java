@@ -2,10 +2,10 @@ package dev.quorate.feature.practice.sandbox;
 
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.operation.OperationKind;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.stages.ClusterStages;
 import dev.quorate.change.stages.ClusterUp;
-import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanDetail;
 import dev.quorate.kernel.plan.PlanReport;
@@ -37,7 +37,7 @@ record CompleteSandbox(String name) implements ClusterOperation {
     }
 
     @Override
-    public boolean runsBeside(UnfinishedOperation other) {
-        return true;
+    public OperationKind kind() {
+        return OperationKind.UNRESTRICTED;
     }
 }

@@ -2,10 +2,10 @@ package dev.quorate.feature.practice.sandbox;
 
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.operation.OperationKind;
 import dev.quorate.change.stages.ClusterUp;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.RunningCluster;
-import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
@@ -50,7 +50,7 @@ record MemberChange(String name, List<NodeSpec> members, BiFunction<Node, Runnin
     }
 
     @Override
-    public boolean runsBeside(UnfinishedOperation other) {
-        return true;
+    public OperationKind kind() {
+        return OperationKind.UNRESTRICTED;
     }
 }

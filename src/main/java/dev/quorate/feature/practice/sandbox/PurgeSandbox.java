@@ -2,9 +2,9 @@ package dev.quorate.feature.practice.sandbox;
 
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.operation.OperationKind;
 import dev.quorate.change.step.member.StopMember;
 import dev.quorate.cluster.home.KnownCluster;
-import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
@@ -51,8 +51,8 @@ record PurgeSandbox(Path directory, Runnable forget) implements ClusterOperation
     }
 
     @Override
-    public boolean runsBeside(UnfinishedOperation other) {
-        return true;
+    public OperationKind kind() {
+        return OperationKind.UNRESTRICTED;
     }
 
     @Override

@@ -2,11 +2,11 @@ package dev.quorate.feature.practice.sandbox;
 
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.operation.OperationKind;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.stages.ClusterUp;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.NodeLayout;
-import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanDetail;
@@ -76,13 +76,7 @@ record SandboxUp(ClusterUp up) implements ClusterOperation {
     }
 
     @Override
-    public boolean ends(UnfinishedOperation other, KnownCluster cluster) {
-        return up.ends(other, cluster);
-    }
-
-    /** During a switch to TLS, it starts the members in their present phase. */
-    @Override
-    public boolean runsBeside(UnfinishedOperation other) {
-        return other.kind() == UnfinishedOperation.Kind.TLS_SWITCH;
+    public OperationKind kind() {
+        return OperationKind.SANDBOX_UP;
     }
 }

@@ -4,6 +4,7 @@ import dev.quorate.backup.snapshot.WorkDirectory;
 import dev.quorate.base.time.DurationText;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.operation.OperationKind;
 import dev.quorate.change.schedule.BackupAgentLayout;
 import dev.quorate.change.schedule.BackupAgentService;
 import dev.quorate.change.schedule.CheckBackupLogin;
@@ -13,7 +14,6 @@ import dev.quorate.change.schedule.RemoveBackupAgent;
 import dev.quorate.change.schedule.StartBackupAgent;
 import dev.quorate.change.schedule.WriteBackupAgent;
 import dev.quorate.cluster.home.KnownCluster;
-import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
@@ -77,7 +77,7 @@ record BackupAgentChange(
     }
 
     @Override
-    public boolean runsBeside(UnfinishedOperation other) {
-        return true;
+    public OperationKind kind() {
+        return OperationKind.UNRESTRICTED;
     }
 }

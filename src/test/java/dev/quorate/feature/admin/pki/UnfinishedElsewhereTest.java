@@ -3,6 +3,7 @@ package dev.quorate.feature.admin.pki;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.Program;
+import dev.quorate.change.operation.OperationRules;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.stages.ClusterUp;
 import dev.quorate.cluster.home.JoinedMembers;
@@ -30,7 +31,8 @@ class UnfinishedElsewhereTest {
                 .continuedBy("cluster up lab");
         new OperationJournal(cluster.clusterDirectory()).put(renewal);
 
-        assertThat(new ClusterUp(PlanOptions.NONE).ends(renewal, cluster)).isFalse();
+        assertThat(OperationRules.of(new ClusterUp(PlanOptions.NONE), renewal, cluster))
+                .isEqualTo(OperationRules.Verdict.RUNS_BESIDE);
         assertThat(UnfinishedOperations.of(cluster.clusterDirectory())
                         .getFirst()
                         .commands()

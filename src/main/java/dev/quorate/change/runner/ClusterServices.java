@@ -21,7 +21,6 @@ import dev.quorate.cluster.hosts.ClusterHosts;
 import dev.quorate.cluster.hosts.ClusterHosts.Hosts;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.records.SeenRevision;
-import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.cluster.records.UnfinishedOperations;
 import dev.quorate.cluster.shared.HostRecords;
 import dev.quorate.kernel.command.Invocation;
@@ -33,7 +32,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /** Reaches the members and the hosts of a cluster, for the runner and for commands that need no plan. It takes no lock. */
-public record ClusterConnector(ClusterHosts hosts, OperationTools tools, Auditor auditor, SavedConnection saved) {
+public record ClusterServices(ClusterHosts hosts, OperationTools tools, Auditor auditor, SavedConnection saved) {
 
     /** How a client on this machine connects to the cluster. */
     public EtcdSettings connection(KnownCluster cluster) {
@@ -84,14 +83,10 @@ public record ClusterConnector(ClusterHosts hosts, OperationTools tools, Auditor
         }
     }
 
-    /** The unfinished operations of {@code cluster}. If the hosts of {@code answering} fail, only those that this machine knows. */
-    public List<UnfinishedOperation> unfinished(KnownCluster cluster, List<NodeLayout> answering)
-            throws InterruptedException {
-        try {
-            return UnfinishedCheck.all(cluster, answering, tools.here());
-        } catch (OperatorException _) {
-            return UnfinishedOperations.of(cluster.clusterDirectory());
-        }
+    /** The unfinished operations of which this machine or the hosts of {@code answering} know. */
+    public UnfinishedSurvey unfinished(KnownCluster cluster, List<NodeLayout> answering) throws InterruptedException {
+        return UnfinishedSurvey.of(
+                cluster, UnfinishedOperations.of(cluster.clusterDirectory()), answering, tools.here());
     }
 
     /** {@code cluster} in the phase of its switch to TLS that the hosts show. Nothing is written. A running switch keeps its record current. */
