@@ -32,6 +32,7 @@ import dev.quorate.cluster.hosts.LostHosts;
 import dev.quorate.cluster.hosts.SshClusterHosts;
 import dev.quorate.cluster.records.RecordWarnings;
 import dev.quorate.cluster.records.RecordedRetirements;
+import dev.quorate.cluster.shared.ClusterAccess;
 import dev.quorate.cluster.statefulset.StatefulSetTunnels;
 import dev.quorate.diagnosis.collect.EndpointDiagnosis;
 import dev.quorate.diagnosis.result.SeenDiagnosis;
@@ -194,6 +195,11 @@ public final class SharedServices implements AutoCloseable {
 
     public ClusterChoice clusterChoice() {
         return new ClusterChoice(stateDirectory(), sessions());
+    }
+
+    /** Joins clusters that were built from other machines. */
+    public ClusterAccess clusterAccess() {
+        return new ClusterAccess(cluster -> clusterHosts().open(cluster), new SessionConnection(clusterContexts()));
     }
 
     public ClusterContexts clusterContexts() {

@@ -23,6 +23,7 @@ import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.records.SeenRevision;
 import dev.quorate.cluster.records.UnfinishedOperations;
 import dev.quorate.cluster.shared.HostRecords;
+import dev.quorate.cluster.shared.LocalCopy;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.session.audit.Auditor;
@@ -70,6 +71,13 @@ public record ClusterServices(ClusterHosts hosts, OperationTools tools, Auditor 
             throws InterruptedException {
         copyCheck(invocation, cluster, repair ? RecordUse.REPAIR : RecordUse.CHANGE)
                 .require(HostRecords.read(hosts, cluster, _ -> true));
+    }
+
+    /** For a command that needs the login or the CA before it has a plan: joins a cluster that is known only from {@code --file}. */
+    public void joinIfNew(Invocation invocation, KnownCluster cluster) throws InterruptedException {
+        if (cluster.isNew() && new LocalCopy(cluster).externalFile().isPresent()) {
+            requireCurrentCopy(invocation, cluster, false);
+        }
     }
 
     /** Works on the records of a rolling change. Takes no lock: the console that runs the change may hold it. */

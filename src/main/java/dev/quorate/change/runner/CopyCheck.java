@@ -13,6 +13,7 @@ import dev.quorate.cluster.home.SavedConnection;
 import dev.quorate.cluster.hosts.ClusterHosts;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.records.ExistingMembers;
+import dev.quorate.cluster.shared.ClusterAccess;
 import dev.quorate.cluster.shared.CopyComparison;
 import dev.quorate.cluster.shared.CopyUpdate;
 import dev.quorate.cluster.shared.HostRecords;
@@ -101,6 +102,7 @@ final class CopyCheck {
         if (!use.isUrgent()) {
             records.requireKnownFormat();
         }
+        access.saved().requireName(cluster);
         CopyComparison found = CopyComparison.of(cluster, records);
         switch (found.standing()) {
             case CURRENT -> {}
@@ -123,6 +125,9 @@ final class CopyCheck {
                                             ? change.details()
                                             : "warning: " + change.details()
                                                     + ". Unless the cluster file has the same changes, applying it undoes them"));
+        }
+        if (!preview) {
+            new ClusterAccess(access.hosts(), access.saved()).complete(found, this::say);
         }
         records.warnings().forEach(this::say);
         return found;
@@ -153,10 +158,7 @@ final class CopyCheck {
             say(
                     preview
                             ? cluster.name() + " already exists; using the record on its hosts"
-                            : "%s already exists; copying its record from the hosts to %s"
-                                    .formatted(
-                                            cluster.name(),
-                                            cluster.clusterDirectory().directory()));
+                            : ClusterAccess.joining(cluster));
         } else if (!update.record().changesSince(found.base()).isEmpty()) {
             say("%s was changed from another machine:".formatted(cluster.name()));
             CopyComparison.listed(update.record().changesSince(found.base())).forEach(this::say);
@@ -205,7 +207,7 @@ final class CopyCheck {
 
     private void apply(CopyUpdate update) throws InterruptedException {
         update.apply(this::say);
-        update.copyAccess(access.hosts(), access.saved().to(cluster.name()), this::say);
+        new ClusterAccess(access.hosts(), access.saved()).after(update, this::say);
     }
 
     private void requireNothingUndone(CopyComparison found, SharedRecord record) throws InterruptedException {

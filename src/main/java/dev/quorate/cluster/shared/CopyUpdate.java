@@ -1,15 +1,11 @@
 package dev.quorate.cluster.shared;
 
-import dev.quorate.adapter.etcd.EtcdSettings;
-import dev.quorate.cluster.home.KnownCluster;
-import dev.quorate.cluster.hosts.ClusterHosts;
 import dev.quorate.model.spec.file.ClusterFile;
 import dev.quorate.model.spec.file.FileSettings;
 import dev.quorate.model.spec.file.PortableFile;
 import dev.quorate.model.spec.file.SettingPath;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -79,14 +75,6 @@ public record CopyUpdate(CopyComparison comparison, SharedRecord record, boolean
         if (replaced) {
             copy().forgetCluster();
         }
-    }
-
-    /** Gives the updated copy the cluster's ID and a login, both from the hosts. */
-    public void copyAccess(ClusterHosts hosts, Optional<EtcdSettings> saved, Consumer<String> notes)
-            throws InterruptedException {
-        KnownCluster updated = copy().cluster().saved();
-        comparison.hosts().copyIdentity(updated);
-        MemberLogin.copyIfNeeded(updated, hosts, saved, comparison.hosts().holders(record), notes);
     }
 
     /** Writes the changes that it lacks into the file of {@code --file}, if there is one. Belongs before {@link #apply}. */

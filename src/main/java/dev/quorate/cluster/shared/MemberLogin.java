@@ -27,7 +27,7 @@ import java.util.function.Consumer;
 /** Copies the certificate and key of a member to this machine, for an operator who has SSH but no client certificate. On a node of kubeadm it takes the client certificate for health checks, with which nobody can pose as a member. */
 public record MemberLogin(ClusterSpec spec, Path directory) {
 
-    /** Copies them for a cluster that was joined, unless this machine has a CA of it, or a login that the operator has {@code saved}. An earlier copy is renewed. A failure is a warning. */
+    /** Copies them for a cluster that was joined, unless this machine has issued its certificates, or a login that the operator has {@code saved}. An earlier copy is renewed. A failure is a warning. */
     public static void copyIfNeeded(
             KnownCluster cluster,
             ClusterHosts hosts,
@@ -40,7 +40,7 @@ public record MemberLogin(ClusterSpec spec, Path directory) {
         ClusterDirectory directory = cluster.clusterDirectory();
         if (ClientSettings.withoutFiles(spec).isPresent()
                 || spec.service().route().isPresent()
-                || cluster.pki(Clock.systemUTC()).hasAuthority()
+                || cluster.pki(Clock.systemUTC()).hasMemberCertificates()
                 || (saved.flatMap(settings -> settings.tls().caCertificate())
                                 .filter(Files::exists)
                                 .isPresent()
@@ -57,7 +57,7 @@ public record MemberLogin(ClusterSpec spec, Path directory) {
                                     .map(NodeSpec::sshHost)
                                     .toList());
             if (first && !directory.isScratch()) {
-                notes.accept("copied the certificate and key of a member to " + directory.directory());
+                notes.accept(new MemberLogin(spec, directory.directory()).note());
             }
         } catch (OperatorException | IOException e) {
             notes.accept("warning: " + e.getMessage());
@@ -87,6 +87,13 @@ public record MemberLogin(ClusterSpec spec, Path directory) {
                 ExitCode.ERROR,
                 "cannot copy the certificate of a member: " + String.join("; ", failures),
                 "specify a client certificate with --cacert, --cert and --key instead");
+    }
+
+    /** What to tell the operator after the first copy. */
+    public String note() {
+        String whose =
+                MemberOwner.of(spec).issuer() == MemberOwner.Issuer.KUBEADM ? "kubeadm's health checks" : "a member";
+        return "copied the certificate and key of " + whose + " to " + directory;
     }
 
     private EtcdSettings.Tls copy(Host host, NodeSpec member) throws IOException, InterruptedException {

@@ -95,7 +95,7 @@ public record ClusterAuthority(ClusterSpec spec, Scope scope) {
                 ExitCode.INVALID_INPUT,
                 "the %s of %s is not on this machine".formatted(word(), spec.name()),
                 "get the CA (%s on the hosts) and its key from the person or tool that issued the certificates, and run '%s'; if the key is lost, run 'recover certificates --new-ca'"
-                        .formatted(nodeFile(), importLine()));
+                        .formatted(nodeFile(), importLine() + " --cluster " + spec.name()));
     }
 
     /** The command that imports it. */

@@ -3,6 +3,7 @@ package dev.quorate.change.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.x509.AuthorityRequest;
 import dev.quorate.adapter.x509.Subject;
@@ -20,6 +21,7 @@ import dev.quorate.cluster.binary.EtcdBinaries;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.home.SavedConnection;
 import dev.quorate.cluster.hosts.AbsentHost;
 import dev.quorate.cluster.hosts.ClusterHosts;
 import dev.quorate.cluster.identity.RecordCopies;
@@ -27,6 +29,7 @@ import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.cluster.records.UnfinishedOperations;
+import dev.quorate.cluster.shared.ClusterAccess;
 import dev.quorate.cluster.shared.CopyComparison;
 import dev.quorate.cluster.shared.CopyUpdate;
 import dev.quorate.cluster.shared.HostRecords;
@@ -51,6 +54,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -90,6 +94,7 @@ class SeveralHomesTest {
     private Home alice;
     private Home bob;
     private List<String> reachable = ALL;
+    private SavedConnection contexts = _ -> Optional.empty();
 
     /** Applies the cluster file, by writing it to each host. */
     private record Apply(RecordUse recordUse, Runnable halfway) implements ClusterOperation {
@@ -617,6 +622,36 @@ class SeveralHomesTest {
         assertThat(record("etcd1")).hasContent(before);
     }
 
+    @Test
+    void aJobWithOnlyTheFileGetsAContextEvenIfItsFirstJoinHasSavedNone() throws Exception {
+        Map<String, EtcdSettings> saved = new LinkedHashMap<>();
+        contexts = new SavedConnection() {
+            @Override
+            public Optional<EtcdSettings> to(String cluster) {
+                return Optional.ofNullable(saved.get(cluster));
+            }
+
+            @Override
+            public void add(String cluster, EtcdSettings settings, Consumer<String> notes) {
+                saved.put(cluster, settings);
+            }
+        };
+        Home job = new Home("job").withCheckout(FILE);
+
+        job.run(FlagCommand.line().asDryRun(), new Apply(RecordUse.CHANGE, () -> {}));
+        assertThat(saved).isEmpty();
+
+        new ClusterAccess(hosts(), contexts).join(job.cluster(), _ -> {});
+        assertThat(job.cluster().isNew()).isFalse();
+        assertThat(saved.values())
+                .singleElement()
+                .satisfies(settings -> assertThat(settings.endpoints()).hasSize(3));
+
+        saved.clear();
+        job.apply();
+        assertThat(saved).containsKey("prod");
+    }
+
     private Node node(String member) {
         try (ClusterHosts.Hosts open = hosts().open(alice.cluster().spec())) {
             return alice.cluster().layouts(open::of).get(ALL.indexOf(member)).node();
@@ -659,7 +694,6 @@ class SeveralHomesTest {
                 },
                 new WorkingClock(Clock.systemUTC()),
                 Sleeper.real());
-        return new OperationRunner(
-                hosts(), tools, Auditors.in(root), _ -> Optional.empty(), SeenDiagnosis::addCorruption);
+        return new OperationRunner(hosts(), tools, Auditors.in(root), contexts, SeenDiagnosis::addCorruption);
     }
 }

@@ -14,9 +14,9 @@ import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.ContextGuard;
 import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.cluster.home.KnownCluster;
-import dev.quorate.cluster.hosts.ClusterHosts;
 import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.records.RevisionRecord;
+import dev.quorate.cluster.shared.ClusterAccess;
 import dev.quorate.cluster.shared.MemberLogin;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandGroup;
@@ -55,7 +55,7 @@ import java.util.stream.Stream;
 public record AdoptCommands(
         StateDirectory stateDirectory,
         Connections connections,
-        ClusterHosts hosts,
+        ClusterAccess access,
         ContextGuard guard,
         ConnectionSaver saving,
         Function<String, EtcdSettings> offered,
@@ -150,8 +150,9 @@ public record AdoptCommands(
     }
 
     private void adoptHosts(Invocation invocation, NewCluster newCluster) throws IOException, InterruptedException {
-        Adoption adoption = RepairAdoption.foundOr(() -> new ClusterAdopter(connections, hosts).adopt(invocation));
-        ClusterJoin join = ClusterJoin.of(invocation, stateDirectory, adoption.sharedRecord(hosts));
+        Adoption adoption =
+                RepairAdoption.foundOr(() -> new ClusterAdopter(connections, access.hosts()).adopt(invocation));
+        ClusterJoin join = ClusterJoin.of(invocation, stateDirectory, adoption.sharedRecord(access.hosts()));
         newCluster.requireFree(invocation, join.name());
         guardContext(
                 invocation,
@@ -175,15 +176,22 @@ public record AdoptCommands(
             throws IOException, InterruptedException {
         newCluster.write(invocation, join.name(), file.text());
         if (!invocation.get(ClusterFlags.PRINT) && !invocation.dryRun()) {
-            KnownCluster cluster = join.copyRecord(file);
-            saveConnection(invocation, cluster.withoutDraft().spec(), true);
-            if (cluster.isSwitchingToTls()) {
-                MemberLogin.copyIfNeeded(
-                        cluster, hosts, Optional.of(offered.apply(join.name())), List.of(), invocation::note);
-            }
+            KnownCluster cluster = join.copyRecord(file).withoutDraft();
+            saving.save(invocation, join.name(), connection(invocation, join, cluster));
             recordRevision(join.name());
             advise(invocation, List::of, next(invocation, join.name()));
         }
+    }
+
+    /** A cluster that was found through the session keeps that connection, unless it is about to need TLS. */
+    private UnaryOperator<EtcdSettings> connection(Invocation invocation, ClusterJoin join, KnownCluster cluster)
+            throws InterruptedException {
+        if (invocation.get(ADDRESSES).isEmpty() && !cluster.isSwitchingToTls()) {
+            return UnaryOperator.identity();
+        }
+        boolean ofMember = invocation.get(COPY) || needsCopy(cluster.spec());
+        EtcdSettings joined = access.connection(cluster, join.holders(), ofMember, invocation::note);
+        return _ -> joined;
     }
 
     private void derive(Invocation invocation, NewCluster newCluster, ClusterJoin join, Adoption adoption)
@@ -195,7 +203,7 @@ public record AdoptCommands(
         if (!invocation.get(ClusterFlags.PRINT) && !invocation.dryRun()) {
             remember(adoption);
             join.acceptRecord();
-            saveConnection(invocation, adoption.spec(), false);
+            saveConnection(invocation, adoption.spec());
             recordRevision(name);
             advise(invocation, () -> rehearse(adoption), next(invocation, name));
         }
@@ -312,14 +320,13 @@ public record AdoptCommands(
         }
     }
 
-    private void saveConnection(Invocation invocation, ClusterSpec spec, boolean joined)
-            throws IOException, InterruptedException {
+    private void saveConnection(Invocation invocation, ClusterSpec spec) throws IOException, InterruptedException {
         if (invocation.get(ADDRESSES).isEmpty()) {
             saving.save(invocation, spec.name(), UnaryOperator.identity());
             return;
         }
         EtcdSettings.Tls tls =
-                tls(invocation, spec, joined).orElse(offered.apply(spec.name()).tls());
+                tls(invocation, spec).orElse(offered.apply(spec.name()).tls());
         List<Endpoint> members = ClientSettings.endpoints(spec);
         saving.save(invocation, spec.name(), old -> old.withEndpoints(members).withTls(tls));
         if (spec.tls().clients() == TlsMode.MUTUAL && tls.certificate().isEmpty()) {
@@ -329,26 +336,20 @@ public record AdoptCommands(
     }
 
     /** How to connect to a cluster that was found by SSH; empty to use the files of the session. */
-    private Optional<EtcdSettings.Tls> tls(Invocation invocation, ClusterSpec spec, boolean joined)
+    private Optional<EtcdSettings.Tls> tls(Invocation invocation, ClusterSpec spec)
             throws IOException, InterruptedException {
 
-        if (!copiesLogin(invocation, spec, joined)) {
+        if (!copiesLogin(invocation, spec)) {
             return ClientSettings.withoutFiles(spec);
         }
-        Path directory = stateDirectory.cluster(spec.name());
-        EtcdSettings.Tls copied = new MemberLogin(spec, directory).copy(hosts, invocation.get(ADDRESSES));
-        String whose =
-                MemberOwner.of(spec).issuer() == MemberOwner.Issuer.KUBEADM ? "kubeadm's health checks" : "a member";
-        invocation.note("copied the certificate and key of " + whose + " to " + directory);
+        var login = new MemberLogin(spec, stateDirectory.cluster(spec.name()));
+        EtcdSettings.Tls copied = login.copy(access.hosts(), invocation.get(ADDRESSES));
+        invocation.note(login.note());
         return Optional.of(copied);
     }
 
-    /** A colleague who joins with nothing but SSH gets a login without asking for it. */
-    private boolean copiesLogin(Invocation invocation, ClusterSpec spec, boolean joined) {
-        boolean hasNone = ClientSettings.withoutFiles(spec).isEmpty()
-                && !offered.apply(spec.name()).tls().configured();
-        return (joined && hasNone)
-                || (spec.tls().clients() == TlsMode.MUTUAL && (invocation.get(COPY) || needsCopy(spec)));
+    private boolean copiesLogin(Invocation invocation, ClusterSpec spec) {
+        return spec.tls().clients() == TlsMode.MUTUAL && (invocation.get(COPY) || needsCopy(spec));
     }
 
     /** kubeadm gives operators no certificate for etcd. An earlier copy is replaced, because kubeadm may have renewed it. */

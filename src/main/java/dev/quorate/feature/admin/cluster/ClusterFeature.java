@@ -68,14 +68,14 @@ public record ClusterFeature(
         return new AdoptCommands(
                 shared.stateDirectory(),
                 shared.connections(),
-                cluster -> shared.clusterHosts().open(cluster),
+                shared.clusterAccess(),
                 ContextGuard.of(shared.clusterContexts()),
                 this::saveConnection,
                 choice::connectionTo,
                 cluster -> shared.operations().access().recordRevision(cluster),
                 cluster -> RepairRehearsal.warnings(shared.operations(), cluster),
                 shared.statefulSets(),
-                invocation -> new CopyUpdater(shared.memberChanges(snapshots), shared.clusterHosts()).run(invocation));
+                invocation -> new CopyUpdater(shared.memberChanges(snapshots), shared.clusterAccess()).run(invocation));
     }
 
     private void saveConnection(Invocation invocation, String name, UnaryOperator<EtcdSettings> change) {

@@ -17,6 +17,7 @@ import dev.quorate.model.spec.file.ClusterFile;
 import dev.quorate.model.spec.file.PortableFile;
 import dev.quorate.session.StateDirectory;
 import java.nio.file.Files;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -70,6 +71,11 @@ record ClusterJoin(Invocation invocation, StateDirectory stateDirectory, Optiona
         CopyComparison.listed(found.get().hosts().changes()).forEach(invocation::note);
         UnfinishedOperations.of(directory()).forEach(operation -> invocation.note("warning: " + operation.statement()));
         return cluster.reread();
+    }
+
+    /** The members whose hosts have the record. */
+    List<String> holders() {
+        return found.map(each -> each.hosts().holders(each.record())).orElse(List.of());
     }
 
     /** For a file that was derived from the hosts: it is newer than any record, but the record still says what is unfinished. */

@@ -5,7 +5,7 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.runner.MemberChanges;
 import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.cluster.home.KnownCluster;
-import dev.quorate.cluster.hosts.ClusterHosts;
+import dev.quorate.cluster.shared.ClusterAccess;
 import dev.quorate.cluster.shared.CopyComparison;
 import dev.quorate.cluster.shared.CopyUpdate;
 import dev.quorate.cluster.shared.HostRecord;
@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** {@code cluster adopt --update}: brings this machine's copy of a cluster up to the record on its hosts. */
-record CopyUpdater(MemberChanges changes, ClusterHosts hosts) {
+record CopyUpdater(MemberChanges changes, ClusterAccess access) {
 
     static final Flag<Boolean> UPDATE = Flag.bool(
             "update", "update this machine's copy of the cluster from the record on its hosts; local edits are kept");
@@ -54,7 +54,8 @@ record CopyUpdater(MemberChanges changes, ClusterHosts hosts) {
 
     void run(Invocation invocation) throws InterruptedException {
         KnownCluster cluster = changes.choice().cluster(invocation, invocation.get(AdoptCommands.NAME));
-        CopyComparison found = CopyComparison.of(cluster, HostRecords.read(hosts, cluster, _ -> true));
+        access.saved().requireName(cluster);
+        CopyComparison found = CopyComparison.of(cluster, HostRecords.read(access.hosts(), cluster, _ -> true));
         found.hosts().warnings().forEach(invocation::note);
         if (found.standing() == CopyComparison.Standing.REMOVED) {
             forget(invocation, found);
@@ -101,7 +102,7 @@ record CopyUpdater(MemberChanges changes, ClusterHosts hosts) {
         } else {
             update.apply(invocation::note);
         }
-        update.copyAccess(hosts, changes.contexts().get().connection(cluster.name()), invocation::note);
+        access.after(update, invocation::note);
         changes.updateConnection(invocation, cluster.saved());
         invocation.note("updated " + cluster.clusterDirectory().directory());
     }

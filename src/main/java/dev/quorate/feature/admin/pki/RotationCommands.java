@@ -86,6 +86,7 @@ record RotationCommands(SharedServices shared) implements CommandGroup {
     private void run(Invocation invocation, KnownCluster cluster, ChangeOrder order, boolean newKeys) throws Exception {
         MemberOwner.require(OwnerTask.REPLACE_CA, cluster.spec());
         new ClusterCertificates(cluster.spec()).requireUsed();
+        shared.operations().access().joinIfNew(invocation, cluster);
         AuthorityRotation rotation = new AuthorityRotation(cluster.pki(shared.clock()), shared.clock());
         requireNotBegunElsewhere(rotation, cluster);
         requirePossible(rotation, order);

@@ -64,6 +64,9 @@ final class AssessedClusters {
             shared.statefulSets().noteSecrets(invocation, cluster.settings().route());
             return given.on(cluster);
         };
+        if (invocation.given(ClusterChoice.FILE) && !invocation.given(UnknownCluster.HOSTS)) {
+            shared.clusterAccess().join(choice.cluster(invocation), invocation::note);
+        }
         Optional<StatefulSetChoice.Chosen> statefulSet = shared.statefulSets().find(invocation, route(invocation));
         return statefulSet.isPresent()
                 ? inKubernetes(invocation, statefulSet.get(), work)

@@ -9,6 +9,7 @@ import dev.quorate.adapter.remote.Host;
 import dev.quorate.adoption.StatefulSetChoice;
 import dev.quorate.cluster.home.ContextGuard;
 import dev.quorate.cluster.hosts.ClusterHosts;
+import dev.quorate.cluster.shared.ClusterAccess;
 import dev.quorate.cluster.statefulset.StatefulSetTunnels;
 import dev.quorate.kernel.output.OutputFormat;
 import dev.quorate.model.spec.ClusterSpec;
@@ -33,6 +34,7 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -111,7 +113,7 @@ class AdoptCommandsTest {
                         new AdoptCommands(
                                 quorateHome,
                                 connections,
-                                this::open,
+                                new ClusterAccess(this::open, _ -> Optional.empty()),
                                 new ContextGuard(new ContextStore(quorateHome), sessions, connections),
                                 (_, name, _) -> saved.add(name),
                                 _ -> connections.settings(),

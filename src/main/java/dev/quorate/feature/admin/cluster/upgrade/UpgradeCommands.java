@@ -87,6 +87,7 @@ public record UpgradeCommands(
         MemberOwner.require(OwnerTask.CHANGE_VERSION, cluster.spec());
         Direction direction = order.kind() == ChangeOrder.Kind.UPGRADE ? Direction.UP : Direction.DOWN;
         EtcdVersion target = UpgradePath.version(order.arguments().getFirst());
+        operations.get().access().joinIfNew(invocation, cluster);
         try (EtcdClient client = clients.connect(operations.get().access().connection(cluster.withoutDraft()))) {
             RunningVersions running = RunningVersions.probe(client);
             EtcdVersion from = running.from(direction);

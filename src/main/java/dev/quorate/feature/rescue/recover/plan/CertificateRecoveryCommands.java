@@ -66,6 +66,7 @@ public record CertificateRecoveryCommands(SharedServices shared, ClusterChoice c
     }
 
     private void issueHere(Invocation invocation, KnownCluster cluster) throws Exception {
+        shared.operations().access().joinIfNew(invocation, cluster);
         boolean adds = addsAuthority(invocation, cluster);
         if (adds) {
             shared.operations().run(invocation, cluster, new AddAuthority(RecoverCertificates.NAME));
