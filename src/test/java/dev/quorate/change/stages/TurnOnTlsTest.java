@@ -27,6 +27,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -68,6 +69,40 @@ class TurnOnTlsTest {
         NodeSettings both = settings(cluster, TlsSwitch.Phase.BOTH_SCHEMES);
         assertThat(both.list(Setting.LISTEN_CLIENT_URLS)).contains("http://10.0.0.1:2379", "https://10.0.0.1:2379");
         assertThat(both.list(Setting.ADVERTISE_CLIENT_URLS)).containsExactly("http://a:2379");
+    }
+
+    @Test
+    void aMemberShowsItsPhaseByItsSettings() throws IOException {
+        for (String wanted : List.of(SECURE, SECURE.replace("peers: mutual", "peers: auto"), PLAIN.replace("clients: none", "clients: mutual"))) {
+            KnownCluster cluster = edited(PLAIN, wanted);
+            TlsSwitch change = cluster.tlsSwitch().orElseThrow();
+            NodeSettings last = new MemberSettings(cluster.spec()).of(cluster.member("etcd1"), MemberSettings.State.NEW);
+
+            assertThat(TlsProgress.phaseOf(settings(cluster, TlsSwitch.Phase.PLAIN), change)).contains(TlsSwitch.Phase.PLAIN);
+            for (TlsSwitch.Phase phase : change.phases()) {
+                assertThat(TlsProgress.phaseOf(phase == change.lastPhase() ? last : settings(cluster, phase), change)).contains(phase);
+            }
+        }
+    }
+
+    @Test
+    void aMemberThatCannotBeReadIsNamedAndMayHaveTheRecordedPhase() throws IOException {
+        TlsSwitch recorded = in(TlsSwitch.Phase.BOTH_SCHEMES, SECURE).tlsSwitch().orElseThrow();
+        Map<String, TlsSwitch.Phase> read = Map.of("etcd1", TlsSwitch.Phase.PEERS);
+
+        var partly = new TlsProgress(recorded, read, List.of("the settings of etcd2"));
+
+        assertThat(partly.actual()).isEqualTo(recorded);
+        assertThat(partly.notes()).singleElement().asString().contains("not checked", "etcd2");
+        assertThat(new TlsProgress(recorded, read, List.of()).actual().phase()).isEqualTo(TlsSwitch.Phase.PEERS);
+    }
+
+    @Test
+    void refusesToContinueWithAMemberThatHasMissedAPhase() throws IOException {
+        TlsSwitch recorded = in(TlsSwitch.Phase.PEERS, SECURE).tlsSwitch().orElseThrow();
+        var progress = new TlsProgress(recorded, Map.of("etcd1", TlsSwitch.Phase.PEERS, "etcd2", TlsSwitch.Phase.PLAIN), List.of());
+
+        assertThatThrownBy(() -> progress.requireTogether("prod")).hasMessageContaining("the settings of etcd2 lack a phase");
     }
 
     @Test

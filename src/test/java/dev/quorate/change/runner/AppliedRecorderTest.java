@@ -1,0 +1,124 @@
+package dev.quorate.change.runner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.change.operation.PlanOptions;
+import dev.quorate.change.stages.ClusterUp;
+import dev.quorate.cluster.home.AppliedJournal;
+import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.home.JoinedMembers;
+import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.state.StateFile;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
+import dev.quorate.kernel.plan.StepOutcome;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.spec.file.ClusterFile;
+import dev.quorate.session.StateDirectory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class AppliedRecorderTest {
+
+ private final List<String> notes = new ArrayList<>();
+
+    private static final String APPLIED = """
+        name: prod
+        token: house
+        etcd:
+          version: 3.5.30
+        members:
+          - name: etcd1
+            address: 10.0.0.1
+          - name: etcd2
+            address: 10.0.0.2
+            host: old-alias
+        configuration:
+          tls: {clients: none, peers: none}
+        """;
+    private static final String LIMIT = "  options: {max-request-bytes: 2000}\n";
+
+    @TempDir
+    Path home;
+
+    private ClusterDirectory directory;
+
+    @BeforeEach
+    void aClusterThatMatchesItsFile() {
+        directory = new ClusterDirectory(new StateDirectory(home).cluster("prod"));
+        KnownCluster cluster = drafted(APPLIED);
+        JoinedMembers.keep(directory, cluster.spec());
+        cluster.recordApplied();
+    }
+
+    private record Restart(String member) implements Step {
+        @Override
+        public StepLabel label() { return new StepLabel("restart member", member); }
+
+        @Override
+        public StepState inspect() { return StepState.needed("it has other settings"); }
+
+        @Override
+        public void apply() {}
+
+        @Override
+        public boolean isPausePoint() { return true; }
+
+        StepOutcome done() { return new StepOutcome(this, inspect(), true, Optional.empty(), Duration.ZERO); }
+    }
+
+    @Test
+    void aChangeThatHasSwitchedNoMemberBecomesADraftAgain() {
+        AppliedRecorder recorder = begun();
+        assertThat(running().document().text()).contains(LIMIT);
+
+        recorder.afterFailure();
+
+        assertThat(running().document().text()).isEqualTo(APPLIED);
+    }
+
+    @Test
+    void aMemberThatIsSwitchedDuringAnAbortKeepsTheTarget() {
+        AppliedRecorder recorder = begun();
+
+        new AppliedJournal(directory).abandonTarget();
+        recorder.stepFinished(new Restart("etcd1").done());
+        recorder.afterFailure();
+
+        assertThat(running().applied().switched()).containsOnlyKeys("etcd1");
+        assertThat(running().document().text()).contains(LIMIT);
+    }
+
+    @Test
+    void aMemberThatCannotBeRecordedDoesNotStopThePlan() throws IOException {
+        Files.writeString(directory.path(StateFile.MOVES), "not a directory");
+
+        begun().stepFinished(new Restart("etcd1").done());
+
+        assertThat(notes).singleElement().asString().contains("could not record the new settings of etcd1");
+    }
+
+    private AppliedRecorder begun() {
+        var recorder = new AppliedRecorder(drafted(APPLIED + LIMIT), new ClusterUp(PlanOptions.NONE), notes::add);
+        recorder.begin(Optional.empty());
+        recorder.before(new Restart("etcd1"));
+        return recorder;
+    }
+
+    private KnownCluster drafted(String text) {
+        ClusterFile.write(directory.file(), text, true);
+        return KnownCluster.of(ClusterFile.read(directory.file()), directory);
+    }
+
+    private KnownCluster running() {
+        return KnownCluster.withoutDraft(directory.file(), new StateDirectory(home));
+    }
+}

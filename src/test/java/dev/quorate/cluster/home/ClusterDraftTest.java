@@ -1,0 +1,183 @@
+package dev.quorate.cluster.home;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.model.spec.file.ClusterFile;
+import dev.quorate.session.StateDirectory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ClusterDraftTest {
+
+    private static final String APPLIED = """
+        name: prod
+        token: house
+        etcd:
+          version: 3.5.30
+        members:
+          - name: etcd1
+            address: 10.0.0.1
+          - name: etcd2
+            address: 10.0.0.2
+            host: old-alias
+        configuration:
+          tls: {clients: none, peers: none}
+        """;
+    private static final String LIMIT = "  options: {max-request-bytes: 2000}\n";
+
+    @TempDir
+    Path home;
+
+    private ClusterDirectory directory;
+
+    @BeforeEach
+    void aClusterThatMatchesItsFile() {
+        directory = new ClusterDirectory(new StateDirectory(home).cluster("prod"));
+        KnownCluster cluster = drafted(APPLIED);
+        JoinedMembers.keep(directory, cluster.spec());
+        cluster.recordApplied();
+    }
+
+    @Test
+    void noEditChangesWhatRuns() throws IOException {
+        ClusterSpec applied = running().spec();
+
+        for (String draft : List.of(
+                APPLIED + LIMIT, APPLIED + "  ports: {client: 2479}\n", APPLIED.replace("3.5.30", "3.6.16\n  source: /opt/etcd-3.6"),
+                APPLIED.replace("none", "mutual"), APPLIED.replace("prod", "other"), moved(), APPLIED.replace("etcd2", "etcd3"),
+                APPLIED.replace("host:", "hots:"), APPLIED + "typo: [\n", "")) {
+            assertThat(beside(draft).spec()).as(draft).isEqualTo(applied);
+        }
+    }
+
+    @Test
+    void howThisMachineReachesTheHostsCountsAtOnce() throws IOException {
+        KnownCluster cluster = beside(APPLIED.replace("old-alias", "new-alias") + LIMIT + "ssh: {user: alice}\n");
+
+        assertThat(cluster.document().text()).contains("new-alias", "alice").doesNotContain("2000");
+        assertThat(ClusterDraft.listed(cluster.draft().leftOut())).isEqualTo("configuration.options.max-request-bytes");
+    }
+
+    @Test
+    void aFileOfAnotherClusterWithTheSameNameIsNoDraft() throws IOException {
+        Path other = Files.writeString(home.resolve("other.yaml"), APPLIED.replace("10.0.0.", "10.9.9."));
+
+        assertThat(KnownCluster.withoutDraft(other, new StateDirectory(home)).member("etcd1").address()).isEqualTo("10.9.9.1");
+    }
+
+    @Test
+    void aReplacementTakesOnlyTheNewHostAndSaysSo() throws IOException {
+        KnownCluster cluster = beside(moved() + LIMIT).draft().takeNewHostOf("etcd2");
+
+        assertThat(cluster.document().text()).isEqualTo(moved());
+        assertThat(cluster.draft().notes()).contains("  + members.etcd2.address: 10.0.0.9");
+    }
+
+    @Test
+    void aRecoveryTakesTheDraftOnlyForOtherHosts() throws IOException {
+        assertThat(beside(APPLIED + LIMIT).draft().takeIfRebuilding().document().text()).isEqualTo(APPLIED);
+        assertThat(beside(moved()).draft().takeIfRebuilding().document().text()).isEqualTo(moved());
+    }
+
+    @Test
+    void anUnattendedRepairTakesNothing() throws IOException {
+        ClusterDraft draft = beside(moved()).draft();
+
+        try (var _ = new UnattendedRepair(true)) {
+            assertThat(draft.takeNewHostOf("etcd2").document().text()).isEqualTo(APPLIED);
+        }
+        assertThat(draft.takeAll().document().text()).isEqualTo(moved());
+    }
+
+    @Test
+    void aCommandWritesItsChangeIntoTheDraftAndKeepsTheEdits() throws IOException {
+        beside("# mine\n" + APPLIED + LIMIT).with(text -> text.withAddress("etcd2", "10.0.0.9")).keep();
+
+        assertThat(directory.file()).content().contains("# mine", "10.0.0.9", LIMIT).doesNotContain("old-alias");
+        assertThat(running().document().text()).contains("10.0.0.9").doesNotContain("2000");
+    }
+
+    @Test
+    void aCommandThatChangesNoSettingLeavesABrokenDraftAlone() throws IOException {
+        beside("typo: [").keep();
+
+        assertThat(directory.file()).hasContent("typo: [");
+    }
+
+    @Test
+    void aMemberIsRebuiltWithTheOptionsThatItHad() {
+        KnownCluster change = drafted(APPLIED + LIMIT);
+        change.keep();
+        new AppliedJournal(directory).update(settings -> settings.with("etcd1", change.document()));
+
+        assertThat(running().withOptionsOf("etcd1").document().text()).contains("2000");
+        assertThat(running().withOptionsOf("etcd2").document().text()).doesNotContain("2000");
+    }
+
+    @Test
+    void aCompleteChangeLeavesNoFileOfAMember() {
+        KnownCluster change = drafted(moved());
+        new AppliedJournal(directory).update(settings -> settings.with("etcd2", change.document()));
+
+        change.recordApplied();
+
+        assertThat(directory.moves()).doesNotExist();
+    }
+
+    @Test
+    void theDraftOfAnEarlierReleaseStaysOne() throws IOException {
+        Files.delete(directory.target());
+        Files.writeString(directory.operations(), "RESTART\tcluster restart\n");
+
+        assertThat(beside(moved() + LIMIT).document().text()).isEqualTo(APPLIED);
+        assertThat(directory.target()).doesNotExist();
+    }
+
+    @Test
+    void theUnfinishedChangeOfAnEarlierReleaseKeepsItsTarget() throws IOException {
+        Files.delete(directory.target());
+        Files.writeString(directory.operations(), "SETTINGS\tcluster up\n");
+        drafted(moved());
+
+        new AppliedJournal(directory).migrate();
+
+        assertThat(beside(APPLIED + LIMIT).document().text()).isEqualTo(moved());
+    }
+
+    @Test
+    void anUpgradeThatAnEarlierReleaseWroteOnlyIntoTheDraftIsApplied() throws IOException {
+        Files.delete(directory.target());
+        Files.setLastModifiedTime(directory.applied(), FileTime.fromMillis(1000));
+        drafted(APPLIED + LIMIT);
+        drafted(APPLIED.replace("3.5.30", "3.6.16") + LIMIT);
+
+        new AppliedJournal(directory).abandonTarget();
+
+        assertThat(running().document().text()).contains("3.6.16").doesNotContain("2000");
+    }
+
+    private static String moved() {
+        return APPLIED.replace("10.0.0.2", "10.0.0.9").replace("old-alias", "new-alias");
+    }
+
+    private KnownCluster beside(String draft) throws IOException {
+        Files.writeString(directory.file(), draft);
+        return running();
+    }
+
+    private KnownCluster drafted(String text) {
+        ClusterFile.write(directory.file(), text, true);
+        return KnownCluster.of(ClusterFile.read(directory.file()), directory);
+    }
+
+    private KnownCluster running() {
+        return KnownCluster.withoutDraft(directory.file(), new StateDirectory(home));
+    }
+}
