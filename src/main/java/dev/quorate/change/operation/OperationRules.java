@@ -103,6 +103,11 @@ public final class OperationRules {
         return isStoppable(column(other));
     }
 
+    /** What an abort cannot end is ended or undone by its own command with another target, such as another cluster file. */
+    public static boolean takesAnotherTarget(Kind kind) {
+        return rule(OperationKind.ABORT, kind.name()) == Rule.RUNS;
+    }
+
     private static boolean isStoppable(String column) {
         return cell("stoppable", column).equals("yes");
     }

@@ -2,6 +2,7 @@ package dev.quorate.change.runner;
 
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.ClusterOperation;
+import dev.quorate.change.operation.OperationRules;
 import dev.quorate.change.step.certificate.IssueCertificates;
 import dev.quorate.change.step.host.FetchBinaries;
 import dev.quorate.change.step.member.AddMember;
@@ -38,7 +39,10 @@ final class AppliedRecorder implements StepGate, PlanListener {
         this.cluster = cluster;
         this.journal = new AppliedJournal(cluster.clusterDirectory());
         this.notes = notes;
-        this.due = operation.savesFile();
+        this.due = operation.savesFile()
+                && UnfinishedOperations.of(cluster.clusterDirectory()).stream()
+                        .noneMatch(other -> OperationRules.of(operation.kind(), other)
+                                == OperationRules.Verdict.ONLY_STARTS_MEMBERS);
         this.applies = due || operation.records(cluster).stream().anyMatch(AppliedRecorder::hasTarget);
     }
 

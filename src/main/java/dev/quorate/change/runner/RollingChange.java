@@ -13,6 +13,7 @@ import dev.quorate.change.operation.OperationRules;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.records.OperationJournal;
+import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Step;
@@ -70,7 +71,7 @@ public final class RollingChange {
         try {
             return operations.run(RunRequest.of(invocation, cluster, operation).rolling(kind, context -> {
                 begun.set(true);
-                return new Gate(invocation, context);
+                return new Gate(invocation, context, operation);
             }));
         } catch (Stop stop) {
             if (stop.failure.refusal() == Refusal.PAUSED) {
@@ -117,9 +118,14 @@ public final class RollingChange {
     private final class Gate implements StepGate {
         private final Invocation invocation;
         private final OperationContext cluster;
+        private final UnfinishedOperation.Kind kind;
         private boolean passed;
 
-        Gate(Invocation invocation, OperationContext cluster) {
+        Gate(Invocation invocation, OperationContext cluster, ClusterOperation operation) {
+            this.kind = operation
+                    .record(cluster.cluster())
+                    .map(UnfinishedOperation::kind)
+                    .orElse(order.kind().operation());
             this.invocation = invocation;
             this.cluster = cluster;
         }
@@ -169,7 +175,8 @@ public final class RollingChange {
          * One that may still run elsewhere is taken over only on request.
          */
         private void takeOver(ChangeRecord other, String console) {
-            boolean same = other.order().isSameAs(order) || redirects(other);
+            boolean same = other.order().isSameAs(order)
+                    || (other.order().kind() == order.kind() && OperationRules.takesAnotherTarget(kind));
             boolean continues = same && (order.resumed() || !other.mayRunBesides(console));
             if (other.holdsBack(console) && !continues) {
                 throw new Stop(other.asUnfinished(cluster.name(), console).refusal());
@@ -179,13 +186,6 @@ public final class RollingChange {
                         "taking over from %s. If that console is still running, it will stop before the next member"
                                 .formatted(other.console()));
             }
-        }
-
-        /** A switch to TLS is cancelled by applying another cluster file, and a rotation can be led to any of its steps. */
-        private boolean redirects(ChangeRecord other) {
-            return other.order().kind() == order.kind()
-                    && (order.kind() == ChangeOrder.Kind.ROTATE_CA
-                            || cluster.cluster().isSwitchingToTls());
         }
 
         /** This machine is no longer the one to finish the change. */

@@ -211,16 +211,17 @@ public record ClusterDraft(KnownCluster cluster) {
         for (Path file : List.of(file(), cluster.clusterDirectory().file())) {
             if (cluster.unedited().isEmpty() || !Files.exists(file)) {
                 files.put(file, text);
-            } else if (!text.equals(unedited())) {
-                files.put(
-                        file,
-                        edited(
-                                        file,
-                                        () -> changesTo(text)
-                                                .madeIn(ClusterFile.read(file).text(), _ -> true))
-                                .orElse(text));
+            } else if (!text.equals(unedited())
+                    || !text.equals(cluster.document().text())) {
+                files.put(file, edited(file, () -> merged(file, text)).orElse(text));
             }
         }
         return files;
+    }
+
+    /** A command may also undo an edit that it has taken, as when it removes a member that only the draft has. */
+    private String merged(Path file, String text) {
+        String changed = changesTo(text).madeIn(ClusterFile.read(file).text(), _ -> true);
+        return new FileEdits(cluster.document().text(), text).madeIn(changed, _ -> true);
     }
 }

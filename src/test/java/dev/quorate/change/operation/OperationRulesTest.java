@@ -88,6 +88,13 @@ class OperationRulesTest {
     }
 
     @Test
+    void onlyASwitchToTlsAndARotationOfTheRollingChangesTakeAnotherTarget() {
+        assertThat(List.of(Kind.SETTINGS, Kind.RESTART, Kind.VERSION, Kind.ROTATION, Kind.TLS_SWITCH))
+                .filteredOn(OperationRules::takesAnotherTarget)
+                .containsExactly(Kind.ROTATION, Kind.TLS_SWITCH);
+    }
+
+    @Test
     void theAnswersAreTheFrozenOnes() throws ReflectiveOperationException {
         StringBuilder answers = new StringBuilder();
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class AppliedRecorderTest {
 
- private final List<String> notes = new ArrayList<>();
+    private final List<String> notes = new ArrayList<>();
 
     private static final String APPLIED = """
         name: prod
@@ -61,18 +61,26 @@ class AppliedRecorderTest {
 
     private record Restart(String member) implements Step {
         @Override
-        public StepLabel label() { return new StepLabel("restart member", member); }
+        public StepLabel label() {
+            return new StepLabel("restart member", member);
+        }
 
         @Override
-        public StepState inspect() { return StepState.needed("it has other settings"); }
+        public StepState inspect() {
+            return StepState.needed("it has other settings");
+        }
 
         @Override
         public void apply() {}
 
         @Override
-        public boolean isPausePoint() { return true; }
+        public boolean isPausePoint() {
+            return true;
+        }
 
-        StepOutcome done() { return new StepOutcome(this, inspect(), true, Optional.empty(), Duration.ZERO); }
+        StepOutcome done() {
+            return new StepOutcome(this, inspect(), true, Optional.empty(), Duration.ZERO);
+        }
     }
 
     @Test

@@ -73,21 +73,28 @@ class TurnOnTlsTest {
 
     @Test
     void aMemberShowsItsPhaseByItsSettings() throws IOException {
-        for (String wanted : List.of(SECURE, SECURE.replace("peers: mutual", "peers: auto"), PLAIN.replace("clients: none", "clients: mutual"))) {
+        for (String wanted : List.of(
+                SECURE,
+                SECURE.replace("peers: mutual", "peers: auto"),
+                PLAIN.replace("clients: none", "clients: mutual"))) {
             KnownCluster cluster = edited(PLAIN, wanted);
             TlsSwitch change = cluster.tlsSwitch().orElseThrow();
-            NodeSettings last = new MemberSettings(cluster.spec()).of(cluster.member("etcd1"), MemberSettings.State.NEW);
+            NodeSettings last =
+                    new MemberSettings(cluster.spec()).of(cluster.member("etcd1"), MemberSettings.State.NEW);
 
-            assertThat(TlsProgress.phaseOf(settings(cluster, TlsSwitch.Phase.PLAIN), change)).contains(TlsSwitch.Phase.PLAIN);
+            assertThat(TlsProgress.phaseOf(settings(cluster, TlsSwitch.Phase.PLAIN), change))
+                    .contains(TlsSwitch.Phase.PLAIN);
             for (TlsSwitch.Phase phase : change.phases()) {
-                assertThat(TlsProgress.phaseOf(phase == change.lastPhase() ? last : settings(cluster, phase), change)).contains(phase);
+                assertThat(TlsProgress.phaseOf(phase == change.lastPhase() ? last : settings(cluster, phase), change))
+                        .contains(phase);
             }
         }
     }
 
     @Test
     void aMemberThatCannotBeReadIsNamedAndMayHaveTheRecordedPhase() throws IOException {
-        TlsSwitch recorded = in(TlsSwitch.Phase.BOTH_SCHEMES, SECURE).tlsSwitch().orElseThrow();
+        TlsSwitch recorded =
+                in(TlsSwitch.Phase.BOTH_SCHEMES, SECURE).tlsSwitch().orElseThrow();
         Map<String, TlsSwitch.Phase> read = Map.of("etcd1", TlsSwitch.Phase.PEERS);
 
         var partly = new TlsProgress(recorded, read, List.of("the settings of etcd2"));
@@ -100,9 +107,11 @@ class TurnOnTlsTest {
     @Test
     void refusesToContinueWithAMemberThatHasMissedAPhase() throws IOException {
         TlsSwitch recorded = in(TlsSwitch.Phase.PEERS, SECURE).tlsSwitch().orElseThrow();
-        var progress = new TlsProgress(recorded, Map.of("etcd1", TlsSwitch.Phase.PEERS, "etcd2", TlsSwitch.Phase.PLAIN), List.of());
+        var progress = new TlsProgress(
+                recorded, Map.of("etcd1", TlsSwitch.Phase.PEERS, "etcd2", TlsSwitch.Phase.PLAIN), List.of());
 
-        assertThatThrownBy(() -> progress.requireTogether("prod")).hasMessageContaining("the settings of etcd2 lack a phase");
+        assertThatThrownBy(() -> progress.requireTogether("prod"))
+                .hasMessageContaining("the settings of etcd2 lack a phase");
     }
 
     @Test

@@ -50,9 +50,16 @@ class ClusterDraftTest {
         ClusterSpec applied = running().spec();
 
         for (String draft : List.of(
-                APPLIED + LIMIT, APPLIED + "  ports: {client: 2479}\n", APPLIED.replace("3.5.30", "3.6.16\n  source: /opt/etcd-3.6"),
-                APPLIED.replace("none", "mutual"), APPLIED.replace("prod", "other"), moved(), APPLIED.replace("etcd2", "etcd3"),
-                APPLIED.replace("host:", "hots:"), APPLIED + "typo: [\n", "")) {
+                APPLIED + LIMIT,
+                APPLIED + "  ports: {client: 2479}\n",
+                APPLIED.replace("3.5.30", "3.6.16\n  source: /opt/etcd-3.6"),
+                APPLIED.replace("none", "mutual"),
+                APPLIED.replace("prod", "other"),
+                moved(),
+                APPLIED.replace("etcd2", "etcd3"),
+                APPLIED.replace("host:", "hots:"),
+                APPLIED + "typo: [\n",
+                "")) {
             assertThat(beside(draft).spec()).as(draft).isEqualTo(applied);
         }
     }
@@ -69,7 +76,10 @@ class ClusterDraftTest {
     void aFileOfAnotherClusterWithTheSameNameIsNoDraft() throws IOException {
         Path other = Files.writeString(home.resolve("other.yaml"), APPLIED.replace("10.0.0.", "10.9.9."));
 
-        assertThat(KnownCluster.withoutDraft(other, new StateDirectory(home)).member("etcd1").address()).isEqualTo("10.9.9.1");
+        assertThat(KnownCluster.withoutDraft(other, new StateDirectory(home))
+                        .member("etcd1")
+                        .address())
+                .isEqualTo("10.9.9.1");
     }
 
     @Test
@@ -82,7 +92,8 @@ class ClusterDraftTest {
 
     @Test
     void aRecoveryTakesTheDraftOnlyForOtherHosts() throws IOException {
-        assertThat(beside(APPLIED + LIMIT).draft().takeIfRebuilding().document().text()).isEqualTo(APPLIED);
+        assertThat(beside(APPLIED + LIMIT).draft().takeIfRebuilding().document().text())
+                .isEqualTo(APPLIED);
         assertThat(beside(moved()).draft().takeIfRebuilding().document().text()).isEqualTo(moved());
     }
 
@@ -98,10 +109,24 @@ class ClusterDraftTest {
 
     @Test
     void aCommandWritesItsChangeIntoTheDraftAndKeepsTheEdits() throws IOException {
-        beside("# mine\n" + APPLIED + LIMIT).with(text -> text.withAddress("etcd2", "10.0.0.9")).keep();
+        beside("# mine\n" + APPLIED + LIMIT)
+                .with(text -> text.withAddress("etcd2", "10.0.0.9"))
+                .keep();
 
-        assertThat(directory.file()).content().contains("# mine", "10.0.0.9", LIMIT).doesNotContain("old-alias");
+        assertThat(directory.file())
+                .content()
+                .contains("# mine", "10.0.0.9", LIMIT)
+                .doesNotContain("old-alias");
         assertThat(running().document().text()).contains("10.0.0.9").doesNotContain("2000");
+    }
+
+    @Test
+    void aMemberThatOnlyTheDraftHasCanBeRemovedFromIt() throws IOException {
+        String larger = APPLIED.replace("configuration:", "  - name: etcd3\n    address: 10.0.0.3\nconfiguration:");
+
+        KnownCluster cluster = beside(larger + LIMIT).draft().takeIfNew("etcd3");
+
+        assertThat(cluster.draft().filesWith(APPLIED)).containsEntry(directory.file(), APPLIED + LIMIT);
     }
 
     @Test

@@ -27,6 +27,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The sandbox. It is a cluster like any other, so every command for clusters works on it. This class creates its
@@ -53,11 +54,15 @@ public record Sandbox(StateDirectory stateDirectory, ClusterHosts hosts, NewSand
      * will be after the conversion.
      */
     Optional<KnownCluster> find() {
+        return find(file -> KnownCluster.of(ClusterFile.read(file), stateDirectory));
+    }
+
+    private Optional<KnownCluster> find(Function<Path, KnownCluster> reader) {
         Path file = clusterDirectory().file();
         if (!Files.exists(file)) {
             return EarlierSandbox.in(clusterDirectory().directory()).map(earlier -> known(earlier.spec(design)));
         }
-        KnownCluster known = KnownCluster.of(ClusterFile.read(file), stateDirectory);
+        KnownCluster known = reader.apply(file);
         if (!MemberRuntime.of(known.spec()).site().isLocal()) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
@@ -67,10 +72,15 @@ public record Sandbox(StateDirectory stateDirectory, ClusterHosts hosts, NewSand
         return Optional.of(known);
     }
 
-    /** @throws OperatorException if there is no sandbox */
+    /**
+     * The sandbox as its members run it.
+     *
+     * @throws OperatorException if there is no sandbox
+     */
     KnownCluster required() {
-        return find().orElseThrow(() ->
-                OperatorException.of(ExitCode.INVALID_INPUT, "there is no sandbox", "create one with sandbox up"));
+        return find(file -> KnownCluster.withoutDraft(file, stateDirectory))
+                .orElseThrow(() -> OperatorException.of(
+                        ExitCode.INVALID_INPUT, "there is no sandbox", "create one with sandbox up"));
     }
 
     /** The cluster that {@code spec} describes. Its cluster file need not exist yet. */
@@ -114,7 +124,10 @@ public record Sandbox(StateDirectory stateDirectory, ClusterHosts hosts, NewSand
                 ? Optional.empty()
                 : EarlierSandbox.in(clusterDirectory().directory());
         if (!Files.exists(file)
-                || !ClusterFile.read(file).text().equals(cluster.document().text())) {
+                || (cluster.unedited().isEmpty()
+                        && !ClusterFile.read(file)
+                                .text()
+                                .equals(cluster.document().text()))) {
             ClusterFile.write(file, cluster.document().text(), true);
         }
         earlier.ifPresent(each -> each.takeOver(clusterDirectory(), cluster.spec()));
