@@ -1,6 +1,8 @@
 package dev.quorate.base.job;
 
 import dev.quorate.base.failure.FailureException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +33,13 @@ public final class Tolerated implements AutoCloseable {
             String why =
                     cause instanceof FailureException known ? known.failure().what() : cause.toString();
             current.receiver.accept(("debug: could not " + attempt + ": " + why).replaceAll("\\p{C}+", " "));
+        }
+    }
+
+    /** For a file that need not exist. */
+    public static void unreadable(Path file, Exception cause) {
+        if (!(cause instanceof NoSuchFileException)) {
+            failure("read " + file, cause);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.quorate.change.journal;
 
+import dev.quorate.base.job.Tolerated;
 import dev.quorate.cluster.records.UnfinishedOperation;
 import java.time.Duration;
 import java.util.List;
@@ -38,6 +39,7 @@ public record ChangeRecord(ChangeOrder order, State state, String run, String co
                     true);
             return Optional.of(new ChangeRecord(order, State.valueOf(found.group(4)), found.group(5), found.group(6)));
         } catch (IllegalArgumentException e) {
+Tolerated.failure("read the record of a rolling change", e);
             return Optional.empty();
         }
     }

@@ -5,6 +5,7 @@ import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.job.Tolerated;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.node.Node;
 import java.nio.charset.StandardCharsets;
@@ -105,7 +106,8 @@ public record ChangeRecords(List<Node> members, Host here, ClusterDirectory clus
                 if (e.failure().exitCode() != ExitCode.BAD_CONNECTION || left.decrementAndGet() == 0) {
                     throw e;
                 }
-                return Optional.<T>empty();
+                Tolerated.failure("reach the record of the rolling change on " + member.name(), e);
+return Optional.<T>empty();
             }
         });
         return results.stream().flatMap(Optional::stream).toList();

@@ -2,6 +2,7 @@ package dev.quorate.change.journal;
 
 import dev.quorate.base.files.AtomicFile;
 import dev.quorate.base.files.PrivateFiles;
+import dev.quorate.base.job.Tolerated;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.kernel.plan.StepLabel;
 import java.io.IOException;
@@ -31,8 +32,9 @@ public record StepJournal(ClusterDirectory clusterDirectory, String command) {
         try {
             PrivateFiles.append(
                     file(), String.join(SEPARATOR, command, progress.name(), step.title(), step.target()) + "\n");
-        } catch (IOException _) {
+        } catch (IOException e) {
             // A later failure then mentions fewer steps.
+Tolerated.failure("write " + file(), e);
         }
     }
 
@@ -59,8 +61,9 @@ public record StepJournal(ClusterDirectory clusterDirectory, String command) {
             } else if (others.size() < all.size()) {
                 AtomicFile.write(file(), String.join("\n", others) + "\n");
             }
-        } catch (IOException _) {
+        } catch (IOException e) {
             // The next run that succeeds tries again.
+Tolerated.failure("clear " + file(), e);
         }
     }
 
@@ -71,7 +74,8 @@ public record StepJournal(ClusterDirectory clusterDirectory, String command) {
     private List<String> lines() {
         try {
             return Files.readAllLines(file());
-        } catch (IOException _) {
+        } catch (IOException e) {
+Tolerated.unreadable(file(), e);
             return List.of();
         }
     }

@@ -4,6 +4,7 @@ import dev.quorate.adapter.etcd.CachedClients;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.job.Tolerated;
 import dev.quorate.change.operation.ApiOperation;
 import dev.quorate.change.operation.OperationTools;
 import dev.quorate.change.view.OwnNames;
@@ -126,7 +127,8 @@ public final class ApiOperationRunner {
             return files.has(name)
                     ? Optional.of(KnownCluster.withoutDraft(files.of(name), stateDirectory))
                     : Optional.empty();
-        } catch (OperatorException _) {
+        } catch (OperatorException e) {
+Tolerated.failure("read the cluster file", e);
             return Optional.empty();
         }
     }

@@ -6,6 +6,7 @@ import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.job.Tolerated;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Collectors;
@@ -65,7 +66,8 @@ record HostLock(Host host, Path root, String unit, LockOwner claim, Duration lea
         try {
             return parse(host.output(command.within(LIMIT)));
         } catch (OperatorException e) {
-            return new Unknown(e.failure());
+            Tolerated.failure("use the cluster lock on " + host.name(), e);
+return new Unknown(e.failure());
         }
     }
 

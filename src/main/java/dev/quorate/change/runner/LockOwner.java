@@ -2,6 +2,7 @@ package dev.quorate.change.runner;
 
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.base.files.Sha256;
+import dev.quorate.base.job.Tolerated;
 import dev.quorate.change.operation.OperationTools;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.shared.RecordedChange;
@@ -60,7 +61,8 @@ record LockOwner(String run, String console, LockKind kind, String holder) {
             String identity =
                     String.join("\0", machine, boot, directory.toRealPath().toString(), String.valueOf(inode));
             return Sha256.of(identity.getBytes(StandardCharsets.UTF_8));
-        } catch (IOException _) {
+        } catch (IOException e) {
+Tolerated.failure("identify " + directory, e);
             return otherwise;
         }
     }

@@ -13,6 +13,7 @@ import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.OperationTools;
 import dev.quorate.cluster.home.ClusterLock;
 import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.home.UnattendedRepair;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.UsableHints;
 import dev.quorate.kernel.plan.CheckPreconditions;
@@ -145,7 +146,9 @@ final class OperationRun implements AutoCloseable {
     }
 
     void requireNothingToWaitFor(HostSurvey reached) {
-        unfinished.afresh().require(reached.fit(), tools, true);
+        UnfinishedCheck underLock = unfinished.afresh();
+underLock.require(reached.fit(), tools, true);
+underLock.ended().forEach(other -> UnattendedRepair.refuse(other.statement() + ", and this step would end it"));
     }
 
     void requirePrerequisites(HostSurvey reached) throws InterruptedException {

@@ -1,6 +1,7 @@
 package dev.quorate.change.runner;
 
 import dev.quorate.change.view.PlanHash;
+import dev.quorate.cluster.home.UnattendedRepair;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Confirmation;
 import dev.quorate.kernel.guard.Risk;
@@ -26,6 +27,7 @@ record OperatorQuestions(Invocation invocation) implements PlanQuestions {
 
     @Override
     public void ask(String question) {
+UnattendedRepair.refuse(question);
         if (invocation.given(PlanHash.APPROVE)) {
             invocation.note(question + ": continuing because of --approve");
             return;

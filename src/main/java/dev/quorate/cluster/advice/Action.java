@@ -348,6 +348,11 @@ public enum Action {
         return this == REPLACE_MEMBER || this == REPLACE_HOST || this == REBUILD_MEMBER;
     }
 
+    /** Whether it takes a member out of the member list, if only for a while. */
+    public boolean removesMember() {
+        return rejoinsMember() || this == REMOVE_MEMBER || this == SHRINK_CLUSTER || this == REPLACE_THROUGH_API;
+    }
+
     /** Whether it ends by starting the API servers that a recovery has stopped. */
     boolean startsApiServers() {
         return replacesAllData()

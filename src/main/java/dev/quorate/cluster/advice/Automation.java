@@ -7,7 +7,7 @@ import java.util.Set;
 public enum Automation {
     /** It is another diagnosis, which takes the place of the present one. */
     DIAGNOSIS,
-    /** It loses nothing and has no precondition, so {@code --yes} confirms it. */
+    /** Its action is declared routine, and it has no loss, precondition or side effect, so {@code --yes} confirms it. */
     UNATTENDED,
     /** Only a person at a terminal can confirm it. */
     ATTENDED,
@@ -37,9 +37,8 @@ public enum Automation {
             Action.REPLACE_THROUGH_API,
             Action.CONTINUE_REPLACEMENT);
 
-    /** These lose no data, but decide what the cluster is to be. */
-    private static final Set<Action> DECISIONS = EnumSet.of(
-            Action.CREATE_CLUSTER, Action.UPGRADE, Action.DOWNGRADE, Action.SHRINK_CLUSTER, Action.ADOPT_NODES);
+    /** Only these can run unattended. They bring back what the cluster was, and decide neither what it is to be nor whose data counts. */
+    private static final Set<Action> ROUTINE = EnumSet.of(Action.FETCH_SNAPSHOT, Action.SAVE_FROM_MEMBER, Action.FINISH_CREATION, Action.START_MEMBERS, Action.CONFIGURE_MEMBERS, Action.SET_OPTION, Action.REPAIR_OWNER, Action.REPLACE_MEMBER, Action.REBUILD_MEMBER, Action.REMOVE_MEMBER, Action.ADD_LEARNER, Action.UPDATE_PEER_URL, Action.PROMOTE_LEARNER, Action.MOVE_LEADER, Action.RECOVER_SPACE, Action.DISARM_ALARM, Action.DISARM_SPACE_ALARM, Action.INSTALL_CERTIFICATES, Action.RENEW_WITH_KUBEADM, Action.START_API_SERVERS, Action.FENCE);
 
     public static Automation of(Advice step) {
         Action action = step.action();
@@ -58,7 +57,7 @@ public enum Automation {
         boolean harmless = step.loss().isNothing()
                 && !step.conditional()
                 && step.sideEffects().isEmpty();
-        return harmless && !DECISIONS.contains(action) ? UNATTENDED : ATTENDED;
+        return harmless && ROUTINE.contains(action) ? UNATTENDED : ATTENDED;
     }
 
     public boolean runs() {

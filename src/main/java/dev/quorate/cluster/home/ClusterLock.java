@@ -4,6 +4,7 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.LockFile;
+import dev.quorate.base.job.Tolerated;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
@@ -89,7 +90,8 @@ public final class ClusterLock {
             return Optional.of(LockFile.holder(clusterDirectory.lock()))
                     .filter(holder -> process(holder).isPresent())
                     .map(holder -> new Holder(holder.split(" of ", 2)[0], holder));
-        } catch (IOException _) {
+        } catch (IOException e) {
+Tolerated.unreadable(clusterDirectory.lock(), e);
             return Optional.empty();
         }
     }

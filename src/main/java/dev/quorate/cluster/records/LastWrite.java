@@ -10,6 +10,7 @@ import dev.quorate.adapter.etcd.WatchResponse;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.AtomicFile;
 import dev.quorate.base.files.Sha256;
+import dev.quorate.base.job.Tolerated;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.state.StateFile;
 import dev.quorate.session.health.ClusterState;
@@ -49,8 +50,9 @@ public record LastWrite(ClusterDirectory cluster) {
         }
         try {
             update(client, leader.get().status().orElseThrow());
-        } catch (IOException | NumberFormatException | OperatorException _) {
+        } catch (IOException | NumberFormatException | OperatorException e) {
             // Without the checksum, a loss stays on record.
+Tolerated.failure("record the last write", e);
         }
     }
 

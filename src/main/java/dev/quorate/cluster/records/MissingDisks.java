@@ -1,6 +1,7 @@
 package dev.quorate.cluster.records;
 
 import dev.quorate.base.files.AtomicFile;
+import dev.quorate.base.job.Tolerated;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.state.StateFile;
 import java.io.IOException;
@@ -37,7 +38,8 @@ public record MissingDisks(List<Mount> disks) {
         try {
             return new MissingDisks(
                     Files.readAllLines(file(cluster)).stream().map(Mount::parse).toList());
-        } catch (IOException | InvalidPathException _) {
+        } catch (IOException | InvalidPathException e) {
+Tolerated.unreadable(file(cluster), e);
             return NONE;
         }
     }

@@ -3,6 +3,7 @@ package dev.quorate.cluster.records;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.AtomicFile;
+import dev.quorate.base.job.Tolerated;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.session.health.SizeLog;
 import java.io.IOException;
@@ -70,7 +71,8 @@ public record RevisionRecord(Path file, Instant time, long revision, boolean exa
                     file,
                     Files.getLastModifiedTime(file).toInstant(),
                     Long.parseLong(Files.readString(file).strip())));
-        } catch (IOException | NumberFormatException _) {
+        } catch (IOException | NumberFormatException e) {
+Tolerated.unreadable(file, e);
             return Optional.empty();
         }
     }

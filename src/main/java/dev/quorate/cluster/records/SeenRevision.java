@@ -6,6 +6,7 @@ import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.AtomicFile;
+import dev.quorate.base.job.Tolerated;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.identity.ClusterRecord;
 import dev.quorate.cluster.identity.RecordCopies;
@@ -96,8 +97,9 @@ public record SeenRevision(ClusterDirectory cluster) {
         if (adds) {
             try {
                 AtomicFile.write(file(header.clusterId()), header.revision() + " " + header.raftTerm() + "\n");
-            } catch (IOException _) {
+            } catch (IOException e) {
                 // The operator's command does not depend on this record.
+Tolerated.failure("record the revision", e);
             }
         }
     }
@@ -119,8 +121,9 @@ public record SeenRevision(ClusterDirectory cluster) {
             try (EtcdClient client = clients.connect(settings)) {
                 raiseTo(ClusterProbe.require(client, settings.timeouts()));
             }
-        } catch (OperatorException _) {
+        } catch (OperatorException e) {
             // The cluster is down, or this machine cannot connect to it. The next status reports that.
+Tolerated.failure("ask the cluster for its revision", e);
         }
     }
 
@@ -141,8 +144,9 @@ public record SeenRevision(ClusterDirectory cluster) {
                 Files.setLastModifiedTime(
                         earlier.file(), FileTime.from(seen.get().time()));
             }
-        } catch (IOException _) {
+        } catch (IOException e) {
             // The loss is still reported until the revision has caught up.
+Tolerated.failure("mark the loss in " + earlier.file(), e);
         }
     }
 
@@ -203,7 +207,8 @@ public record SeenRevision(ClusterDirectory cluster) {
                                     ? Break.NONE
                                     : Break.valueOf(line.group(3).toUpperCase(Locale.ROOT))))
                     : Optional.empty();
-        } catch (IOException | NumberFormatException _) {
+        } catch (IOException | NumberFormatException e) {
+Tolerated.unreadable(file, e);
             return Optional.empty();
         }
     }

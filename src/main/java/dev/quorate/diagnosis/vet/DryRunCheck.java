@@ -76,15 +76,16 @@ public record DryRunCheck(Planner planner, List<Cause> causes) {
         return result != null && result.changes() && result.obstacles().isEmpty();
     }
 
-    /** Advice about some members says what its plan would do besides. Advice about the whole cluster describes that itself. */
+    /** Advice says what its plan would do besides. Advice about the whole cluster already describes what happens to each member. */
     private Advice withSideEffects(Advice step) {
         DryRunResult result = planner.repairs().evidence().records().dryRuns().get(step.command());
-        if (result == null || (step.members().isEmpty() && step.action() != Action.START_MEMBERS)) {
-            return step;
-        }
+        if (result == null) {
+return step;
+}
+boolean aboutAll = step.members().isEmpty() && step.action() != Action.START_MEMBERS;
         Map<String, List<String>> members = new LinkedHashMap<>();
         result.sideEffects().stream()
-                .filter(effect -> !step.members().contains(effect.member()))
+                .filter(effect -> aboutAll ? effect.member().isEmpty() : !step.members().contains(effect.member()))
                 .forEach(effect -> members.computeIfAbsent(effect.action(), _ -> new ArrayList<>())
                         .add(effect.member()));
         return step.doingAlso(members.entrySet().stream()

@@ -5,10 +5,13 @@ import dev.quorate.adapter.etcd.Member;
 import dev.quorate.cluster.node.JoiningMember;
 import dev.quorate.cluster.node.MemberIdentity;
 import dev.quorate.cluster.node.RunningCluster;
+import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.session.health.ClusterState;
+import dev.quorate.session.health.VersionRise;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -61,9 +64,16 @@ public record RemoveMember(MemberIdentity leaving, RunningCluster cluster) imple
             }
             return leave.allowed()
                     ? StepState.needed(
-                            "afterwards " + leave.counted(), List.of(leave.change("member remove " + leaving.name())))
+                            "afterwards " + leave.counted(), changes(leave, state, client))
                     : leave.refusal();
         }
+    }
+
+    private List<Change> changes(QuorumPolicy.Decision leave, ClusterState state, EtcdClient client) {
+        List<Change> changes = new ArrayList<>(List.of(leave.change("member remove " + leaving.name())));
+        VersionRise.without(leaving.name(), state, client)
+                .ifPresent(rise -> changes.add(new Change.WarningChange("the removal will " + rise.effect())));
+        return changes;
     }
 
     @Override

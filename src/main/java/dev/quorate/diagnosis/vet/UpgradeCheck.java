@@ -1,0 +1,37 @@
+package dev.quorate.diagnosis.vet;
+
+import dev.quorate.cluster.advice.Advice;
+import dev.quorate.cluster.advice.RepairOptions;
+import dev.quorate.cluster.records.UnfinishedOperation;
+import dev.quorate.diagnosis.evidence.ClusterEvidence;
+import dev.quorate.session.health.Metrics;
+import dev.quorate.session.health.MetricsPeriod;
+import dev.quorate.session.health.VersionRise;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Makes a step say if it takes a partial upgrade past its way back, so that it does not run unattended. This needs no dry run, which
+ * may time out, and which a cluster without a cluster file does not have.
+ */
+record UpgradeCheck(ClusterEvidence evidence) {
+
+    RepairOptions of(RepairOptions options) {
+        return options.mapSteps(step -> rise(step)
+                .map(rise -> step.doingAlso(Stream.concat(step.sideEffects().stream(), Stream.of(rise.effect())).toList()))
+                .orElse(step));
+    }
+
+    private Optional<VersionRise> rise(Advice step) {
+        if (!step.action().removesMember()) {
+            return Optional.empty();
+        }
+        List<Metrics> metrics = evidence.readings().members().stream()
+                .flatMap(member -> member.metrics().stream())
+                .map(MetricsPeriod::after)
+                .toList();
+        boolean upgrading = evidence.records().unfinished().stream().anyMatch(each -> each.kind() == UnfinishedOperation.Kind.VERSION);
+        return evidence.state().flatMap(state -> VersionRise.without(step.members(), state, metrics, upgrading));
+    }
+}
