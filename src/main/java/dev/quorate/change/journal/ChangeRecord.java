@@ -39,7 +39,7 @@ public record ChangeRecord(ChangeOrder order, State state, String run, String co
                     true);
             return Optional.of(new ChangeRecord(order, State.valueOf(found.group(4)), found.group(5), found.group(6)));
         } catch (IllegalArgumentException e) {
-Tolerated.failure("read the record of a rolling change", e);
+            Tolerated.failure("read the record of a rolling change", e);
             return Optional.empty();
         }
     }

@@ -107,7 +107,7 @@ public record ChangeRecords(List<Node> members, Host here, ClusterDirectory clus
                     throw e;
                 }
                 Tolerated.failure("reach the record of the rolling change on " + member.name(), e);
-return Optional.<T>empty();
+                return Optional.<T>empty();
             }
         });
         return results.stream().flatMap(Optional::stream).toList();

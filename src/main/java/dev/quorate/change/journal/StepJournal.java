@@ -34,7 +34,7 @@ public record StepJournal(ClusterDirectory clusterDirectory, String command) {
                     file(), String.join(SEPARATOR, command, progress.name(), step.title(), step.target()) + "\n");
         } catch (IOException e) {
             // A later failure then mentions fewer steps.
-Tolerated.failure("write " + file(), e);
+            Tolerated.failure("write " + file(), e);
         }
     }
 
@@ -63,7 +63,7 @@ Tolerated.failure("write " + file(), e);
             }
         } catch (IOException e) {
             // The next run that succeeds tries again.
-Tolerated.failure("clear " + file(), e);
+            Tolerated.failure("clear " + file(), e);
         }
     }
 
@@ -75,7 +75,7 @@ Tolerated.failure("clear " + file(), e);
         try {
             return Files.readAllLines(file());
         } catch (IOException e) {
-Tolerated.unreadable(file(), e);
+            Tolerated.unreadable(file(), e);
             return List.of();
         }
     }

@@ -128,7 +128,7 @@ public final class ApiOperationRunner {
                     ? Optional.of(KnownCluster.withoutDraft(files.of(name), stateDirectory))
                     : Optional.empty();
         } catch (OperatorException e) {
-Tolerated.failure("read the cluster file", e);
+            Tolerated.failure("read the cluster file", e);
             return Optional.empty();
         }
     }

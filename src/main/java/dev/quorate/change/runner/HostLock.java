@@ -67,7 +67,7 @@ record HostLock(Host host, Path root, String unit, LockOwner claim, Duration lea
             return parse(host.output(command.within(LIMIT)));
         } catch (OperatorException e) {
             Tolerated.failure("use the cluster lock on " + host.name(), e);
-return new Unknown(e.failure());
+            return new Unknown(e.failure());
         }
     }
 

@@ -62,7 +62,7 @@ record LockOwner(String run, String console, LockKind kind, String holder) {
                     String.join("\0", machine, boot, directory.toRealPath().toString(), String.valueOf(inode));
             return Sha256.of(identity.getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
-Tolerated.failure("identify " + directory, e);
+            Tolerated.failure("identify " + directory, e);
             return otherwise;
         }
     }

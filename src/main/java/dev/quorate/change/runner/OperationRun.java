@@ -147,8 +147,8 @@ final class OperationRun implements AutoCloseable {
 
     void requireNothingToWaitFor(HostSurvey reached) {
         UnfinishedCheck underLock = unfinished.afresh();
-underLock.require(reached.fit(), tools, true);
-underLock.ended().forEach(other -> UnattendedRepair.refuse(other.statement() + ", and this step would end it"));
+        underLock.require(reached.fit(), tools, true);
+        underLock.ended().forEach(other -> UnattendedRepair.refuse(other.statement() + ", and this step would end it"));
     }
 
     void requirePrerequisites(HostSurvey reached) throws InterruptedException {

@@ -27,7 +27,7 @@ record OperatorQuestions(Invocation invocation) implements PlanQuestions {
 
     @Override
     public void ask(String question) {
-UnattendedRepair.refuse(question);
+        UnattendedRepair.refuse(question);
         if (invocation.given(PlanHash.APPROVE)) {
             invocation.note(question + ": continuing because of --approve");
             return;

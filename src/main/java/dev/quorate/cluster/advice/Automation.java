@@ -38,7 +38,28 @@ public enum Automation {
             Action.CONTINUE_REPLACEMENT);
 
     /** Only these can run unattended. They bring back what the cluster was, and decide neither what it is to be nor whose data counts. */
-    private static final Set<Action> ROUTINE = EnumSet.of(Action.FETCH_SNAPSHOT, Action.SAVE_FROM_MEMBER, Action.FINISH_CREATION, Action.START_MEMBERS, Action.CONFIGURE_MEMBERS, Action.SET_OPTION, Action.REPAIR_OWNER, Action.REPLACE_MEMBER, Action.REBUILD_MEMBER, Action.REMOVE_MEMBER, Action.ADD_LEARNER, Action.UPDATE_PEER_URL, Action.PROMOTE_LEARNER, Action.MOVE_LEADER, Action.RECOVER_SPACE, Action.DISARM_ALARM, Action.DISARM_SPACE_ALARM, Action.INSTALL_CERTIFICATES, Action.RENEW_WITH_KUBEADM, Action.START_API_SERVERS, Action.FENCE);
+    private static final Set<Action> ROUTINE = EnumSet.of(
+            Action.FETCH_SNAPSHOT,
+            Action.SAVE_FROM_MEMBER,
+            Action.FINISH_CREATION,
+            Action.START_MEMBERS,
+            Action.CONFIGURE_MEMBERS,
+            Action.SET_OPTION,
+            Action.REPAIR_OWNER,
+            Action.REPLACE_MEMBER,
+            Action.REBUILD_MEMBER,
+            Action.REMOVE_MEMBER,
+            Action.ADD_LEARNER,
+            Action.UPDATE_PEER_URL,
+            Action.PROMOTE_LEARNER,
+            Action.MOVE_LEADER,
+            Action.RECOVER_SPACE,
+            Action.DISARM_ALARM,
+            Action.DISARM_SPACE_ALARM,
+            Action.INSTALL_CERTIFICATES,
+            Action.RENEW_WITH_KUBEADM,
+            Action.START_API_SERVERS,
+            Action.FENCE);
 
     public static Automation of(Advice step) {
         Action action = step.action();

@@ -91,7 +91,7 @@ public final class ClusterLock {
                     .filter(holder -> process(holder).isPresent())
                     .map(holder -> new Holder(holder.split(" of ", 2)[0], holder));
         } catch (IOException e) {
-Tolerated.unreadable(clusterDirectory.lock(), e);
+            Tolerated.unreadable(clusterDirectory.lock(), e);
             return Optional.empty();
         }
     }

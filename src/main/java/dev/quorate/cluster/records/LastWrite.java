@@ -52,7 +52,7 @@ public record LastWrite(ClusterDirectory cluster) {
             update(client, leader.get().status().orElseThrow());
         } catch (IOException | NumberFormatException | OperatorException e) {
             // Without the checksum, a loss stays on record.
-Tolerated.failure("record the last write", e);
+            Tolerated.failure("record the last write", e);
         }
     }
 

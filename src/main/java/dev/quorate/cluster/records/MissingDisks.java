@@ -39,7 +39,7 @@ public record MissingDisks(List<Mount> disks) {
             return new MissingDisks(
                     Files.readAllLines(file(cluster)).stream().map(Mount::parse).toList());
         } catch (IOException | InvalidPathException e) {
-Tolerated.unreadable(file(cluster), e);
+            Tolerated.unreadable(file(cluster), e);
             return NONE;
         }
     }

@@ -72,7 +72,7 @@ public record RevisionRecord(Path file, Instant time, long revision, boolean exa
                     Files.getLastModifiedTime(file).toInstant(),
                     Long.parseLong(Files.readString(file).strip())));
         } catch (IOException | NumberFormatException e) {
-Tolerated.unreadable(file, e);
+            Tolerated.unreadable(file, e);
             return Optional.empty();
         }
     }

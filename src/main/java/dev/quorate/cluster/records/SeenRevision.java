@@ -99,7 +99,7 @@ public record SeenRevision(ClusterDirectory cluster) {
                 AtomicFile.write(file(header.clusterId()), header.revision() + " " + header.raftTerm() + "\n");
             } catch (IOException e) {
                 // The operator's command does not depend on this record.
-Tolerated.failure("record the revision", e);
+                Tolerated.failure("record the revision", e);
             }
         }
     }
@@ -123,7 +123,7 @@ Tolerated.failure("record the revision", e);
             }
         } catch (OperatorException e) {
             // The cluster is down, or this machine cannot connect to it. The next status reports that.
-Tolerated.failure("ask the cluster for its revision", e);
+            Tolerated.failure("ask the cluster for its revision", e);
         }
     }
 
@@ -146,7 +146,7 @@ Tolerated.failure("ask the cluster for its revision", e);
             }
         } catch (IOException e) {
             // The loss is still reported until the revision has caught up.
-Tolerated.failure("mark the loss in " + earlier.file(), e);
+            Tolerated.failure("mark the loss in " + earlier.file(), e);
         }
     }
 
@@ -208,7 +208,7 @@ Tolerated.failure("mark the loss in " + earlier.file(), e);
                                     : Break.valueOf(line.group(3).toUpperCase(Locale.ROOT))))
                     : Optional.empty();
         } catch (IOException | NumberFormatException e) {
-Tolerated.unreadable(file, e);
+            Tolerated.unreadable(file, e);
             return Optional.empty();
         }
     }

@@ -80,12 +80,13 @@ public record DryRunCheck(Planner planner, List<Cause> causes) {
     private Advice withSideEffects(Advice step) {
         DryRunResult result = planner.repairs().evidence().records().dryRuns().get(step.command());
         if (result == null) {
-return step;
-}
-boolean aboutAll = step.members().isEmpty() && step.action() != Action.START_MEMBERS;
+            return step;
+        }
+        boolean aboutAll = step.members().isEmpty() && step.action() != Action.START_MEMBERS;
         Map<String, List<String>> members = new LinkedHashMap<>();
         result.sideEffects().stream()
-                .filter(effect -> aboutAll ? effect.member().isEmpty() : !step.members().contains(effect.member()))
+                .filter(effect ->
+                        aboutAll ? effect.member().isEmpty() : !step.members().contains(effect.member()))
                 .forEach(effect -> members.computeIfAbsent(effect.action(), _ -> new ArrayList<>())
                         .add(effect.member()));
         return step.doingAlso(members.entrySet().stream()

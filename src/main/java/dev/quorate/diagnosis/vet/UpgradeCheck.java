@@ -19,7 +19,8 @@ record UpgradeCheck(ClusterEvidence evidence) {
 
     RepairOptions of(RepairOptions options) {
         return options.mapSteps(step -> rise(step)
-                .map(rise -> step.doingAlso(Stream.concat(step.sideEffects().stream(), Stream.of(rise.effect())).toList()))
+                .map(rise -> step.doingAlso(Stream.concat(step.sideEffects().stream(), Stream.of(rise.effect()))
+                        .toList()))
                 .orElse(step));
     }
 
@@ -31,7 +32,8 @@ record UpgradeCheck(ClusterEvidence evidence) {
                 .flatMap(member -> member.metrics().stream())
                 .map(MetricsPeriod::after)
                 .toList();
-        boolean upgrading = evidence.records().unfinished().stream().anyMatch(each -> each.kind() == UnfinishedOperation.Kind.VERSION);
+        boolean upgrading = evidence.records().unfinished().stream()
+                .anyMatch(each -> each.kind() == UnfinishedOperation.Kind.VERSION);
         return evidence.state().flatMap(state -> VersionRise.without(step.members(), state, metrics, upgrading));
     }
 }

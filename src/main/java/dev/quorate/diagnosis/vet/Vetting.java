@@ -23,7 +23,7 @@ public record Vetting(Planner planner) {
         options = new RuntimeCheck(repairs).of(options);
         options = new FailedRepairCheck(planner, causes).of(options);
         options = new DryRunCheck(planner, causes).of(options);
-options = new UpgradeCheck(repairs.evidence()).of(options);
+        options = new UpgradeCheck(repairs.evidence()).of(options);
         return new Result(exclusions.withoutStarts(new GoalCheck(planner).of(options)), causes);
     }
 

@@ -26,7 +26,8 @@ public record VersionRise(EtcdVersion to) {
      * @param metrics of any members
      * @param upgrading whether an upgrade is known to be unfinished; decides if nothing shows the cluster version
      */
-    public static Optional<VersionRise> without(List<String> leaving, ClusterState state, List<Metrics> metrics, boolean upgrading) {
+    public static Optional<VersionRise> without(
+            List<String> leaving, ClusterState state, List<Metrics> metrics, boolean upgrading) {
         if (state.downgradeTarget().isPresent()) {
             return Optional.empty();
         }
@@ -36,7 +37,8 @@ public record VersionRise(EtcdVersion to) {
                 .map(Map.Entry::getKey)
                 .findFirst()
                 // A cluster in which a member has never started has the version 3.0, and is not being upgraded.
-                .filter(staying -> present.map(now -> now.minor() + 1 == staying.minor()).orElse(upgrading))
+                .filter(staying ->
+                        present.map(now -> now.minor() + 1 == staying.minor()).orElse(upgrading))
                 .map(VersionRise::new);
     }
 

@@ -59,7 +59,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 class OperationRunnerTest {
 
     private static final Path FLAG = Path.of("/etc/flag");
-private static final UnfinishedOperation SHRINK = UnfinishedOperation.of(UnfinishedOperation.Kind.SHRINK, "cluster shrink etcd3", "prod").about("etcd3").in(UnfinishedOperation.State.RUNNING, "alice@laptop");
+    private static final UnfinishedOperation SHRINK = UnfinishedOperation.of(
+                    UnfinishedOperation.Kind.SHRINK, "cluster shrink etcd3", "prod")
+            .about("etcd3")
+            .in(UnfinishedOperation.State.RUNNING, "alice@laptop");
 
     @TempDir
     private Path home;
@@ -73,7 +76,7 @@ private static final UnfinishedOperation SHRINK = UnfinishedOperation.of(Unfinis
 
         private final boolean needsAll;
         private boolean asksOnItsWay;
-private Optional<UnfinishedOperation> record = Optional.empty();
+        private Optional<UnfinishedOperation> record = Optional.empty();
         private Runnable meanwhile = () -> {};
 
         RaiseFlag(boolean needsAll) {
@@ -87,16 +90,16 @@ private Optional<UnfinishedOperation> record = Optional.empty();
         }
 
         RaiseFlag recordedAs(UnfinishedOperation operation) {
-record = Optional.of(operation);
-return this;
-}
+            record = Optional.of(operation);
+            return this;
+        }
 
-@Override
-public Optional<UnfinishedOperation> record(KnownCluster cluster) {
-return record;
-}
+        @Override
+        public Optional<UnfinishedOperation> record(KnownCluster cluster) {
+            return record;
+        }
 
-RaiseFlag askingBeforeTheLast() {
+        RaiseFlag askingBeforeTheLast() {
             asksOnItsWay = true;
             return this;
         }
@@ -382,92 +385,106 @@ RaiseFlag askingBeforeTheLast() {
     }
 
     @Test
-void anOperationThatIsPartOfACommandNeedsTheLockToo() {
-lockedByColleague();
+    void anOperationThatIsPartOfACommandNeedsTheLockToo() {
+        lockedByColleague();
 
-assertThatThrownBy(() -> TestRuns.change(runner(), cluster, new RaiseFlag(true), PlanListener.NONE)).hasMessageContaining("another console is changing prod");
+        assertThatThrownBy(() -> TestRuns.change(runner(), cluster, new RaiseFlag(true), PlanListener.NONE))
+                .hasMessageContaining("another console is changing prod");
 
-assertThat(flags()).isEmpty();
-}
+        assertThat(flags()).isEmpty();
+    }
 
-@Test
-void anAbortAbandonsAShrinkOnlyWhenItsConsoleHasStopped() throws Exception {
-journal().put(SHRINK);
-var abort = new ChangeAbort(runner(), line(), cluster);
+    @Test
+    void anAbortAbandonsAShrinkOnlyWhenItsConsoleHasStopped() throws Exception {
+        journal().put(SHRINK);
+        var abort = new ChangeAbort(runner(), line(), cluster);
 
-assertThatThrownBy(() -> ClusterLock.during(cluster.clusterDirectory(), "cluster shrink", Clock.systemUTC(), abort::run))
-.hasMessage("'cluster shrink etcd3' is running now, and 'cluster abort' cannot stop it");
-assertThat(journal().read()).containsExactly(SHRINK);
+        assertThatThrownBy(() ->
+                        ClusterLock.during(cluster.clusterDirectory(), "cluster shrink", Clock.systemUTC(), abort::run))
+                .hasMessage("'cluster shrink etcd3' is running now, and 'cluster abort' cannot stop it");
+        assertThat(journal().read()).containsExactly(SHRINK);
 
-assertThat(abort.run()).isTrue();
-assertThat(journal().read()).isEmpty();
-}
+        assertThat(abort.run()).isTrue();
+        assertThat(journal().read()).isEmpty();
+    }
 
-@Test
-void anAbortDoesNotAbandonAShrinkThatRunsOnAnotherMachine() throws Exception {
-journal().put(SHRINK);
-lockedByColleague();
+    @Test
+    void anAbortDoesNotAbandonAShrinkThatRunsOnAnotherMachine() throws Exception {
+        journal().put(SHRINK);
+        lockedByColleague();
 
-assertThatThrownBy(new ChangeAbort(runner(), line(), cluster)::run).hasMessageContaining("cannot abandon 'cluster shrink etcd3': another console is changing prod");
+        assertThatThrownBy(new ChangeAbort(runner(), line(), cluster)::run)
+                .hasMessageContaining("cannot abandon 'cluster shrink etcd3': another console is changing prod");
 
-assertThat(journal().read()).containsExactly(SHRINK);
-}
+        assertThat(journal().read()).containsExactly(SHRINK);
+    }
 
-@Test
-void anUnattendedRepairStopsAtAQuestionOnTheWay() {
-try (var _ = new UnattendedRepair(true)) {
-assertThatThrownBy(() -> runner().run(line().assumingYes(), cluster, new RaiseFlag(true).askingBeforeTheLast())).hasMessageContaining("does not decide this: the last flag cannot be lowered");
-}
+    @Test
+    void anUnattendedRepairStopsAtAQuestionOnTheWay() {
+        try (var _ = new UnattendedRepair(true)) {
+            assertThatThrownBy(() ->
+                            runner().run(line().assumingYes(), cluster, new RaiseFlag(true).askingBeforeTheLast()))
+                    .hasMessageContaining("does not decide this: the last flag cannot be lowered");
+        }
 
-assertThat(flags()).containsExactly("etcd1", "etcd2");
-}
+        assertThat(flags()).containsExactly("etcd1", "etcd2");
+    }
 
-@Test
-void anUnattendedRepairEndsNoOtherOperation() throws Exception {
-journal().put(SHRINK);
-var replacement = UnfinishedOperation.of(UnfinishedOperation.Kind.REPLACEMENT, "member replace etcd3", "prod").about("etcd3");
+    @Test
+    void anUnattendedRepairEndsNoOtherOperation() throws Exception {
+        journal().put(SHRINK);
+        var replacement = UnfinishedOperation.of(UnfinishedOperation.Kind.REPLACEMENT, "member replace etcd3", "prod")
+                .about("etcd3");
 
-try (var _ = new UnattendedRepair(true)) {
-assertThatThrownBy(() -> runner().run(line().assumingYes(), cluster, new RaiseFlag(true).recordedAs(replacement))).hasMessageContaining("this step would end it");
-}
+        try (var _ = new UnattendedRepair(true)) {
+            assertThatThrownBy(() ->
+                            runner().run(line().assumingYes(), cluster, new RaiseFlag(true).recordedAs(replacement)))
+                    .hasMessageContaining("this step would end it");
+        }
 
-assertThat(flags()).isEmpty();
-}
+        assertThat(flags()).isEmpty();
+    }
 
-@Test
-void warnsAndGoesOnIfTheJournalCannotBeWritten() throws Exception {
-Path directory = cluster.clusterDirectory().operations().getParent();
-Files.createDirectories(directory.getParent());
-Files.writeString(directory, "not a directory");
-List<String> warnings = new ArrayList<>();
-var recorder = new OperationRecorder(new RaiseFlag(true).recordedAs(SHRINK), runner().access().offline(cluster), warnings::add);
+    @Test
+    void warnsAndGoesOnIfTheJournalCannotBeWritten() throws Exception {
+        Path directory = cluster.clusterDirectory().operations().getParent();
+        Files.createDirectories(directory.getParent());
+        Files.writeString(directory, "not a directory");
+        List<String> warnings = new ArrayList<>();
+        var recorder = new OperationRecorder(
+                new RaiseFlag(true).recordedAs(SHRINK), runner().access().offline(cluster), warnings::add);
 
-recorder.before(new KeepRecord(hosts.get("etcd1"), "raise flag", FLAG, Optional.of("up")));
+        recorder.before(new KeepRecord(hosts.get("etcd1"), "raise flag", FLAG, Optional.of("up")));
 
-assertThat(warnings).singleElement().asString().contains("cannot write", "run 'cluster shrink etcd3 prod'");
-}
+        assertThat(warnings).singleElement().asString().contains("cannot write", "run 'cluster shrink etcd3 prod'");
+    }
 
-@Test
-void saysIfTheHostsCouldNotBeAskedWhatIsUnfinished() throws Exception {
-JoinedMembers.keep(cluster.clusterDirectory(), cluster.spec());
-journal().put(SHRINK);
-ClusterServices access = runner().access();
+    @Test
+    void saysIfTheHostsCouldNotBeAskedWhatIsUnfinished() throws Exception {
+        JoinedMembers.keep(cluster.clusterDirectory(), cluster.spec());
+        journal().put(SHRINK);
+        ClusterServices access = runner().access();
 
-UnfinishedSurvey found = access.unfinished(cluster, access.offline(cluster).all());
+        UnfinishedSurvey found =
+                access.unfinished(cluster, access.offline(cluster).all());
 
-assertThat(found.operations()).singleElement().matches(SHRINK::isSameAs);
-assertThat(found.unchecked()).isPresent();
-}
+        assertThat(found.operations()).singleElement().matches(SHRINK::isSameAs);
+        assertThat(found.unchecked()).isPresent();
+    }
 
-private void lockedByColleague() {
-hosts.put("etcd1", new FakeHost("etcd1").answering("true", "").answeringBeginning("sh -c", "held cluster shrink etcd3 of alice@laptop"));
-}
+    private void lockedByColleague() {
+        hosts.put(
+                "etcd1",
+                new FakeHost("etcd1")
+                        .answering("true", "")
+                        .answeringBeginning("sh -c", "held cluster shrink etcd3 of alice@laptop"));
+    }
 
-private OperationJournal journal() {
-return new OperationJournal(cluster.clusterDirectory());
-}
+    private OperationJournal journal() {
+        return new OperationJournal(cluster.clusterDirectory());
+    }
 
-private List<String> flags() {
+    private List<String> flags() {
         return hosts.values().stream()
                 .filter(host -> host.files().stat(FLAG).isPresent())
                 .map(FakeHost::name)

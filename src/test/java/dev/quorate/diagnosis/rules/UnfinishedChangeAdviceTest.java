@@ -22,27 +22,38 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class UnfinishedChangeAdviceTest {
 
-private final ClusterEvidence wiped = new BrokenCluster().serving().serving().withoutData().evidence();
+    private final ClusterEvidence wiped =
+            new BrokenCluster().serving().serving().withoutData().evidence();
 
-/** The members that serve run etcd 3.5. */
-@ParameterizedTest
-@CsvSource({"3.4, false, ATTENDED", "3.5, true, UNATTENDED", "3.0, false, UNATTENDED", "unknown, true, ATTENDED", "unknown, false, UNATTENDED"})
-void aPersonDecidesOnAReplacementThatRaisesTheClusterVersion(String version, boolean recorded, Automation expected) {
-MemberReadings member = SampleReadings.readings(1, SampleReadings.status(1, 10), "etcd_cluster_version{cluster_version=\"%s\"} 1".formatted(version));
-var upgrade = UnfinishedOperation.of(UnfinishedOperation.Kind.VERSION, "cluster upgrade 3.5.30", "prod");
-ClusterEvidence evidence = wiped.with(wiped.depth(), Readings.of(List.of(member), Readings.Backups.NONE))
-.with(wiped.records().withUnfinished(recorded ? List.of(upgrade) : List.of(), Optional.empty()));
+    /** The members that serve run etcd 3.5. */
+    @ParameterizedTest
+    @CsvSource({
+        "3.4, false, ATTENDED",
+        "3.5, true, UNATTENDED",
+        "3.0, false, UNATTENDED",
+        "unknown, true, ATTENDED",
+        "unknown, false, UNATTENDED"
+    })
+    void aPersonDecidesOnAReplacementThatRaisesTheClusterVersion(
+            String version, boolean recorded, Automation expected) {
+        MemberReadings member = SampleReadings.readings(
+                1, SampleReadings.status(1, 10), "etcd_cluster_version{cluster_version=\"%s\"} 1".formatted(version));
+        var upgrade = UnfinishedOperation.of(UnfinishedOperation.Kind.VERSION, "cluster upgrade 3.5.30", "prod");
+        ClusterEvidence evidence = wiped.with(wiped.depth(), Readings.of(List.of(member), Readings.Backups.NONE))
+                .with(wiped.records().withUnfinished(recorded ? List.of(upgrade) : List.of(), Optional.empty()));
 
-Advice step = DiagnosisRules.assess(evidence).diagnosis().advice().getFirst();
+        Advice step = DiagnosisRules.assess(evidence).diagnosis().advice().getFirst();
 
-assertThat(step.action()).isEqualTo(Action.REPLACE_MEMBER);
-assertThat(Automation.of(step)).isEqualTo(expected);
-}
+        assertThat(step.action()).isEqualTo(Action.REPLACE_MEMBER);
+        assertThat(Automation.of(step)).isEqualTo(expected);
+    }
 
-@Test
-void hostsThatCouldNotBeAskedAreReportedAsNotChecked() {
-ClusterEvidence evidence = wiped.with(wiped.records().withUnfinished(List.of(), Optional.of(Failure.of(ExitCode.IO, "permission denied"))));
+    @Test
+    void hostsThatCouldNotBeAskedAreReportedAsNotChecked() {
+        ClusterEvidence evidence = wiped.with(
+                wiped.records().withUnfinished(List.of(), Optional.of(Failure.of(ExitCode.IO, "permission denied"))));
 
-assertThat(Observation.notChecked(new EvidenceObservations(evidence).unchecked())).contains("not checked: unfinished changes of other consoles (permission denied)");
-}
+        assertThat(Observation.notChecked(new EvidenceObservations(evidence).unchecked()))
+                .contains("not checked: unfinished changes of other consoles (permission denied)");
+    }
 }

@@ -63,8 +63,7 @@ public record RemoveMember(MemberIdentity leaving, RunningCluster cluster) imple
                         "connect with an endpoint for every running member, for example by forwarding a port to each");
             }
             return leave.allowed()
-                    ? StepState.needed(
-                            "afterwards " + leave.counted(), changes(leave, state, client))
+                    ? StepState.needed("afterwards " + leave.counted(), changes(leave, state, client))
                     : leave.refusal();
         }
     }

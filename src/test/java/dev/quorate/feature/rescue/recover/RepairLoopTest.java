@@ -77,7 +77,7 @@ class RepairLoopTest {
                 RepairOptions.of(step(Action.FORCE_NEW_CLUSTER).losing(Loss.NONE.with(Loss.V2.LOST))),
                 RepairOptions.of(START.doingAlso(List.of("restart etcd3"))),
                 RepairOptions.of(step(Action.CREATE_CLUSTER)),
-RepairOptions.of(step(Action.ABORT_RECOVERY)),
+                RepairOptions.of(step(Action.ABORT_RECOVERY)),
                 RepairOptions.of(
                         FOUND.advise(Action.FORCE_NEW_CLUSTER, List.of("m")).losing(FORCE.loss())));
     }
