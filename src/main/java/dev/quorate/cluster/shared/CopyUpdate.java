@@ -4,6 +4,7 @@ import dev.quorate.model.spec.file.ClusterFile;
 import dev.quorate.model.spec.file.FileSettings;
 import dev.quorate.model.spec.file.PortableFile;
 import dev.quorate.model.spec.file.SettingPath;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
@@ -51,6 +52,13 @@ public record CopyUpdate(CopyComparison comparison, SharedRecord record, boolean
         PortableFile saved = copy().savedFile();
         PortableFile file = record.files().clusterFile().isEmpty() ? saved : merged(saved, notes);
         dropObsolete(notes);
+        Path path = copy().cluster().clusterDirectory().file();
+        if (!file.equals(saved)
+                && Files.exists(path)
+                && !ClusterFile.read(path).faults().isEmpty()) {
+            notes.accept("warning: %1$s has errors, so your edits cannot be merged; they are kept in %1$s.before"
+                    .formatted(path));
+        }
         copy().update(chosen(), file);
     }
 
@@ -58,6 +66,12 @@ public record CopyUpdate(CopyComparison comparison, SharedRecord record, boolean
     public void applyExceptFile(Consumer<String> notes) {
         dropObsolete(notes);
         copy().updateExceptFile(chosen());
+    }
+
+    /** Accepts the record beside a cluster file that was just derived from the hosts, and so says what they run. */
+    public void applyAfterAdoption(Consumer<String> notes) {
+        dropObsolete(notes);
+        copy().updateAfterAdoption(chosen());
     }
 
     private void dropObsolete(Consumer<String> notes) {

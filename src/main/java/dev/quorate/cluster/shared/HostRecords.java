@@ -54,7 +54,8 @@ public record HostRecords(List<HostRecord> hosts) {
     static Optional<SharedRecord> parse(String text, ClusterSpec cluster) {
         return SharedRecordText.parse(text)
                 .flatMap(record ->
-                        record.files().fromHost(cluster, record.name()).map(record::with));
+                        record.files().fromHost(cluster, record.name()).map(record::with))
+                .map(EarlierRecord::withoutDraft);
     }
 
     public List<SharedRecord> records() {

@@ -3,12 +3,17 @@ package dev.quorate.cluster.shared;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.AtomicFile;
+import dev.quorate.cluster.home.AppliedJournal;
+import dev.quorate.cluster.home.AppliedSettings;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.node.MemberOwner;
+import dev.quorate.cluster.node.OwnerTask;
 import dev.quorate.cluster.records.OperationJournal;
 import dev.quorate.cluster.records.RevisionRecord;
 import dev.quorate.cluster.records.UnfinishedOperations;
 import dev.quorate.cluster.state.StateFile;
+import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.file.ClusterFile;
 import dev.quorate.model.spec.file.PortableFile;
 import java.io.IOException;
@@ -29,7 +34,7 @@ public record LocalCopy(KnownCluster cluster) {
 
     /** The version of the record that {@code directory} was last equal to; empty if there is none, or if it is damaged. */
     public static Optional<SharedRecord> baseOf(ClusterDirectory directory) {
-        return read(directory.sharedBase()).flatMap(SharedRecordText::parse);
+        return read(directory.sharedBase()).flatMap(SharedRecordText::parse).map(EarlierRecord::withoutDraft);
     }
 
     private ClusterDirectory directory() {
@@ -40,6 +45,7 @@ public record LocalCopy(KnownCluster cluster) {
     public Optional<SharedRecord> base(Collection<SharedRecord> onHosts) {
         return read(pending())
                 .flatMap(SharedRecordText::parse)
+                .map(EarlierRecord::withoutDraft)
                 .filter(sent -> onHosts.stream().anyMatch(copy -> copy.includes(sent)))
                 .or(() -> baseOf(directory()));
     }
@@ -76,6 +82,22 @@ public record LocalCopy(KnownCluster cluster) {
                 .orElseGet(() -> new PortableFile(cluster.document().text()));
     }
 
+    /** The file that the members run, or that an unfinished change is giving them. This is what colleagues get, and never a draft. */
+    private PortableFile fileInForce() {
+        if (cluster.isNew() || !canHaveDraft(cluster.spec())) {
+            return savedFile();
+        }
+        return AppliedSettings.read(directory())
+                .inForce()
+                .map(file -> new PortableFile(file.text()))
+                .orElseGet(this::savedFile);
+    }
+
+    /** A file that Quorate cannot apply only describes its cluster. */
+    static boolean canHaveDraft(ClusterSpec cluster) {
+        return MemberOwner.of(cluster).allows(OwnerTask.CONFIGURE);
+    }
+
     /** The file of {@code --file}, without what the command has changed in memory; empty if the saved file is used. */
     public Optional<PortableFile> externalFile() {
         Path given = cluster.document().file().toAbsolutePath().normalize();
@@ -94,7 +116,7 @@ public record LocalCopy(KnownCluster cluster) {
     public SharedFiles files() {
         Map<String, String> texts = new TreeMap<>();
         journalFiles().forEach(name -> read(path(name)).ifPresent(text -> texts.put(name, text)));
-        texts.put(ClusterFile.NAME, savedFile().text());
+        texts.put(ClusterFile.NAME, fileInForce().text());
         texts.put(StateFile.OPERATIONS.fileName(), OperationJournal.text(new OperationJournal(directory()).read()));
         UnfinishedOperations.rotationStep(directory())
                 .ifPresent(step -> texts.put(StateFile.ROTATION.fileName(), step + "\n"));
@@ -139,8 +161,13 @@ public record LocalCopy(KnownCluster cluster) {
         updateJournal(record, file, _ -> false);
     }
 
-    /** Like {@link #update}, but the cluster file stays as it is, with what is known about its origin. */
-    public void updateExceptFile(SharedRecord record) {
+    /** Like {@link #update}, but the cluster file stays as it is, as a draft. */
+    void updateExceptFile(SharedRecord record) {
+        updateJournal(record, savedFile(), _ -> false);
+    }
+
+    /** For a cluster file that was just derived from the hosts. It stays as it is, with what is known about its origin. */
+    void updateAfterAdoption(SharedRecord record) {
         boolean exists = !cluster.isNew();
         Predicate<StateFile> kept = kind -> exists
                 && kind.trait() == StateFile.Trait.DESCRIBES_FILE
@@ -156,12 +183,11 @@ public record LocalCopy(KnownCluster cluster) {
             setBase(record); // the chart may have been scaled since
             return;
         }
-        Map<String, String> texts = journalOf(record, file);
-        if (!SharedFiles.areOnlyOfRecoveries(cluster.spec())
-                && !SharedBackups.services(read(directory().backupServices()).orElse(""))
-                        .equals(record.files().text(StateFile.BACKUP_SERVICES).orElse(""))) {
-            delete(directory().schedule()); // that check was of other timers
-        }
+        // A draft may have the SSH host of another machine, or a secret option that no member has.
+        PortableFile local = file.shared().equals(record.files().settings()) ? file : fileInForce();
+        Map<String, String> texts = journalOf(record, local);
+        Optional<String> inForce = Optional.ofNullable(texts.remove(ClusterFile.NAME));
+        dropCheckOfOtherTimers(record);
         if (RevisionRecord.of(directory()).isEmpty()) {
             RevisionRecord.write(directory(), 0);
         }
@@ -172,7 +198,18 @@ public record LocalCopy(KnownCluster cluster) {
         texts.keySet().removeIf(kept);
         texts.forEach((name, text) -> write(path(name), text));
         delete(directory().unfinished());
+        Optional.ofNullable(texts.get(StateFile.APPLIED.fileName()))
+                .ifPresent(applied ->
+                        new AppliedJournal(directory()).setTarget(inForce.filter(text -> !text.equals(applied))));
         setBase(record);
+    }
+
+    private void dropCheckOfOtherTimers(SharedRecord record) {
+        String own = SharedBackups.services(read(directory().backupServices()).orElse(""));
+        if (!SharedFiles.areOnlyOfRecoveries(cluster.spec())
+                && !own.equals(record.files().text(StateFile.BACKUP_SERVICES).orElse(""))) {
+            delete(directory().schedule());
+        }
     }
 
     private Map<String, String> journalOf(SharedRecord record, PortableFile file) {
@@ -182,7 +219,6 @@ public record LocalCopy(KnownCluster cluster) {
                         ? file.with(new PortableFile(text).shared()).text()
                         : text);
         Map<String, String> texts = new TreeMap<>(theirs.texts());
-        texts.remove(ClusterFile.NAME);
         if (!SharedFiles.areOnlyOfRecoveries(cluster.spec())) {
             read(directory().backups())
                     .ifPresent(own -> texts.merge(

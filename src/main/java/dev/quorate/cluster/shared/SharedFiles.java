@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /**
  * The files of a cluster's directory that a colleague needs.
  *
- * @param texts by their names in {@code journal}, and the cluster file
+ * @param texts by their names in {@code journal}, and the cluster file that is in force
  */
 public record SharedFiles(Map<String, String> texts) {
 
@@ -75,7 +75,7 @@ public record SharedFiles(Map<String, String> texts) {
         return clusterFile().map(PortableFile::shared).orElse(new FileSettings(Map.of()));
     }
 
-    /** These files, as they were before the edits of the cluster file that have not been applied. */
+    /** These files, with the cluster file that all members matched last. */
     public SharedFiles asApplied() {
         return map((name, text) ->
                 name.equals(ClusterFile.NAME) ? text(StateFile.APPLIED).orElse(text) : text);

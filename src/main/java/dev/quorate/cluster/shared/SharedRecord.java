@@ -15,14 +15,14 @@ import java.util.stream.Stream;
  *
  * @param id random, and new with every version
  * @param ancestors the versions that this one replaces, the latest first
- * @param filesSince the version in which the files last changed. Earlier releases did not record that, so it is then this version
+ * @param filesSince the version in which the files last changed; empty in an {@link EarlierRecord}
  * @param name of the cluster, as its first author called it
  * @param changes in the order in which they were made
  */
 public record SharedRecord(
         String id,
         List<String> ancestors,
-        String filesSince,
+        Optional<String> filesSince,
         String name,
         List<RecordedChange> changes,
         ReplacedSettings replaced,
@@ -41,7 +41,7 @@ public record SharedRecord(
     /** What the first version of a cluster's record follows. It is never stored. */
     public static SharedRecord origin(String name, SharedFiles files) {
         String id = randomId();
-        return new SharedRecord(id, List.of(), id, name, List.of(), ReplacedSettings.NONE, files);
+        return new SharedRecord(id, List.of(), Optional.of(id), name, List.of(), ReplacedSettings.NONE, files);
     }
 
     private static String randomId() {
@@ -81,7 +81,7 @@ public record SharedRecord(
     }
 
     private boolean covers(SharedRecord other) {
-        return includes(other.filesSince) || (isRelatedTo(other) && files.isSameAs(other.files));
+        return includes(other.filesSince.orElse(other.id)) || (isRelatedTo(other) && files.isSameAs(other.files));
     }
 
     private SharedRecord withChangesOf(List<SharedRecord> sides) {
@@ -109,8 +109,8 @@ public record SharedRecord(
 
     public SharedRecord next(List<RecordedChange> allChanges, ReplacedSettings allReplaced, SharedFiles newFiles) {
         String next = randomId();
-        String since = newFiles.isSameAs(files) ? filesSince : next;
-        return new SharedRecord(next, history().toList(), since, name, allChanges, allReplaced, newFiles);
+        String since = newFiles.isSameAs(files) ? filesSince.orElse(id) : next;
+        return new SharedRecord(next, history().toList(), Optional.of(since), name, allChanges, allReplaced, newFiles);
     }
 
     /** This version as the one that was chosen over {@code others}, so that its successor replaces them too. */

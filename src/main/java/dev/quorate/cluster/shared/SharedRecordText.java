@@ -36,9 +36,7 @@ final class SharedRecordText {
                 "id " + record.id(),
                 "ancestors " + String.join(" ", record.ancestors()),
                 "name " + record.name()));
-        if (!record.filesSince().equals(record.id())) {
-            lines.add("files-since " + record.filesSince());
-        }
+        record.filesSince().ifPresent(version -> lines.add("files-since " + version));
         record.changes()
                 .forEach(change -> lines.add("change "
                         + String.join(
@@ -95,14 +93,13 @@ final class SharedRecordText {
         if (!NodeSpec.isValidName(name)) {
             throw new IllegalArgumentException("invalid name");
         }
-        String id = id(values(lines, "id").findFirst().orElse(""));
         return new SharedRecord(
-                id,
+                id(values(lines, "id").findFirst().orElse("")),
                 values(lines, "ancestors")
                         .flatMap(line -> Stream.of(line.split(" ")))
                         .map(SharedRecordText::id)
                         .toList(),
-                id(values(lines, "files-since").findFirst().orElse(id)),
+                values(lines, "files-since").findFirst().map(SharedRecordText::id),
                 name,
                 values(lines, "change").map(SharedRecordText::change).toList(),
                 new ReplacedSettings(values(lines, "replaced")

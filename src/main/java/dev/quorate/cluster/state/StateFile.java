@@ -97,7 +97,7 @@ public enum StateFile {
         NONE,
         /** The file exists only while an operation is unfinished. */
         UNFINISHED,
-        /** The file says how the cluster file relates to the hosts, so an update that keeps the cluster file keeps it too. */
+        /** The file says how the cluster file relates to the hosts, so an adoption that derives the cluster file writes it too, and keeps it. */
         DESCRIBES_FILE
     }
 

@@ -18,6 +18,7 @@ import dev.quorate.change.operation.OperationTools;
 import dev.quorate.change.operation.RecordUse;
 import dev.quorate.change.step.host.KeepRecord;
 import dev.quorate.cluster.binary.EtcdBinaries;
+import dev.quorate.cluster.home.AppliedSettings;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.cluster.home.KnownCluster;
@@ -435,6 +436,41 @@ class SeveralHomesTest {
         bob.apply();
         assertThat(bob.compare().hosts().latest()).hasSize(1);
         assertThat(applied("etcd1")).content().contains("3.5.30", "50000");
+    }
+
+    @Test
+    void aDraftIsNotPublished() throws Exception {
+        alice.edit("50000", "20000").touch(RecordUse.REPAIR);
+
+        assertThat(record("etcd1")).content().doesNotContain("20000");
+        new Home("job").withCheckout(FILE).apply();
+        bob.apply();
+        alice.apply();
+        assertThat(bob.compare().hosts().changes().getLast().text())
+                .endsWith("ran cluster up (configuration.options.snapshot-count: 20000)");
+    }
+
+    @Test
+    void aFileThatAnUpdateHasKeptIsADraft() throws Exception {
+        alice.edit("50000", "20000").apply();
+
+        CopyUpdate.of(bob.compare()).applyExceptFile(_ -> {});
+        bob.touch(RecordUse.REPAIR);
+
+        assertThat(bob.file).hasContent(FILE);
+        assertThat(record("etcd1")).content().contains("20000").doesNotContain("50000");
+    }
+
+    @Test
+    void aColleagueGetsTheTargetOfAnUnfinishedChange() throws Exception {
+        bob.apply();
+
+        alice.edit("50000", "20000").run(FlagCommand.line().assumingYes(), new Apply(RecordUse.CHANGE, bob::update));
+
+        assertThat(AppliedSettings.read(bob.directory).target().orElseThrow().text())
+                .contains("20000");
+        bob.update();
+        assertThat(AppliedSettings.read(bob.directory).isUniform()).isTrue();
     }
 
     @Test

@@ -15,6 +15,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The record that a host had when a change of settings was killed, in a cluster that the release ccd8eb5b had built and changed. */
 class StoredRecordTest {
@@ -52,6 +54,31 @@ class StoredRecordTest {
         assertThat(record.replaced().undoneBy(original.shared(), record.files().settings(), ""))
                 .extracting(SettingPath::toString)
                 .containsExactly("configuration.options.snapshot-count");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"cluster up --start-only, 3.5.16", "cluster upgrade 3.5.30, 3.5.30"})
+    void aDraftThatAnEarlierReleaseHasPublishedIsLeftOut(String command, String version) {
+        String applied = SharedFilesTest.FILE + "etcd: {version: 3.5.16}\n";
+        String draft = applied.replace("3.5.16", "3.5.30") + "configuration: {options: {snapshot-count: 7}}\n";
+        String text = SharedRecordText.withChecksum(
+                """
+                quorate-shared-record 1
+                id 000000000002
+                ancestors 000000000001
+                name prod
+                change 2026-01-01T00:00:00Z\talice\tc\t%s\tDONE\tetcd.version: 3.5.30\t1
+                file applied.yaml
+                %sfile cluster.yaml
+                %sfile joined
+                | etcd1
+                """.formatted(command, applied.replaceAll("(?m)^", "| "), draft.replaceAll("(?m)^", "| ")));
+
+        ClusterDirectory copy =
+                join(HostRecords.parse(text, SharedFilesTest.CLUSTER).orElseThrow(), home);
+
+        assertThat(copy.file()).content().contains(version).doesNotContain("snapshot-count");
+        assertThat(copy.applied()).hasSameTextualContentAs(copy.file());
     }
 
     @Test

@@ -87,7 +87,7 @@ record ClusterJoin(Invocation invocation, StateDirectory stateDirectory, Optiona
                 KnownCluster.of(ClusterFile.read(directory().file()), stateDirectory),
                 found.get().hosts());
         if (!comparison.unseen().isEmpty()) {
-            CopyUpdate.requested(comparison, found.get().record()).applyExceptFile(CommandNotes::say);
+            CopyUpdate.requested(comparison, found.get().record()).applyAfterAdoption(CommandNotes::say);
         }
     }
 }
