@@ -1,6 +1,7 @@
 package dev.quorate.change.operation;
 
 import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.records.ForeignRenewal;
 import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.cluster.records.UnfinishedOperation.Kind;
 import java.util.List;
@@ -70,7 +71,7 @@ public final class OperationRules {
         // The cluster file is applied with the certificates of this machine, which may not be the renewed ones.
         boolean lacksRenewal = other.kind() == Kind.RENEWAL
                 && rule(operation.kind(), column(other)) == Rule.COVERS
-                && cluster.clusterDirectory().hasCertificatesOfColleague();
+                && new ForeignRenewal(cluster.clusterDirectory()).hasItsCertificatesElsewhere();
         return lacksRenewal ? Verdict.RUNS_BESIDE : of(operation.kind(), other);
     }
 

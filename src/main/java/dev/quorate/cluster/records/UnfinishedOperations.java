@@ -185,7 +185,7 @@ public final class UnfinishedOperations {
 
     /** Certificates that a colleague has renewed are not here, so they must be issued again. */
     private UnfinishedOperation forThisMachine(UnfinishedOperation operation) {
-        return operation.kind() == Kind.RENEWAL && cluster.hasCertificatesOfColleague()
+        return operation.kind() == Kind.RENEWAL && new ForeignRenewal(cluster).hasItsCertificatesElsewhere()
                 ? operation.continuedBy("pki renew --all --install --cluster " + cluster.name())
                 : operation;
     }

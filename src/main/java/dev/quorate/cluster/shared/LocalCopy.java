@@ -9,6 +9,7 @@ import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.node.OwnerTask;
+import dev.quorate.cluster.records.ForeignRenewal;
 import dev.quorate.cluster.records.OperationJournal;
 import dev.quorate.cluster.records.RevisionRecord;
 import dev.quorate.cluster.records.UnfinishedOperations;
@@ -188,6 +189,7 @@ public record LocalCopy(KnownCluster cluster) {
         Map<String, String> texts = journalOf(record, local);
         Optional<String> inForce = Optional.ofNullable(texts.remove(ClusterFile.NAME));
         dropCheckOfOtherTimers(record);
+        new ForeignRenewal(directory()).noteIn(texts.getOrDefault(StateFile.OPERATIONS.fileName(), ""));
         if (RevisionRecord.of(directory()).isEmpty()) {
             RevisionRecord.write(directory(), 0);
         }

@@ -45,6 +45,8 @@ public enum StateFile {
     EARLIER_OPERATIONS("unfinished", Deletion.WITH_CLUSTER),
     /** The paths that this machine has used for a recovery: {@code OwnRecovery}. */
     OWN_RECOVERY("own-recovery", Deletion.WITH_CLUSTER),
+    /** Marks the unfinished renewal as that of another machine: {@code ForeignRenewal}. */
+    FOREIGN_RENEWAL("foreign-renewal", Deletion.WITH_CLUSTER),
     /** What earlier runs of an unfinished operation have done: {@code StepJournal}. */
     STEPS("steps", Deletion.WITH_CLUSTER),
     /** The cluster's ID, its members, and those that recoveries have excluded: {@code RecordText}. The hosts have their own copies. */

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.x509.AlternativeName;
 import dev.quorate.adapter.x509.AuthorityRequest;
+import dev.quorate.adapter.x509.CertificateProfile;
+import dev.quorate.adapter.x509.CertificateRequest;
 import dev.quorate.adapter.x509.Subject;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
@@ -14,8 +17,11 @@ import dev.quorate.base.time.Sleeper;
 import dev.quorate.base.time.WorkingClock;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.operation.OperationRules;
 import dev.quorate.change.operation.OperationTools;
+import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.operation.RecordUse;
+import dev.quorate.change.stages.ClusterUp;
 import dev.quorate.change.step.host.KeepRecord;
 import dev.quorate.cluster.binary.EtcdBinaries;
 import dev.quorate.cluster.home.AppliedSettings;
@@ -28,6 +34,7 @@ import dev.quorate.cluster.hosts.ClusterHosts;
 import dev.quorate.cluster.identity.RecordCopies;
 import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.records.OperationJournal;
 import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.cluster.records.UnfinishedOperations;
 import dev.quorate.cluster.shared.ClusterAccess;
@@ -43,6 +50,7 @@ import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.model.pki.AuthorityRotation;
+import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.file.ClusterFile;
 import dev.quorate.testing.Auditors;
@@ -686,6 +694,27 @@ class SeveralHomesTest {
         saved.clear();
         job.apply();
         assertThat(saved).containsKey("prod");
+    }
+
+    @Test
+    void anOlderPkiDirectoryDoesNotEndTheRenewalOfAColleague() throws Exception {
+        PkiStore pki = bob.cluster().pki(Clock.systemUTC());
+        pki.issue(
+                pki.ensureAuthority(
+                        bob.cluster().spec().certificates().authority().request()),
+                CertificateRequest.of("etcd1", CertificateProfile.COMBINED, List.of(AlternativeName.of("etcd1"))));
+        var renewal = UnfinishedOperation.of(UnfinishedOperation.Kind.RENEWAL, "pki renew --install", "prod")
+                .continuedBy("cluster up prod");
+        new OperationJournal(alice.directory).put(renewal);
+        alice.apply();
+
+        bob.apply();
+
+        var up = new ClusterUp(PlanOptions.NONE);
+        assertThat(OperationRules.of(up, renewal, bob.cluster())).isEqualTo(OperationRules.Verdict.RUNS_BESIDE);
+        assertThat(UnfinishedOperations.of(bob.directory).getFirst().remedy()).contains("pki renew --all --install");
+        alice.apply();
+        assertThat(OperationRules.of(up, renewal, alice.cluster())).isEqualTo(OperationRules.Verdict.ENDS);
     }
 
     private Node node(String member) {

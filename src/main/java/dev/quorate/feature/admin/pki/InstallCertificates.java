@@ -8,6 +8,7 @@ import dev.quorate.change.operation.OperationKind;
 import dev.quorate.change.step.certificate.OutdatedCertificates;
 import dev.quorate.change.step.member.RestartRules;
 import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.records.ForeignRenewal;
 import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
@@ -59,10 +60,22 @@ record InstallCertificates(RestartRules rules, Optional<PendingRenewal> renewal,
     @Override
     public void begin(KnownCluster cluster) {
         renewal.ifPresent(PendingRenewal::apply);
+        if (!leavesRenewalOfColleague(cluster)) {
+            new ForeignRenewal(cluster.clusterDirectory()).takeOver();
+        }
+    }
+
+    /** Which certificates a colleague has renewed is not known, so only a renewal of all takes its place. */
+    private boolean leavesRenewalOfColleague(KnownCluster cluster) {
+        return new ForeignRenewal(cluster.clusterDirectory()).isUnfinished()
+                && renewal.filter(PendingRenewal::renewsAll).isEmpty();
     }
 
     @Override
     public Optional<UnfinishedOperation> record(KnownCluster cluster) {
+        if (leavesRenewalOfColleague(cluster)) {
+            return Optional.empty();
+        }
         return Optional.of(UnfinishedOperation.of(UnfinishedOperation.Kind.RENEWAL, name(), cluster.name())
                 .continuedBy("cluster up " + cluster.name()));
     }

@@ -50,6 +50,11 @@ final class PendingRenewal {
         }
     }
 
+    boolean renewsAll() {
+        return parts.stream()
+                .allMatch(part -> part.choice().all() && part.choice().names().isEmpty());
+    }
+
     /** The files that are still to be replaced. */
     List<Path> files() {
         return done
