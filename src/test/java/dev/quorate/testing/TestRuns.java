@@ -9,6 +9,7 @@ import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.output.OutputFormat;
 import dev.quorate.kernel.plan.PlanListener;
 import dev.quorate.kernel.plan.PlanReport;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Runs operations for tests that watch or interrupt their steps: with the locks, the checks and the shared record, but without an operator. */
@@ -18,10 +19,15 @@ public final class TestRuns {
 
     public static PlanReport change(
             OperationRunner runner, KnownCluster cluster, ClusterOperation operation, PlanListener listener) {
-        CommandSpec command = CommandSpec.named("change", "Runs an operation").runs(_ -> {});
+        List<PlanReport> reports = new ArrayList<>();
+        // As a command, so that it begins again if the copy had to be updated.
+        CommandSpec command = CommandSpec.named("change", "Runs an operation")
+                .runs(line -> reports.add(
+                        runner.run(RunRequest.of(line, cluster, operation).reportingTo(listener))));
         var invocation = new FakeInvocation(Lines.bind(List.of(command), List.of("change")), OutputFormat.SIMPLE);
         try {
-            return runner.run(RunRequest.of(invocation, cluster, operation).reportingTo(listener));
+            command.handler().run(invocation);
+            return reports.getFirst();
         } catch (RuntimeException e) {
             throw e;
         } catch (InterruptedException e) {
