@@ -17,5 +17,5 @@ trap 'exit 1' HUP INT PIPE TERM
 { kill -STOP "$process" && (cat -- "$1" >"$part") && echo copied; } |
     "$detach" sh -c 'trap "" HUP INT TERM; read -r result; kill -CONT "$1"; [ "$result" = copied ]' sh "$process"
 chown -h "$owner" -- "$part"
-sync -- "$part"
+sync -d -- "$part"
 mv -- "$part" "$2"

@@ -15,7 +15,7 @@ rm -f -- "$file"
 trap - HUP INT TERM
 end=$(($(date +%s) + $3)) left=$2
 while [ "$left" -gt 0 ] && [ "$(date +%s)" -lt "$end" ]; do
-    report=$(dd if=/dev/zero bs=2300 count=1 conv=fdatasync 2>&1 >&3) || { printf '%s\n' "$report" | head -n 1 >&2 && exit 1; }
+    report=$(dd if=/dev/zero bs=2300 count=1 conv=fdatasync 2>&1 >&3) || { printf '%s\n' "$report" | grep -v -e " records " -e " copied, " | head -n 1 >&2 && exit 1; }
     report=${report##*copied, }
     echo "${report%% s*}"
     left=$((left - 1))

@@ -46,7 +46,7 @@ put_back() {
     if ! is_directory "$4" && [ "$(stat -c %i:%Y -- "$4" 2>/dev/null)" != "$1" ] &&
         [ "$(stat -c %i -- "$4" 2>/dev/null)" != "$(stat -c %i -- "$copy")" ]; then
         mv -f -T -- "$copy" "$4"
-        sync -- "${4%/*}/"
+        sync -d -- "${4%/*}/"
         restored=yes
     fi
     if [ ! -L "$4" ] && [ "$(stat -c '%a %u:%g' -- "$4")" != "$2 $3" ]; then

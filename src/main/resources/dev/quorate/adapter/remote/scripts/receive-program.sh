@@ -11,7 +11,7 @@ sum=$(openssl dgst -sha256 -r <"$1.new" 2>/dev/null || sha256sum <"$1.new")
 [ "${sum%% *}" = "$2" ] || { echo "the file was damaged in transfer" >&2; exit 1; }
 [ -z "$4" ] || chown "$4" "$1.new"
 chmod "$3" "$1.new"
-sync "$1.new"
+sync -d "$1.new"
 mv -f "$1.new" "$1"
 # The format in which InstallBinaries compares programs.
 stat -c '%n %i %s %y %z' -- "$1"

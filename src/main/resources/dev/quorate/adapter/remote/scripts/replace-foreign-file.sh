@@ -23,7 +23,7 @@ while [ -e "$copy" ]; do
     copy=$name-$number
 done
 cp -a -- "$file" "$copy"
-sync -- "$new" "$copy"
+sync -d -- "$new" "$copy"
 mv -fT -- "$new" "$target"
-sync -- "${target%/*}/"
+sync -d -- "${target%/*}/"
 echo "$copy"

@@ -9,9 +9,9 @@ for file; do
     cp -a -- "$file" "$file.quorate-new"
     sed -E "s/$pattern/\1existing/" -- "$file" >"$file.quorate-new"
     touch -r "$file" -- "$file.quorate-new"
-    sync -- "$file.quorate-new"
+    sync -d -- "$file.quorate-new"
     mv -f -- "$file.quorate-new" "$file"
-    sync -- "${file%/*}"
+    sync -d -- "${file%/*}"
 done
 [ -n "$unit" ] || exit 0
 directory=${dropin%/*}
@@ -21,10 +21,10 @@ if [ -n "$text" ]; then
     mkdir -p -- "$directory"
     printf '%s\n' "$text" >"$dropin.new"
     touch -d @1 -- "$dropin.new"
-    sync -- "$dropin.new"
+    sync -d -- "$dropin.new"
     mv -f -- "$dropin.new" "$dropin"
     touch -d "@$changed" -- "$directory"
-    sync -- "$directory" "${directory%/*}"
+    sync -d -- "$directory" "${directory%/*}"
 elif [ -e "$dropin" ]; then
     rm -- "$dropin"
     touch -d "@$changed" -- "$directory"

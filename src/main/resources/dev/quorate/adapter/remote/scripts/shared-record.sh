@@ -61,7 +61,7 @@ if [ "$mode" != force ] && [ -f "$file" ]; then
     { read -r _ && read -r id && read -r ancestors; } <"$new"
     case "$id $ancestors " in *" $present "*) ;; *) echo other && exit ;; esac
 fi
-sync "$new" 2>/dev/null || true
+sync -d "$new" 2>/dev/null || true
 mv -f -- "$new" "$file"
 for path; do
     if [ -f "$path" ]; then printf '%s %s\n' "$(fingerprint "$path")" "$path"; fi

@@ -80,7 +80,7 @@ await_exits() { for each in $(exiting); do end "$each"; done; }
 stop() {
     [ -z "$(twins)" ] || fail "the kubelet would also run the pod from $(twins | head -n 1); move that file out of $folder"
     if [ -e "$manifest" ]; then
-        mv -f -T -- "$manifest" "$stopped" && sync -- "$folder" "${stopped%/*}" || exit
+        mv -f -T -- "$manifest" "$stopped" && sync -d -- "$folder" "${stopped%/*}" || exit
     elif [ -z "$(process)" ]; then
         await_exits
         return
@@ -111,7 +111,7 @@ place() {
     [ ! -f "$next" ] || mv -f -T -- "$next" "$found" || exit
     [ "$found" = "$manifest" ] || mv -T -- "$found" "$manifest" || exit
     rm -f -- "/etc/kubernetes/$name.yaml.next-"*
-    sync -- "$folder" "${stopped%/*}"
+    sync -d -- "$folder" "${stopped%/*}"
 }
 
 # Whether a process runs within $1 seconds, or has written to its log since $began and ended.

@@ -3,7 +3,7 @@
 export LC_ALL=C
 for file; do
     if ! facts=$(stat -c '%F|%s|%a|%U|%G' -- "$file" 2>&1); then
-        case $facts in *'No such file or directory' | *'Not a directory') echo absent && continue ;; esac
+        case $facts in *'No such file or directory' | *'Not a directory' | *'(os error 2)' | *'(os error 20)') echo absent && continue ;; esac
         printf '%s\n' "$facts" >&2
         exit 1
     fi

@@ -17,7 +17,7 @@ while [ $# -gt 0 ]; do
     fi
     [ "$(checksum "$6" <"$new" | cut -d" " -f1)" = "$5" ] || exit 70
     [ -z "$4" ] || chown -- "$4" "$new" || exit
-    chmod -- "$3" "$new" && sync -- "$new" && mv -fT -- "$new" "$2" || exit
+    chmod -- "$3" "$new" && sync -d -- "$new" && mv -fT -- "$new" "$2" || exit
     echo
     shift 6
 done
