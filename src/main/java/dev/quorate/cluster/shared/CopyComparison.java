@@ -132,7 +132,7 @@ public record CopyComparison(LocalCopy copy, Optional<SharedRecord> base, HostRe
     }
 
     /** Whether a rotation on another machine has replaced the CA of this one. */
-    boolean retiresOwnAuthority(SharedRecord record) {
+    public boolean retiresOwnAuthority(SharedRecord record) {
         return copy.retiredAuthorities().includeOwn(record);
     }
 

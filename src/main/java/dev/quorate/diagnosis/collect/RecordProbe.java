@@ -9,6 +9,7 @@ import dev.quorate.cluster.shared.RecordedChange;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.Depth;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
+import dev.quorate.diagnosis.evidence.OutdatedCopy;
 import dev.quorate.diagnosis.evidence.UnknownCluster;
 import dev.quorate.model.spec.file.PortableFile;
 import dev.quorate.session.StateDirectory;
@@ -40,13 +41,35 @@ record RecordProbe(EvidenceCollector collector, StateDirectory stateDirectory) {
             Optional<AssessedCluster> recorded = cluster.unknown().isPresent()
                     ? withRecovery(cluster, records, temporary)
                     : updated(cluster, CopyComparison.of(cluster.known().get(), records), temporary);
-            ClusterEvidence evidence = recorded.isPresent() ? collector.of(recorded.get(), depth) : first;
+            ClusterEvidence evidence = recorded.isPresent()
+                    ? collector.of(recorded.get(), depth)
+                    : outdated(cluster, records)
+                            .map(copy -> copy.removeFrom(first))
+                            .orElse(first);
             List<RecordedChange> changes = records.changes();
             return evidence.with(evidence.records()
                     .withChanges(changes.stream()
                             .skip(Math.max(0, changes.size() - RECENT_CHANGES))
                             .toList()));
         }
+    }
+
+    /** Present if the hosts know more, but their record cannot be used without the operator's consent. */
+    private static Optional<OutdatedCopy> outdated(AssessedCluster cluster, HostRecords records) {
+        if (cluster.unknown().isPresent()) {
+            return Optional.empty();
+        }
+        CopyComparison found = CopyComparison.of(cluster.known().orElseThrow(), records);
+        boolean stale = found.standing() == CopyComparison.Standing.STALE;
+        if (!stale && found.standing() != CopyComparison.Standing.FORKED) {
+            return Optional.empty();
+        }
+        return Optional.of(new OutdatedCopy(
+                found.unseen().stream().anyMatch(found::retiresOwnAuthority),
+                stale
+                        && found.unseen().stream()
+                                .noneMatch(record -> record.files().hasUnfinishedOperation()),
+                stale && found.copy().externalFile().isEmpty()));
     }
 
     /** The volumes of a StatefulSet are not read before the diagnosis, so its record is first seen here. */

@@ -45,6 +45,14 @@ final class MemberCauses {
                                                 .map("; that URL is invalid: "::concat)
                                                 .orElse("")))));
         for (MemberEvidence member : evidence.members()) {
+            if (evidence.isRetired(member) && !member.hasProcess()) {
+                // Whatever keeps it from starting, such as a disabled unit, must not be repaired.
+                causes.add(Cause.fact(
+                        Kind.REMOVED_MEMBER,
+                        member.name(),
+                        "excluded by a recovery, and still has the old data; do not start it"));
+                continue;
+            }
             causes.addAll(LogCauses.of(evidence, member));
             otherVersion(evidence, member).ifPresent(causes::add);
             causes.addAll(of(evidence, member));

@@ -106,6 +106,10 @@ public record ClusterEvidence(
         return new ClusterEvidence(subject, client.with(load), members, site, past, records, depth, settings, readings);
     }
 
+    ClusterEvidence withMembers(List<MemberEvidence> others) {
+        return new ClusterEvidence(subject, client, others, site, past, records, depth, settings, readings);
+    }
+
     public String cluster() {
         return subject.name();
     }
@@ -204,8 +208,13 @@ public record ClusterEvidence(
         return new DataCopies(members, site.history());
     }
 
+    /** Whether its data is that of a cluster which a recovery has replaced. */
+    public boolean isRetired(MemberEvidence member) {
+        return copies().isRetired(member);
+    }
+
     public MemberCondition conditionOf(MemberEvidence member) {
-        if (copies().isRetired(member)) {
+        if (isRetired(member)) {
             return MemberCondition.FOREIGN;
         }
         if (writesHang() && member.data().filter(data -> !data.startable()).isPresent()) {

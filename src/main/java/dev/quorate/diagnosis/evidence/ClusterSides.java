@@ -104,9 +104,8 @@ public record ClusterSides(ClusterEvidence evidence) {
      * to say which cluster it belongs to, and a member without a quorum may not answer at all.
      */
     public List<String> unfenced() {
-        var copies = new DataCopies(evidence.members(), evidence.site().history());
         List<String> running = evidence.names(member ->
-                (member.answers() && isListedAsOld(member)) || (member.hasProcess() && copies.isRetired(member)));
+                (member.answers() && isListedAsOld(member)) || (member.hasProcess() && evidence.isRetired(member)));
         return Stream.concat(old().names().stream(), running.stream())
                 .distinct()
                 .sorted()

@@ -29,6 +29,11 @@ public record EvidenceSubject(
                 Stream.concat(options.stream(), more.stream()).toList());
     }
 
+    /** The same cluster, if its cluster file must be updated before a change. */
+    EvidenceSubject outdated() {
+        return new EvidenceSubject(name, scope, known, Optional.of(UnknownCluster.outdated(name)), options);
+    }
+
     /** How much this machine knows of a cluster. */
     public enum Known {
         /** Only its endpoints. */

@@ -77,6 +77,15 @@ class ExcludedAdviceTest {
         assertThat(DiagnosisRules.assess(evidence).diagnosis().next()).startsWith("recover fence prod, ");
     }
 
+    @Test
+    void doesNotReportTheDisabledUnitOfAFencedMemberAsAFault() {
+        var cluster = new BrokenCluster().off().ended("", "the unit").recoveredAs(CLUSTER + 1, CLUSTER, 2);
+
+        assertThat(cluster.diagnosis().reasons())
+                .noneMatch(reason -> reason.contains("the unit"))
+                .anyMatch(reason -> reason.contains("do not start it"));
+    }
+
     private static List<Action> during(RecoveryPhase phase) {
         var recovery = new UnfinishedRecovery(
                 "recover force-new-cluster --without etcd2 --without etcd3",

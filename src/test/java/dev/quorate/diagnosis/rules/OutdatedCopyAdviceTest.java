@@ -1,0 +1,53 @@
+package dev.quorate.diagnosis.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.cluster.advice.Advice;
+import dev.quorate.cluster.records.UnfinishedOperation;
+import dev.quorate.diagnosis.evidence.CertificateFindings;
+import dev.quorate.diagnosis.evidence.ClusterEvidence;
+import dev.quorate.diagnosis.evidence.MemberFindings;
+import dev.quorate.diagnosis.evidence.OutdatedCopy;
+import dev.quorate.diagnosis.result.ClusterCondition;
+import dev.quorate.diagnosis.result.Diagnosis;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** A quorum is lost, and this machine has missed a CA rotation and the end of a renewal. */
+class OutdatedCopyAdviceTest {
+    @Test
+    void reportsTheOutageAndNotTheDifferencesFromTheCopy() {
+        Diagnosis found = diagnose(new OutdatedCopy(true, true, true));
+
+        assertThat(found.condition()).isEqualTo(ClusterCondition.QUORUM_LOST);
+        assertThat(found.reasons()).noneMatch(reason -> reason.contains("pki renew"));
+        assertThat(found.advice()).extracting(Advice::command).containsOnly("", "cluster adopt prod --update");
+    }
+
+    @Test
+    void keepsWhatTheHostsDoNotContradict() {
+        Diagnosis found = diagnose(new OutdatedCopy(false, false, false));
+
+        assertThat(found.condition()).isEqualTo(ClusterCondition.CERTIFICATES_REJECTED);
+        assertThat(found.reasons()).anyMatch(reason -> reason.contains("pki renew"));
+    }
+
+    private static Diagnosis diagnose(OutdatedCopy copy) {
+        MemberFindings sound = MemberFixtures.findings(MemberFixtures.data(2, 10, Optional.empty()), "", List.of());
+        var rejected = new MemberFindings(
+                sound.data(),
+                "",
+                List.of(),
+                new CertificateFindings(List.of(), List.of("not signed by the CA")),
+                sound.installation(),
+                Optional.empty(),
+                sound.management());
+        ClusterEvidence evidence =
+                new BrokenCluster().unanswering(rejected).off().off().evidence();
+        var renewal = UnfinishedOperation.of(UnfinishedOperation.Kind.RENEWAL, "pki renew", "prod");
+        return DiagnosisRules.assess(
+                        copy.removeFrom(evidence.with(evidence.records().with(List.of(renewal)))))
+                .diagnosis();
+    }
+}
