@@ -201,7 +201,7 @@ public record AdoptCommands(
         dropped(adoption.spec()).ifPresent(invocation::note);
         newCluster.write(invocation, adoption.spec(), "The cluster " + name + ", as found on its hosts.");
         if (!invocation.get(ClusterFlags.PRINT) && !invocation.dryRun()) {
-            remember(adoption);
+            remember(adoption, newCluster.target(invocation, name));
             join.acceptRecord();
             saveConnection(invocation, adoption.spec());
             recordRevision(name);
@@ -241,7 +241,7 @@ public record AdoptCommands(
         guardContext(invocation, adoption.spec(), !invocation.given(StatefulSetChoice.NAMESPACE));
         newCluster.write(invocation, adoption.spec(), "The cluster " + name + ", as found in Kubernetes.");
         if (!invocation.get(ClusterFlags.PRINT) && !invocation.dryRun()) {
-            remember(adoption);
+            remember(adoption, newCluster.target(invocation, name));
             var settings = chosen.session().etcd().withEndpoints(ClientSettings.endpoints(adoption.spec()));
             saving.save(invocation, name, _ -> settings);
             recordRevision(name);
@@ -297,7 +297,7 @@ public record AdoptCommands(
     }
 
     /** Records that the cluster exists, so that it is not created again. */
-    private void remember(Adoption adoption) throws IOException {
+    private void remember(Adoption adoption, Path written) throws IOException {
         ClusterSpec spec = adoption.spec();
         ClusterDirectory kept = new ClusterDirectory(stateDirectory.cluster(spec.name()));
         beginRevisionRecord(kept);
@@ -308,9 +308,7 @@ public record AdoptCommands(
         } else {
             Files.deleteIfExists(kept.adoptionVerified());
         }
-        if (Files.exists(kept.file())) {
-            KnownCluster.of(ClusterFile.read(kept.file()), stateDirectory).recordApplied();
-        }
+        KnownCluster.of(ClusterFile.read(written), kept).recordApplied();
     }
 
     /** A second adoption keeps the record, so that it does not hide a loss of data since the first. */
