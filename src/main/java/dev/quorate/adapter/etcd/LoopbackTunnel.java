@@ -1,6 +1,7 @@
 package dev.quorate.adapter.etcd;
 
 import dev.quorate.base.concurrent.Daemons;
+import dev.quorate.base.environment.OwnSockets;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.Interruption;
@@ -20,7 +21,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** A loopback port whose connections are passed on to a far end. The port stays the same when the far end moves. */
+/** A loopback port whose connections are passed on to a far end. The port stays the same when the far end moves. It serves only this process, because every user of this machine can connect to the port. */
 public final class LoopbackTunnel implements Tunnels.Tunnel, AutoCloseable {
 
     private static final int BUFFER_BYTES = 1 << 16;
@@ -86,6 +87,9 @@ public final class LoopbackTunnel implements Tunnels.Tunnel, AutoCloseable {
     private void serve(Socket client) {
         try (client;
                 Requests requests = new Requests()) {
+            if (!OwnSockets.includePeerOf(client)) {
+                return;
+            }
             client.setTcpNoDelay(true);
             InputStream sent = client.getInputStream();
             Link link = requests.sendTo(farEnd.open());

@@ -3,6 +3,7 @@ package dev.quorate.cluster.clients;
 import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.base.environment.OwnSockets;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.node.Node;

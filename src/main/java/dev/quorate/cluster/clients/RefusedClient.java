@@ -1,5 +1,6 @@
 package dev.quorate.cluster.clients;
 
+import dev.quorate.base.environment.OwnSockets;
 import dev.quorate.base.failure.Excerpt;
 import dev.quorate.cluster.node.LogLine;
 import dev.quorate.kernel.output.Visible;
