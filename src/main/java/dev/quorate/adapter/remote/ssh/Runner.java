@@ -16,9 +16,10 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Runs commands on one connection. A command that is interrupted or takes too long is also ended on the host. */
-record Runner(Transport connection, ShellPool shells) implements AutoCloseable {
+record Runner(Transport connection, ShellPool shells, AtomicBoolean closed) implements AutoCloseable {
 
     private static final int MAX_READINGS = 4;
     private static final Duration ENDING = Duration.ofSeconds(4);
@@ -27,7 +28,7 @@ record Runner(Transport connection, ShellPool shells) implements AutoCloseable {
     private static final ShellScript END = ShellScript.file("end-command", "stop a command");
 
     Runner(Transport connection) {
-        this(connection, new ShellPool(connection));
+        this(connection, new ShellPool(connection), new AtomicBoolean());
     }
 
     /** Runs a command in a long-lived shell if there is one for it, else in a session of its own. */
@@ -125,10 +126,16 @@ record Runner(Transport connection, ShellPool shells) implements AutoCloseable {
         }
     }
 
+    boolean isOpen() {
+        return !closed.get() && connection.alive();
+    }
+
     @Override
     public void close() {
-        shells.close();
-        connection.close();
+        if (!closed.getAndSet(true)) {
+            shells.close();
+            connection.close();
+        }
     }
 
     private Failure tooMuch(ShellCommand command) {

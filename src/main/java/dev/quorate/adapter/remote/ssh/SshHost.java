@@ -10,7 +10,6 @@ import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.trace.CommandTrace;
 import java.io.ByteArrayInputStream;
-import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
@@ -73,10 +72,6 @@ final class SshHost implements Host {
 
     int stream(ShellCommand command, InputStream input, CommandOutput output) throws InterruptedException {
         return onConnection(open -> open.runner().stream(command, open.elevation(), input, output));
-    }
-
-    ForwardedConnection forward(String address, int port) throws IOException, InterruptedException {
-        return access().connection().forward(address, port);
     }
 
     /** Work on a connection. */

@@ -1,8 +1,8 @@
 package dev.quorate.adapter.remote.ssh;
 
 import dev.quorate.adapter.remote.Host;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.job.JobLocal;
-import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -17,7 +17,7 @@ public final class SshHosts implements AutoCloseable {
     private final SudoPasswords passwords = new SudoPasswords();
 
     /** Each job has its own connections, because a host is busy while its login waits for an answer. */
-    private final JobLocal<Map<SshSettings, SshHost>> hosts = new JobLocal<>(ConcurrentHashMap::new, SshHosts::close);
+    private final JobLocal<Map<SshSettings, Entry>> hosts = new JobLocal<>(ConcurrentHashMap::new, SshHosts::close);
 
     /** @param environment the environment variables; {@code HOME}, {@code PATH} and {@code SSH_AUTH_SOCK} are used, and commands of the SSH configuration get all */
     public SshHosts(SshQuestions questions, Map<String, String> environment, SshLimits limits) {
@@ -33,30 +33,34 @@ public final class SshHosts implements AutoCloseable {
     }
 
     public Host host(SshSettings settings) {
-        return hosts.get()
-                .computeIfAbsent(
-                        settings,
-                        each -> new SshHost(each.name(), "SSH to " + each.destination(), () -> connect(each)));
+        return entry(settings).host();
     }
 
-    private SshHost.Access connect(SshSettings settings) throws InterruptedException {
-        LoginTransport connection = connector.connect(settings);
-        Runner runner = new Runner(connection);
-        SshHost.Access access = null;
+    public HostPorts ports(SshSettings settings) {
+        return entry(settings).ports();
+    }
+
+    private Entry entry(SshSettings settings) {
+        return hosts.get().computeIfAbsent(settings, _ -> {
+            var login = new HostLogin(() -> connector.connect(settings));
+            var ports = new SshPorts(login, settings, connector);
+            var host = new SshHost(
+                    settings.name(), "SSH to " + settings.destination(), () -> elevate(login.open(), settings, ports));
+            return new Entry(login, host, ports);
+        });
+    }
+
+    private SshHost.Access elevate(HostLogin.Open login, SshSettings settings, SshPorts ports)
+            throws InterruptedException {
         try {
-            access = new SshHost.Access(runner, elevator.elevation(runner, connection.end(), settings.sudo()));
-            return access;
-        } finally {
-            if (access == null) {
-                runner.close();
+            return new SshHost.Access(login.runner(), elevator.elevation(login.runner(), login.end(), settings.sudo()));
+        } catch (OperatorException e) {
+            // A new login would see a group that the user has been added to for sudo, but must not cut a tunnel.
+            if (!ports.areInUse()) {
+                login.runner().close();
             }
+            throw e;
         }
-    }
-
-    /** Opens a TCP connection from the host to {@code address}. */
-    public ForwardedConnection forward(SshSettings settings, String address, int port)
-            throws IOException, InterruptedException {
-        return ((SshHost) host(settings)).forward(address, port);
     }
 
     /** Whether a key of the host is on record. Does not connect to it. */
@@ -84,8 +88,16 @@ public final class SshHosts implements AutoCloseable {
         close(hosts.get());
     }
 
-    private static void close(Map<SshSettings, SshHost> hosts) {
-        hosts.values().forEach(SshHost::close);
+    private static void close(Map<SshSettings, Entry> hosts) {
+        hosts.values().forEach(Entry::close);
         hosts.clear();
+    }
+
+    private record Entry(HostLogin login, SshHost host, SshPorts ports) {
+        void close() {
+            ports.close();
+            host.close();
+            login.close();
+        }
     }
 }

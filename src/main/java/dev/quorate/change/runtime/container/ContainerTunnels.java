@@ -94,7 +94,7 @@ public final class ContainerTunnels implements Tunnels, AutoCloseable {
             } catch (IOException e) {
                 return Optional.of(new Failure(
                         "the host cannot connect to the container %s: %s".formatted(container.name(), e.getMessage()),
-                        "check that etcd listens on 0.0.0.0 in the container, and that sshd has AllowTcpForwarding",
+                        "check that etcd listens on 0.0.0.0 in the container",
                         ExitCode.BAD_CONNECTION));
             }
         }
@@ -107,7 +107,7 @@ public final class ContainerTunnels implements Tunnels, AutoCloseable {
                             ExitCode.BAD_CONNECTION,
                             "the container " + container.name() + " is not running",
                             Hint.diagnose("run recover to find out why")));
-            ForwardedConnection connection = hosts.forward(host, address, listening.getPort());
+            ForwardedConnection connection = hosts.ports(host).open(address, listening.getPort());
             return new LoopbackTunnel.Link(connection.input(), connection.output(), connection, () -> false);
         }
     }

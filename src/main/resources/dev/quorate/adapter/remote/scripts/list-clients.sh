@@ -6,6 +6,20 @@ etcd=$(etcd_writing "$2" "$1")
 [ -n "$etcd" ] || exit 3
 sockets=$(sockets_beside "$etcd") || exit 4
 
+# is_tunnel PID PROGRAM: whether it is a relay of Quorate, or the sshd of the connection that runs this script.
+is_tunnel() {
+    case $2 in
+        sshd*)
+            ancestor=$$
+            while [ "${ancestor:-0}" -gt 1 ] && [ "$ancestor" != "$1" ]; do
+                ancestor=$(awk '$1 == "PPid:" { print $2 }' "/proc/$ancestor/status")
+            done
+            [ "$ancestor" = "$1" ]
+            ;;
+        *) tr '\0' '\n' 2>/dev/null <"/proc/$1/environ" | grep -qx QUORATE_RELAY=1 ;;
+    esac
+}
+
 # etcd's JSON gateway connects to etcd itself.
 printf '%s\n' "$sockets" | awk -v own="pid=$etcd," -v ports=" $3 " '
     {
@@ -21,6 +35,7 @@ printf '%s\n' "$sockets" | awk -v own="pid=$etcd," -v ports=" $3 " '
         }
     }' |
     while read -r address port process program; do
+        if [ -n "$process" ] && is_tunnel "$process" "$program"; then continue; fi
         if [ "$program" = java ] && tr '\0' '\n' 2>/dev/null <"/proc/$process/cmdline" | grep -qxE 'dev[.]quorate[.](QuorateApplication|BackgroundProcessMain)'; then
             program=quorate
         fi
