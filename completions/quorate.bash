@@ -55,10 +55,10 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('1=' '*=')
         ;;
     set)
-        kinds=('1=:endpoints cacert cert key discovery-srv discovery-srv-name insecure-discovery insecure-transport insecure-skip-tls-verify user password-file dial-timeout command-timeout keepalive-time keepalive-timeout max-request-bytes max-recv-bytes write-out compat hex expand debug history-values secret-words pager full yes dry-run' '2=')
+        kinds=('1=:endpoints cacert cert key discovery-srv discovery-srv-name insecure-discovery insecure-transport insecure-skip-tls-verify user password-file dial-timeout command-timeout keepalive-time keepalive-timeout max-request-bytes max-recv-bytes write-out compat hex expand debug history-values secret-words pager tunnel full yes dry-run' '2=')
         ;;
     unset)
-        kinds=('1=:endpoints cacert cert key discovery-srv discovery-srv-name insecure-discovery insecure-transport insecure-skip-tls-verify user password-file dial-timeout command-timeout keepalive-time keepalive-timeout max-request-bytes max-recv-bytes write-out compat hex expand debug history-values secret-words pager full yes dry-run')
+        kinds=('1=:endpoints cacert cert key discovery-srv discovery-srv-name insecure-discovery insecure-transport insecure-skip-tls-verify user password-file dial-timeout command-timeout keepalive-time keepalive-timeout max-request-bytes max-recv-bytes write-out compat hex expand debug history-values secret-words pager tunnel full yes dry-run')
         ;;
     get)
         flags=(--prefix --from-key --search --keys-only --count-only --print-value-only --limit --rev --sort-by --order --consistency --fail-missing --min-create-rev --max-create-rev --min-mod-rev --max-mod-rev --stream)

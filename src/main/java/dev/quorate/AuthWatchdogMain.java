@@ -1,11 +1,13 @@
 package dev.quorate;
 
-import dev.quorate.adapter.etcd.Tunnels;
 import dev.quorate.adapter.etcd.grpc.GrpcClients;
-import dev.quorate.cluster.statefulset.StatefulSetTunnels;
+import dev.quorate.adapter.remote.ssh.SshQuestions;
+import dev.quorate.base.time.WorkingClock;
+import dev.quorate.feature.SharedServices;
 import dev.quorate.feature.admin.access.AccessFeature;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.List;
 
 /** The program of the process that undoes the trial of {@code auth enable} if the console is killed. */
@@ -15,9 +17,13 @@ public final class AuthWatchdogMain {
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
         LibraryLog.discard();
-        try {
-            AccessFeature.runWatchdog(
-                    new GrpcClients().through(new StatefulSetTunnels(Tunnels.NONE)), System.in, System.out);
+        try (var shared = new SharedServices(
+                System.getenv(),
+                new WorkingClock(Clock.systemUTC()),
+                new GrpcClients(),
+                _ -> new char[0],
+                SshQuestions.nobody())) {
+            AccessFeature.runWatchdog(shared.clients(), System.in, System.out);
         } finally {
             System.exit(0);
         }

@@ -4,6 +4,7 @@ import dev.quorate.adapter.etcd.EtcdClientFactory;
 import dev.quorate.adapter.etcd.grpc.GrpcClients;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.FailureException;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.console.background.BackgroundProcess;
 import dev.quorate.console.background.Caller;
 import dev.quorate.console.background.PreparedCommand;
@@ -62,6 +63,15 @@ final class BackgroundProcessMain {
         public Session session(ParsedCommand parsed) {
             SharedServices shared = program.shared();
             return shared.resolver().overlay(shared.sessions().standing(), parsed.settings());
+        }
+
+        @Override
+        public boolean needsTunnel(Session session, boolean connected) {
+            try {
+                return !program.shared().hostTunnels().areNeedless(session, connected);
+            } catch (InterruptedException e) {
+                throw new Interruption(e);
+            }
         }
 
         @Override

@@ -3,17 +3,19 @@ package dev.quorate;
 import dev.quorate.adapter.remote.ssh.SshQuestions;
 import dev.quorate.console.run.Questions;
 import dev.quorate.kernel.guard.Confirmation;
+import dev.quorate.session.CommandScope;
 
 /** Lets SSH connections to hosts ask the operator. */
 record HostQuestions(Questions questions) implements SshQuestions {
 
     @Override
     public boolean person() {
-        return questions.person();
+        return CommandScope.allowsQuestion() && questions.person();
     }
 
     @Override
     public boolean agrees(String question) {
+        CommandScope.reportQuestion();
         return Confirmation.isYes(questions.readLine(question + " (yes/no) "));
     }
 
@@ -24,6 +26,7 @@ record HostQuestions(Questions questions) implements SshQuestions {
 
     @Override
     public char[] secret(String prompt) {
+        CommandScope.reportQuestion();
         return questions.readSecret(prompt);
     }
 }

@@ -299,7 +299,7 @@ class ArchitectureTest {
                         PresentedKey PrivateKeys QuorateApplication RepeatedCommand ReplRunner RunningWatch ScriptRun
                         SelfCheck ShellOutput SigningRequest SnapshotChoice SnapshotCopier SnapshotKeys SnapshotRestorer
                         OpenedSnapshot SeriesSnapshots PackedFile
-                        SnapshotTimer SshConnector SshHandshake StepRun SystemShell Writers
+                        SnapshotTimer SshConnector SshHandshake StepRun SystemShell TunnelTask Writers
                         """.split("\\s+"));
     }
 

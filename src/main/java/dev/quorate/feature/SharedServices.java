@@ -34,9 +34,11 @@ import dev.quorate.cluster.records.RecordWarnings;
 import dev.quorate.cluster.records.RecordedRetirements;
 import dev.quorate.cluster.shared.ClusterAccess;
 import dev.quorate.cluster.statefulset.StatefulSetTunnels;
+import dev.quorate.cluster.tunnel.HostTunnels;
 import dev.quorate.diagnosis.collect.EndpointDiagnosis;
 import dev.quorate.diagnosis.result.SeenDiagnosis;
 import dev.quorate.session.ClusterContexts;
+import dev.quorate.session.CommandScope;
 import dev.quorate.session.Connections;
 import dev.quorate.session.ContextStore;
 import dev.quorate.session.PasswordPrompt;
@@ -44,6 +46,7 @@ import dev.quorate.session.Protection;
 import dev.quorate.session.SessionResolver;
 import dev.quorate.session.Sessions;
 import dev.quorate.session.StateDirectory;
+import dev.quorate.session.TunnelMode;
 import dev.quorate.session.audit.AuditLog;
 import dev.quorate.session.audit.Auditor;
 import dev.quorate.session.health.SizeLog;
@@ -78,9 +81,11 @@ public final class SharedServices implements AutoCloseable {
             new Lazy<>(() -> new LocalHost("this machine", new Supervisor(Map.of(), Sleeper.real())));
     private final Lazy<SshHosts> sshHosts;
     private final ContainerTunnels tunnels = new ContainerTunnels(this::stateDirectory, this::sshHosts);
+    private final HostTunnels hostTunnels =
+            new HostTunnels(this::stateDirectory, host -> sshHosts().ports(host), this::tunnelMode, tunnels);
     private final Lazy<LocalClusterHosts> allHosts = new Lazy<>(this::makeClusterHosts);
     private final Lazy<ClusterHosts> clusterHosts = new Lazy<>(() -> new LostHosts(stateDirectory(), allHosts.get()));
-    private final StatefulSetTunnels forwards = new StatefulSetTunnels(tunnels);
+    private final StatefulSetTunnels forwards = new StatefulSetTunnels(hostTunnels);
     private final Lazy<OperationRunner> operations = new Lazy<>(() -> makeOperations(clusterHosts()));
     private final Lazy<Passphrases> passphrases = new Lazy<>(this::makePassphrases);
 
@@ -109,6 +114,15 @@ public final class SharedServices implements AutoCloseable {
         return StateDirectory.of(environment);
     }
 
+    /** The threads of a plan do not see the session of their command. */
+    private TunnelMode tunnelMode() {
+        return CommandScope.current()
+                .map(CommandScope::session)
+                .orElseGet(() -> sessions().current())
+                .options()
+                .tunnel();
+    }
+
     private SessionResolver makeResolver() {
         return new SessionResolver(environment, contexts());
     }
@@ -118,7 +132,7 @@ public final class SharedServices implements AutoCloseable {
                 stateDirectory(),
                 Sleeper.real(),
                 new LeaderProbe(clients, this::clusterContexts)::hasLeader,
-                new SshClusterHosts(sshHosts));
+                hostTunnels.following(new SshClusterHosts(sshHosts)));
     }
 
     private OperationRunner makeOperations(ClusterHosts hosts) {
@@ -234,6 +248,10 @@ public final class SharedServices implements AutoCloseable {
         return sshHosts.get();
     }
 
+    public HostTunnels hostTunnels() {
+        return hostTunnels;
+    }
+
     public ClusterHosts clusterHosts() {
         return clusterHosts.get();
     }
@@ -299,6 +317,7 @@ public final class SharedServices implements AutoCloseable {
     public void close() {
         allHosts.ifMade(LocalClusterHosts::close);
         forwards.close();
+        hostTunnels.close();
         tunnels.close();
         sshHosts.ifMade(SshHosts::close);
         connections.ifMade(Connections::close);

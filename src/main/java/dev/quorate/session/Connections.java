@@ -5,6 +5,7 @@ import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdClientFactory;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
 import dev.quorate.base.job.JobLocal;
@@ -45,15 +46,15 @@ public final class Connections implements AutoCloseable {
      *
      * @param files modification times of the certificate and key files, without missing ones
      */
-    private record Way(EtcdSettings settings, List<FileTime> files) {
+    private record Way(EtcdSettings settings, List<FileTime> files, TunnelMode tunnel) {
 
-        static Way of(EtcdSettings settings) {
+        static Way of(EtcdSettings settings, TunnelMode tunnel) {
             EtcdSettings.Tls tls = settings.tls();
             List<FileTime> files = Stream.of(tls.caCertificate(), tls.certificate(), tls.key())
                     .flatMap(Optional::stream)
                     .flatMap(Way::lastChange)
                     .toList();
-            return new Way(settings, files);
+            return new Way(settings, files, tunnel);
         }
 
         /** Empty if the file cannot be read: the client itself reports the reason better. */
@@ -88,6 +89,12 @@ public final class Connections implements AutoCloseable {
     public EtcdClient client() {
         Session session = sessions.current();
         EtcdClient client = client(passwords.complete(session));
+        try {
+            // Before any deadline begins: a login to a host may wait for the operator.
+            client.fallback().logIn(session.etcd().endpoints());
+        } catch (InterruptedException e) {
+            throw new Interruption(e);
+        }
         return passwords.unproven(session) ? loggedIn(session, client) : client;
     }
 
@@ -173,7 +180,7 @@ public final class Connections implements AutoCloseable {
 
     private synchronized EtcdClient client(EtcdSettings settings) {
         List<Kept> open = kept.get();
-        Way way = Way.of(settings);
+        Way way = Way.of(settings, sessions.current().options().tunnel());
         for (int index = open.size() - 1; index >= 0; index--) {
             if (open.get(index).way().equals(way)) {
                 open.add(open.remove(index));

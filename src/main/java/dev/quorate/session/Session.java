@@ -45,9 +45,20 @@ public record Session(
             boolean pager,
             boolean expand,
             boolean full,
-            SecretRule secrets) {
+            SecretRule secrets,
+            TunnelMode tunnel) {
         public static final Options DEFAULT = new Options(
-                OutputFormat.AUTO, Compat.AUTO, false, false, false, false, true, false, false, SecretRule.DEFAULT);
+                OutputFormat.AUTO,
+                Compat.AUTO,
+                false,
+                false,
+                false,
+                false,
+                true,
+                false,
+                false,
+                SecretRule.DEFAULT,
+                TunnelMode.AUTO);
     }
 
     /** A session without a record of where its settings came from. */

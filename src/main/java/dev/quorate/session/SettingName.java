@@ -141,6 +141,12 @@ public enum SettingName {
             ValueTypes.ON_OR_OFF,
             "true",
             "shows long results one page at a time; set to off to print them directly"),
+    TUNNEL(
+            "tunnel",
+            Part.CONSOLE,
+            ValueTypes.choice(TunnelMode.class),
+            "auto",
+            "connects to members through SSH; auto does so if they cannot be reached directly"),
     FULL(
             "full",
             Part.LINE,
@@ -165,7 +171,7 @@ public enum SettingName {
         /** How results are shown. */
         BEHAVIOUR,
         /**
-         * What the console keeps in its history, and how it shows results. Given by {@code set} or a variable of the
+         * What the console keeps in its history, how it shows results, and whether it uses tunnels. Given by {@code set} or a variable of the
          * console's own, not by a flag.
          */
         CONSOLE,
@@ -220,7 +226,7 @@ public enum SettingName {
             case DISCOVERY_SRV, DISCOVERY_SRV_NAME, INSECURE_DISCOVERY, INSECURE_TRANSPORT -> Owner.CLUSTER;
             case DIAL_TIMEOUT, COMMAND_TIMEOUT, KEEPALIVE_TIME, KEEPALIVE_TIMEOUT -> Owner.CONSOLE;
             case MAX_REQUEST_BYTES, MAX_RECV_BYTES, WRITE_OUT, COMPAT, HEX, EXPAND, DEBUG -> Owner.CONSOLE;
-            case HISTORY_VALUES, SECRET_WORDS, PAGER, FULL, DRY_RUN -> Owner.CONSOLE;
+            case HISTORY_VALUES, SECRET_WORDS, PAGER, TUNNEL, FULL, DRY_RUN -> Owner.CONSOLE;
         };
     }
 

@@ -27,10 +27,10 @@ import java.util.function.Function;
 record SettingsReader(Function<SettingName, Optional<SettingValue>> values) {
 
     Session session(SettingLayers layers) {
-        return new Session(layers.context(), etcd(), options(), login(), layers);
+        return new Session(layers.context(), etcd(layers.context()), options(), login(), layers);
     }
 
-    private EtcdSettings etcd() {
+    private EtcdSettings etcd(Optional<String> cluster) {
         Timeouts timeouts = timeouts();
         KeepAlive keepAlive =
                 new KeepAlive(duration(SettingName.KEEPALIVE_TIME), duration(SettingName.KEEPALIVE_TIMEOUT));
@@ -43,7 +43,8 @@ record SettingsReader(Function<SettingName, Optional<SettingValue>> values) {
                 keepAlive,
                 limits,
                 flag(SettingName.DRY_RUN),
-                values.apply(SettingName.STATEFULSET).map(SettingValue::word));
+                values.apply(SettingName.STATEFULSET).map(SettingValue::word),
+                cluster);
     }
 
     private List<Endpoint> endpoints() {
@@ -111,7 +112,8 @@ record SettingsReader(Function<SettingName, Optional<SettingValue>> values) {
                 flag(SettingName.PAGER),
                 flag(SettingName.EXPAND),
                 values.apply(SettingName.FULL).isPresent() && flag(SettingName.FULL),
-                SecretRule.of(word(SettingName.SECRET_WORDS), !flag(SettingName.HISTORY_VALUES)));
+                SecretRule.of(word(SettingName.SECRET_WORDS), !flag(SettingName.HISTORY_VALUES)),
+                read(SettingName.TUNNEL, TunnelMode.class));
     }
 
     private Optional<Identity> given() {

@@ -29,6 +29,11 @@ public record StateDirectory(Path directory) {
         return directory.resolve("seen").resolve(Long.toHexString(clusterId));
     }
 
+    /** Lists the members of a cluster that this machine reaches only through SSH. */
+    public Path tunnels(String cluster) {
+        return directory.resolve("tunnels").resolve(cluster);
+    }
+
     /** Contains the name of the context used last. */
     public Path currentContext() {
         return directory.resolve("current");

@@ -148,6 +148,11 @@ public final class CachedClients implements EtcdClientFactory, AutoCloseable {
         }
 
         @Override
+        public TunnelFallback fallback() {
+            return client.fallback();
+        }
+
+        @Override
         public boolean tunnelOpenedAfter(long time) throws InterruptedException {
             return client.tunnelOpenedAfter(time);
         }

@@ -1,6 +1,7 @@
 package dev.quorate.adapter.etcd;
 
 import dev.quorate.base.concurrent.Pending;
+import dev.quorate.base.failure.Failure;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
@@ -125,5 +126,17 @@ public interface EtcdClient extends AutoCloseable {
     /** See {@link Tunnels#openedAfter}. */
     default boolean tunnelOpenedAfter(long time) throws InterruptedException {
         return false;
+    }
+
+    default TunnelFallback fallback() {
+        return TunnelFallback.NONE;
+    }
+
+    /**
+     * Why this machine has no way to the port of a member on an SSH host. Empty if the port accepts or refuses connections, directly or
+     * through the host, so the member may be stopped. Also empty for all other endpoints, which are not tried.
+     */
+    default Optional<Failure> obstacleTo(Endpoint endpoint) throws InterruptedException {
+        return fallback().obstacleTo(endpoint);
     }
 }

@@ -11,6 +11,7 @@ import java.util.Optional;
  * @param credentials the user, if the cluster has authentication enabled and the client certificate does not name one
  * @param readOnly whether calls that could change something are refused before anything is sent
  * @param route tells the {@link Tunnels} how to reach endpoints that are inside Kubernetes
+ * @param cluster the name of the cluster whose hosts may carry the connections
  */
 public record EtcdSettings(
         List<Endpoint> endpoints,
@@ -20,7 +21,8 @@ public record EtcdSettings(
         KeepAlive keepAlive,
         Limits limits,
         boolean readOnly,
-        Optional<String> route) {
+        Optional<String> route,
+        Optional<String> cluster) {
 
     public EtcdSettings {
         endpoints = List.copyOf(endpoints);
@@ -28,7 +30,7 @@ public record EtcdSettings(
 
     public EtcdSettings(
             List<Endpoint> endpoints, Tls tls, Optional<Identity> credentials, Timeouts timeouts, KeepAlive keepAlive) {
-        this(endpoints, tls, credentials, timeouts, keepAlive, Limits.NONE, false, Optional.empty());
+        this(endpoints, tls, credentials, timeouts, keepAlive, Limits.NONE, false, Optional.empty(), Optional.empty());
     }
 
     /**
@@ -45,23 +47,28 @@ public record EtcdSettings(
     }
 
     public EtcdSettings withEndpoints(List<Endpoint> others) {
-        return new EtcdSettings(others, tls, credentials, timeouts, keepAlive, limits, readOnly, route);
+        return new EtcdSettings(others, tls, credentials, timeouts, keepAlive, limits, readOnly, route, cluster);
     }
 
     public EtcdSettings withTls(Tls other) {
-        return new EtcdSettings(endpoints, other, credentials, timeouts, keepAlive, limits, readOnly, route);
+        return new EtcdSettings(endpoints, other, credentials, timeouts, keepAlive, limits, readOnly, route, cluster);
     }
 
     public EtcdSettings withCredentials(Credentials known) {
-        return new EtcdSettings(endpoints, tls, Optional.of(known), timeouts, keepAlive, limits, readOnly, route);
+        return new EtcdSettings(
+                endpoints, tls, Optional.of(known), timeouts, keepAlive, limits, readOnly, route, cluster);
     }
 
     public EtcdSettings withRoute(Optional<String> other) {
-        return new EtcdSettings(endpoints, tls, credentials, timeouts, keepAlive, limits, readOnly, other);
+        return new EtcdSettings(endpoints, tls, credentials, timeouts, keepAlive, limits, readOnly, other, cluster);
+    }
+
+    public EtcdSettings withCluster(Optional<String> name) {
+        return new EtcdSettings(endpoints, tls, credentials, timeouts, keepAlive, limits, readOnly, route, name);
     }
 
     public EtcdSettings withTimeouts(Timeouts others) {
-        return new EtcdSettings(endpoints, tls, credentials, others, keepAlive, limits, readOnly, route);
+        return new EtcdSettings(endpoints, tls, credentials, others, keepAlive, limits, readOnly, route, cluster);
     }
 
     /**

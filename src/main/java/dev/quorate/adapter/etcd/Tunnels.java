@@ -19,6 +19,15 @@ public interface Tunnels {
 
         /** Why the far end accepts no connection; empty if it does. The entrance accepts connections in both cases. */
         Optional<Failure> problem();
+
+        default PortState state() {
+            return PortState.openIf(problem().isEmpty());
+        }
+
+        /** The name that the server's certificate must have. */
+        default String serverName(Endpoint endpoint) {
+            return endpoint.host();
+        }
     }
 
     /** Empty if {@code endpoint} is reached directly. */
@@ -40,5 +49,9 @@ public interface Tunnels {
     /** Waits for the tunnels that are being opened, and returns whether one was opened after {@code time} of {@link System#nanoTime}. */
     default boolean openedAfter(long time) throws InterruptedException {
         return false;
+    }
+
+    default TunnelFallback fallback() {
+        return TunnelFallback.NONE;
     }
 }

@@ -224,6 +224,9 @@ public final class CertificateInstallation {
     public Stage check() {
         return Stage.parallel(
                 distributions.keySet(),
-                layout -> new CheckServed(files.apply(layout), cluster.tools().polling()));
+                layout -> new CheckServed(
+                        files.apply(layout),
+                        cluster.tools().clients(),
+                        cluster.tools().polling()));
     }
 }

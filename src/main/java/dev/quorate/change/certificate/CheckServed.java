@@ -1,5 +1,6 @@
 package dev.quorate.change.certificate;
 
+import dev.quorate.adapter.etcd.EtcdClientFactory;
 import dev.quorate.adapter.x509.Certificate;
 import dev.quorate.adapter.x509.PemFiles;
 import dev.quorate.base.failure.ExitCode;
@@ -21,7 +22,7 @@ import java.util.Optional;
  * Checks by TLS handshakes that a member serves the certificates it was given, on its client port and its peer port. A port
  * that this machine cannot reach, for example behind a firewall, is only reported.
  */
-record CheckServed(HostCertificates files, Polling polling) implements Step {
+record CheckServed(HostCertificates files, EtcdClientFactory clients, Polling polling) implements Step {
 
     @Override
     public StepLabel label() {
@@ -41,7 +42,7 @@ record CheckServed(HostCertificates files, Polling polling) implements Step {
         List<String> silent = new ArrayList<>();
         for (TlsPort port : TlsPort.of(files.layout())) {
             try {
-                if (!port.presented().equals(expected(staying, port.files()))) {
+                if (!port.presented(clients).equals(expected(staying, port.files()))) {
                     return StepState.needed(port.endpoint().authority() + " presents a different certificate");
                 }
             } catch (OperatorException e) {

@@ -65,6 +65,7 @@ public record RootCertificate(PkiStore store, PassphraseSource passphrases, Path
 
     private EtcdSettings applyTo(EtcdSettings defaults) {
         var tls = new EtcdSettings.Tls(defaults.tls().caCertificate(), Optional.of(file), Optional.of(file), false);
-        return new EtcdSettings(defaults.endpoints(), tls, Optional.empty(), defaults.timeouts(), defaults.keepAlive());
+        return new EtcdSettings(defaults.endpoints(), tls, Optional.empty(), defaults.timeouts(), defaults.keepAlive())
+                .withCluster(defaults.cluster());
     }
 }

@@ -4,14 +4,11 @@ import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdClientFactory;
 import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.adapter.etcd.PortState;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.home.ClientSettings;
 import dev.quorate.model.spec.ClusterSpec;
-import java.io.IOException;
-import java.net.ConnectException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -28,14 +25,6 @@ record ReachedMembers(EtcdClientFactory clients, Map<Endpoint, Endpoint> others,
         implements EtcdClientFactory {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
-
-    /** The result of trying to connect to a port. */
-    private enum Answer {
-        OPEN,
-        /** The host is there, but nothing listens on the port yet. */
-        REFUSED,
-        NONE
-    }
 
     static ReachedMembers of(ClusterSpec spec, EtcdClientFactory clients) {
         Map<Endpoint, Endpoint> others = new HashMap<>(ClientSettings.alternatives(spec));
@@ -74,15 +63,18 @@ record ReachedMembers(EtcdClientFactory clients, Map<Endpoint, Endpoint> others,
     }
 
     private Endpoint probe(Endpoint outside, Endpoint address, EtcdSettings settings) {
-        Answer first = knock(outside);
-        if (first == Answer.OPEN && answers(outside, settings)) {
+        PortState first = knock(outside);
+        if (first == PortState.OPEN && answers(outside, settings)) {
             return keep(outside, outside);
         }
-        Answer second = knock(address);
-        if (second == Answer.OPEN) {
+        PortState second = knock(address);
+        if (second == PortState.OPEN) {
             return keep(outside, address);
         }
-        return first != Answer.REFUSED && second == Answer.REFUSED ? address : outside;
+        if (hasTunnel(outside, settings)) {
+            return keep(outside, outside);
+        }
+        return first != PortState.CLOSED && second == PortState.CLOSED ? address : outside;
     }
 
     /**
@@ -103,14 +95,14 @@ record ReachedMembers(EtcdClientFactory clients, Map<Endpoint, Endpoint> others,
         return open;
     }
 
-    private static Answer knock(Endpoint endpoint) {
-        try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(endpoint.host(), endpoint.port()), (int) TIMEOUT.toMillis());
-            return Answer.OPEN;
-        } catch (ConnectException e) {
-            return Answer.REFUSED;
-        } catch (IOException e) {
-            return Answer.NONE;
+    /** This asks only for the route, and does not connect. */
+    private boolean hasTunnel(Endpoint endpoint, EtcdSettings settings) {
+        try (EtcdClient client = clients.connect(settings.withEndpoints(List.of(endpoint)))) {
+            return client.fallback().entrance(endpoint).isPresent();
         }
+    }
+
+    private static PortState knock(Endpoint endpoint) {
+        return PortState.of(endpoint.host(), endpoint.port(), TIMEOUT);
     }
 }

@@ -52,7 +52,8 @@ public record CheckBackupLogin(OperationContext cluster, NodeLayout member, Snap
         EtcdSettings own = cluster.settings(List.of(member));
         var tls = new EtcdSettings.Tls(
                 own.tls().caCertificate(), certificate, key, own.tls().skipVerify());
-        return Optional.of(new EtcdSettings(own.endpoints(), tls, Optional.empty(), own.timeouts(), own.keepAlive()));
+        return Optional.of(new EtcdSettings(own.endpoints(), tls, Optional.empty(), own.timeouts(), own.keepAlive())
+                .withCluster(own.cluster()));
     }
 
     private Optional<Path> copyOf(Path onHost) {

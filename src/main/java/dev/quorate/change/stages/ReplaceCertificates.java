@@ -160,7 +160,7 @@ public record ReplaceCertificates(OperationContext cluster, NodeLayout member, S
                 .flatMap(found -> PemFiles.chain(found.content()))
                 .map(CertificateChain::leaf);
         try {
-            return file.equals(Optional.of(port.presented()));
+            return file.equals(Optional.of(port.presented(cluster.tools().clients())));
         } catch (OperatorException _) {
             return false;
         }

@@ -9,8 +9,6 @@ import dev.quorate.base.environment.OwnAddresses;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.node.MemberRuntime;
-import dev.quorate.model.nodeconfig.NodeSettings;
-import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.spec.ClusterAuthority;
 import dev.quorate.model.spec.ClusterSpec;
@@ -43,6 +41,11 @@ public final class ClientSettings {
      *     cluster was saved
      */
     public static EtcdSettings of(
+            ClusterSpec spec, ClusterDirectory clusterDirectory, PkiStore store, SavedConnection wayIn) {
+        return withLogin(spec, clusterDirectory, store, wayIn).withCluster(Optional.of(spec.name()));
+    }
+
+    private static EtcdSettings withLogin(
             ClusterSpec spec, ClusterDirectory clusterDirectory, PkiStore store, SavedConnection wayIn) {
         if (spec.service().route().isPresent()) {
             return throughRoute(spec, wayIn.to(spec.name()));
@@ -211,22 +214,14 @@ public final class ClientSettings {
 
     /**
      * Whether {@code host} means {@code member} on this machine too. If not, the address is used, which the certificates contain too.
-     * A member on another machine may advertise {@code localhost}, which is etcd's default. That is kept only if it listens nowhere
-     * else, because then the operator must have forwarded the port.
+     * A member on another machine may advertise {@code localhost}, which is etcd's default. If it listens nowhere else, a tunnel leads from its address to there.
      */
     private static boolean leadsTo(NodeSpec member, String host) {
         Optional<InetAddress> advertised = resolve(host);
         if (advertised.filter(ClientSettings::meansOwnMachine).isEmpty()) {
             return advertised.isPresent();
         }
-        List<String> listening = new NodeSettings(member.overrides().options()).list(Setting.LISTEN_CLIENT_URLS);
-        boolean onlyLoopback = !listening.isEmpty()
-                && listening.stream()
-                        .allMatch(url -> resolve(new Endpoint(url).host())
-                                .filter(InetAddress::isLoopbackAddress)
-                                .isPresent());
-        return onlyLoopback
-                || resolve(member.address()).map(OwnAddresses::include).orElse(true);
+        return resolve(member.address()).map(OwnAddresses::include).orElse(true);
     }
 
     private static boolean meansOwnMachine(InetAddress address) {

@@ -1,6 +1,7 @@
 package dev.quorate.cluster.home;
 
 import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.LoopbackRule;
 import dev.quorate.adapter.etcd.PagePorts;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.node.MemberRuntime;
@@ -14,14 +15,11 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Finds the HTTP ports of a member in the cluster files. A container's ports are not used, because its host may have others. */
 public record ConfiguredPagePorts(Supplier<StateDirectory> stateDirectory) implements PagePorts {
-
-    private static final Set<String> WILDCARDS = Set.of("0.0.0.0", "[::]");
 
     @Override
     public List<Endpoint> of(Endpoint endpoint) {
@@ -50,18 +48,17 @@ public record ConfiguredPagePorts(Supplier<StateDirectory> stateDirectory) imple
         }
     }
 
-    /** Empty for the loopback address of another host, where this machine may have an etcd of its own. */
+    /** A loopback address becomes the member's, which a tunnel reaches. On its own loopback, this machine may have another etcd. */
     private static Optional<Endpoint> reachable(String url, Endpoint member) {
         URI listening = new Endpoint(url).uri().orElse(null);
-        if (listening == null) {
+        if (listening == null || listening.getHost() == null) {
             return Optional.empty();
         }
-        String host = String.valueOf(listening.getHost());
+        String host = listening.getHost();
         String own = member.authority().replaceFirst(":\\d+$", "");
-        if (WILDCARDS.contains(host) || host.equals(own)) {
+        if (LoopbackRule.isLocal(new Endpoint(url)) || host.equals(own)) {
             return Optional.of(new Endpoint("%s://%s:%d".formatted(listening.getScheme(), own, listening.getPort())));
         }
-        boolean local = listening.getHost() == null || host.matches("localhost|127\\..*|\\[::1]");
-        return local ? Optional.empty() : Optional.of(new Endpoint(url));
+        return Optional.of(new Endpoint(url));
     }
 }

@@ -85,13 +85,13 @@ public final class StatefulSetTunnels implements Tunnels, AutoCloseable {
     @Override
     public Prepared prepare(EtcdSettings settings) {
         if (settings.route().isEmpty()) {
-            return new Prepared(settings, others);
+            return others.prepare(settings);
         }
         try {
             StatefulSetDefinition definition = definition(settings.route().get());
             PodUrls urls = new PodUrls(definition);
             if (settings.endpoints().stream().noneMatch(urls::namesPod)) {
-                return new Prepared(settings, others);
+                return others.prepare(settings);
             }
             List<PodTunnel> needed = settings.endpoints().stream()
                     .flatMap(url -> forwards(urls, url).stream())

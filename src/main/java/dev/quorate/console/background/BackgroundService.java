@@ -4,6 +4,7 @@ import dev.quorate.base.environment.NamedFile;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.console.line.ParsedCommand;
+import dev.quorate.session.Session;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.util.Optional;
@@ -54,9 +55,16 @@ record BackgroundService(
         }
     }
 
-    private static Admission admit(PreparedCommand prepared, Caller caller) throws IOException {
+    private Admission admit(PreparedCommand prepared, Caller caller) throws IOException {
         Optional<ParsedCommand> line = prepared.line();
-        return line.isEmpty() ? Admission.NEVER : CommandFilter.admit(line.get(), prepared.session(line.get()), caller);
+        if (line.isEmpty()) {
+            return Admission.NEVER;
+        }
+        Session session = prepared.session(line.get());
+        Admission admission = CommandFilter.admit(line.get(), session, caller);
+        return admission.accepts() && prepared.needsTunnel(session, clients.hasClientOf(session.etcd()))
+                ? Admission.NEVER
+                : admission;
     }
 
     /** The clients go back first, because the next line follows the status at once. */

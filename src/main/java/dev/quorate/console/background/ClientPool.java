@@ -138,6 +138,10 @@ final class ClientPool {
         return entry;
     }
 
+    synchronized boolean hasClientOf(EtcdSettings settings) {
+        return kept.keySet().stream().anyMatch(key -> key.settings().endpoints().equals(settings.endpoints()));
+    }
+
     private synchronized boolean isNew(Entry entry) {
         return entry.isNew;
     }

@@ -21,6 +21,13 @@ public interface PreparedCommand extends AutoCloseable {
     /** The session with the settings of {@code parsed}. */
     Session session(ParsedCommand parsed);
 
+    /**
+     * Whether {@code session} may need SSH, for which a background process has neither the operator nor the operator's agent.
+     *
+     * @param connected whether a direct connection to its endpoints has just worked
+     */
+    boolean needsTunnel(Session session, boolean connected);
+
     /** Runs the line as a new process would, and returns its exit status. */
     int run();
 

@@ -135,7 +135,11 @@ public final class Lookups {
         forgetOld(now);
         Answer fresh = new Answer(now, known == null ? Proposals.NONE : known.known());
         answers.put(topic, fresh);
-        Thread.ofVirtual().name("completion").start(() -> fresh.find(question));
+        // It does not belong to a command, so that a login asks no question.
+        Thread.ofVirtual()
+                .inheritInheritableThreadLocals(false)
+                .name("completion")
+                .start(() -> fresh.find(question));
         return fresh;
     }
 

@@ -14,6 +14,7 @@ import dev.quorate.kernel.command.Effect;
 import dev.quorate.kernel.command.InnerCommands;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.finding.Finding;
+import dev.quorate.session.CommandScope;
 import dev.quorate.session.Session;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -195,7 +196,7 @@ public final class CommandExecutor {
         target.take(output -> {
             CommandInvocation invocation = new CommandInvocation(parsed, guard, output);
             safeguards.audit().around(parsed, session, streams.error(), () -> {
-                try {
+                try (var _ = CommandScope.open(session, invocation::note)) {
                     guard.pass(parsed, invocation);
                     execute(invocation, session);
                 } catch (OperatorException e) {

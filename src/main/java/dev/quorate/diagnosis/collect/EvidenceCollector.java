@@ -212,7 +212,9 @@ public record EvidenceCollector(
                 PeerProbes.between(
                         answering,
                         cluster.hasNewAddresses() ? List.of() : members,
-                        name -> assessed.client().isEmpty() || endpoints.hides(name),
+                        name -> assessed.client().isEmpty()
+                                || endpoints.hides(name)
+                                || answersThroughHost(assessed, endpoints, name),
                         working),
                 new RunProbe(clock, working, MissingDisks.of(cluster.clusterDirectory()))
                         .of(cluster.spec(), layouts, endpoints, found, members),
@@ -247,6 +249,10 @@ public record EvidenceCollector(
                 || !runtime.site().hasSshHosts()) {
             return asked.within(runtime.site().connectTimeout());
         }
+        // Behind a bastion, this machine cannot try the SSH port of a host.
+        if (layouts.stream().anyMatch(layout -> answersThroughHost(assessed, endpoints, layout.name()))) {
+            return asked.within(runtime.site().connectTimeout());
+        }
         Duration distance = assessed.client().orElseThrow().distanceAllowance();
         Map<String, HostReply<HostEvidence>> found =
                 asked.within(assessed.settings().timeouts().dial().plus(LOGIN).plus(distance));
@@ -259,6 +265,17 @@ public record EvidenceCollector(
                 .stream()
                 .anyMatch(reply -> reply.value().orElse(false));
         return slow ? asked.within(MemberRuntime.SSH_TIMEOUT.plus(distance)) : found;
+    }
+
+    /** Such an answer does not show that anyone else reaches the client port. */
+    private static boolean answersThroughHost(AssessedCluster assessed, EndpointAnswers endpoints, String name) {
+        return endpoints
+                .member(name)
+                .filter(member -> member.status().isPresent())
+                .flatMap(MemberState::endpoint)
+                .flatMap(endpoint ->
+                        assessed.client().flatMap(client -> client.fallback().entrance(endpoint)))
+                .isPresent();
     }
 
     private static Endpoint sshPort(NodeLayout layout) {

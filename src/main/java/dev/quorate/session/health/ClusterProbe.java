@@ -5,6 +5,7 @@ import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdSettings.Timeouts;
 import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.adapter.etcd.LoopbackRule;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.etcd.MemberList;
 import dev.quorate.adapter.etcd.Observations;
@@ -154,10 +155,22 @@ public final class ClusterProbe {
                 : tried.get();
     }
 
+    /** Where the members may be that run, but have not answered. A loopback URL does not say which endpoint is theirs. */
+    private static List<Endpoint> hidden(ClusterState state, EtcdClient client) {
+        return state.members().stream()
+                .filter(state::hides)
+                .flatMap(member -> member.endpoint().stream())
+                .flatMap(url -> LoopbackRule.isLocal(url) ? client.endpoints().stream() : Stream.of(url))
+                .toList();
+    }
+
     /** A member that has not answered may be slow, or hidden from this machine. */
     private static ProbeResult withSilentMembers(ProbeResult probed, EtcdClient client, Timeouts timeouts)
             throws InterruptedException {
         ProbeResult seen = PeerTraffic.addTo(probed, client, timeouts.dial());
+        if (seen instanceof ClusterState state && client.fallback().search(hidden(state, client))) {
+            seen = PeerTraffic.addTo(throughTunnels(client, ProbeTimeouts.within(timeouts)), client, timeouts.dial());
+        }
         Duration longer = timeouts.dial().plus(timeouts.command());
         if (seen instanceof ClusterState state && SlowCommits.mayHideMembers(state, client, longer)) {
 

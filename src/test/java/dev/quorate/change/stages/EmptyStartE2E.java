@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** systemd starts members that have no data, and members that a recovery has left out. */
+/** systemd starts members that have no data, and members that a recovery has left out. The hosts are behind a bastion. */
 @Tag("hosts")
 @Timeout(600)
 class EmptyStartE2E {
@@ -26,6 +26,7 @@ class EmptyStartE2E {
     @Test
     void neitherFormsACluster() throws Exception {
         try (HostedCluster cluster = HostedCluster.onFreshHosts(home, 3)) {
+            cluster.hideBehindBastion();
             cluster.up(HostedCluster.etcd(EtcdBinaries.V3_5));
             cluster.run("put kept 1");
             guardsAClusterOfAnEarlierReleaseWithoutARestart(cluster);
@@ -50,8 +51,13 @@ class EmptyStartE2E {
 
     private static void guardsAClusterOfAnEarlierReleaseWithoutARestart(HostedCluster cluster) {
         String process = on(cluster, "etcd2", AS_EARLIER_RELEASES + " && pgrep -x etcd");
+        String closed = " INPUT ! -i lo -p tcp --dport 2379 -j REJECT";
+        on(cluster, "etcd3", "iptables -I" + closed);
         assertThat(cluster.console().run("doctor", "--period", "1ms").output())
-                .contains("can start without its data", "cluster guard");
+                .contains("can start without its data", "cluster guard")
+                .as("the tunnel hides no closed port")
+                .contains(cluster.address(3) + ":2379 cannot be reached");
+        on(cluster, "etcd3", "iptables -D" + closed);
 
         cluster.run("cluster guard --yes");
 

@@ -19,7 +19,7 @@ class MemberEndpointsTest {
     @CsvSource({
         "192.0.2.11, http://localhost:2379, http://0.0.0.0:2379, http://192.0.2.11:2379",
         "192.0.2.11, http://0.0.0.0:2379, http://0.0.0.0:2379, http://192.0.2.11:2379",
-        "192.0.2.11, http://localhost:2379, http://127.0.0.1:2379, http://localhost:2379",
+        "192.0.2.11, http://localhost:2379, http://127.0.0.1:2379, http://192.0.2.11:2379",
         "127.0.0.2, http://localhost:2379, http://0.0.0.0:2379, http://localhost:2379",
         "192.0.2.11, http://192.0.2.21:2379, http://0.0.0.0:2379, http://192.0.2.21:2379"
     })

@@ -67,6 +67,14 @@ public record HostedCluster(Path home, TestHosts hosts, int size) implements Aut
                         .formatted(hosts.key(), hosts.knownHosts()));
     }
 
+    /** From now on, this machine reaches nothing but sshd on etcd1, which is the jump host for the others. */
+    public void hideBehindBastion() throws IOException {
+        String operator = address(1).replaceFirst("\\d+$", "1");
+        hostNames().forEach(host -> hosts.run(host, "iptables", "-A", "INPUT", "-s", operator, "-j", "DROP"));
+        hosts.run("etcd1", "iptables", "-I", "INPUT", "-p", "tcp", "--dport", "22", "-j", "ACCEPT");
+        new BuiltProgram(home).sshConfig("Host * !%1$s\n  ProxyJump root@%1$s\n".formatted(address(1)));
+    }
+
     public Path directory() {
         return home.resolve("quorate/clusters/prod");
     }

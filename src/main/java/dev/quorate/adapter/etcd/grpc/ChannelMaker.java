@@ -59,11 +59,11 @@ final class ChannelMaker implements AutoCloseable {
     }
 
     /** A channel to {@code endpoint}, not yet connected. */
-    synchronized ManagedChannel open(Endpoint endpoint) {
-        Optional<SslContext> tls =
-                security.forChannel(endpoint, security.behindTunnel(endpoint).or(() -> renamed(endpoint)));
+    synchronized ManagedChannel open(Endpoint endpoint, Optional<Tunnels.Tunnel> tunnel) {
+        Optional<SslContext> tls = security.forChannel(
+                endpoint, tunnel.map(each -> each.serverName(endpoint)).or(() -> renamed(endpoint)));
         NettyStart.await();
-        NettyChannelBuilder builder = to(endpoint)
+        NettyChannelBuilder builder = to(endpoint, tunnel)
                 .eventLoopGroup(eventLoop())
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int)
                         settings.timeouts().dial().toMillis())
@@ -92,6 +92,13 @@ final class ChannelMaker implements AutoCloseable {
         return gathering;
     }
 
+    /** The entrance of a tunnel accepts connections at once, so only its far end knows the distance. */
+    void addRoundTrip(Duration throughTunnel) {
+        if (throughTunnel.isPositive()) {
+            delay.connected(throughTunnel);
+        }
+    }
+
     /** An operator who has shortened the dial timeout gets no more than that. */
     Duration allowance() {
         boolean shortened = settings.timeouts().dial().compareTo(EtcdSettings.Timeouts.DEFAULT.dial()) < 0;
@@ -113,8 +120,7 @@ final class ChannelMaker implements AutoCloseable {
      * Connects by host name where possible, so that all its addresses are tried. gRPC accepts only names that are valid
      * in a URI.
      */
-    private NettyChannelBuilder to(Endpoint endpoint) {
-        Optional<Tunnels.Tunnel> tunnel = security.tunnel(endpoint);
+    private NettyChannelBuilder to(Endpoint endpoint, Optional<Tunnels.Tunnel> tunnel) {
         if (tunnel.isPresent()) {
             return NettyChannelBuilder.forAddress(tunnel.get().entrance()).channelType(NioSocketChannel.class);
         }

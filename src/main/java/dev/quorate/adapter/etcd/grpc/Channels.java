@@ -6,6 +6,7 @@ import dev.quorate.adapter.etcd.LoopbackRule;
 import dev.quorate.adapter.etcd.PagePorts;
 import dev.quorate.adapter.etcd.PortState;
 import dev.quorate.adapter.etcd.Readiness;
+import dev.quorate.adapter.etcd.TunnelFallback;
 import dev.quorate.adapter.etcd.Tunnels;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Hint;
@@ -30,6 +31,8 @@ final class Channels implements AutoCloseable {
 
     private final EtcdSettings settings;
     private final TransportSecurity security;
+    private final Tunnels tunnels;
+    private final TunnelFallback fallback;
     private final ChannelMaker maker;
     private final PageReader pages;
     private final Map<Endpoint, EndpointChannel> channels = new LinkedHashMap<>();
@@ -45,6 +48,8 @@ final class Channels implements AutoCloseable {
     Channels(EtcdSettings settings, Tunnels tunnels, PagePorts ports) {
         this.settings = settings;
         this.security = new TransportSecurity(settings.tls(), tunnels);
+        this.tunnels = tunnels;
+        this.fallback = tunnels.fallback();
         this.maker = new ChannelMaker(settings, security);
         this.pages = new PageReader(new HttpPages(security), settings.timeouts().command(), ports);
     }
@@ -66,14 +71,53 @@ final class Channels implements AutoCloseable {
                     "specify an endpoint, for example --endpoints 127.0.0.1:2379");
         }
         EndpointChannel first = candidates.getFirst();
-        if (first.ready()) {
-            return first.current();
+        ReadyChannel ready = first.ready() ? first.current() : onAnyRoute(usable, candidates);
+        fallback.connected(ready.endpoint());
+        return ready;
+    }
+
+    private ReadyChannel onAnyRoute(List<Endpoint> endpoints, List<EndpointChannel> candidates)
+            throws InterruptedException {
+        List<Optional<Tunnels.Tunnel>> tried = routes(endpoints);
+        try {
+            return onPresentRoute(endpoints, candidates);
+        } catch (OperatorException e) {
+            fallback.awaitRoute(endpoints);
+            if (!routes(endpoints).equals(tried)) {
+                return onPresentRoute(endpoints, candidates);
+            }
+            throw endpoints.stream()
+                    .flatMap(endpoint -> fallback.failure(endpoint).stream())
+                    .findFirst()
+                    .map(ssh -> e.describedAs(e.failure()
+                            .withHint(e.failure().next().plus("\n", "the way through SSH failed too: " + ssh.what()))))
+                    .orElse(e);
         }
-        Optional<ReadyChannel> winner = race(candidates);
-        if (winner.isEmpty()) {
-            return probeAgain(usable, candidates);
+    }
+
+    private List<Optional<Tunnels.Tunnel>> routes(List<Endpoint> endpoints) {
+        return endpoints.stream().map(tunnels::to).toList();
+    }
+
+    /** A caller that gives up reports a failure too, so that its next attempt has a route, unless another member was only faster. */
+    private ReadyChannel onPresentRoute(List<Endpoint> endpoints, List<EndpointChannel> candidates)
+            throws InterruptedException {
+        fallback.logIn(endpoints);
+        long begun = System.nanoTime();
+        try {
+            Optional<ReadyChannel> winner = race(candidates);
+            if (winner.isPresent()) {
+                return winner.get();
+            }
+        } catch (InterruptedException e) {
+            if (connected().isEmpty()
+                    || System.nanoTime() - begun > maker.acceptTimeout().toNanos()) {
+                fallback.failed(endpoints);
+            }
+            throw e;
         }
-        return winner.get();
+        fallback.failed(endpoints);
+        return probeAgain(endpoints, candidates);
     }
 
     /**
@@ -223,6 +267,7 @@ final class Channels implements AutoCloseable {
     }
 
     Duration allowance() {
+        maker.addRoundTrip(fallback.roundTrip());
         return maker.allowance();
     }
 
@@ -255,6 +300,6 @@ final class Channels implements AutoCloseable {
         if (closed) {
             throw new Interruption("the connection was closed", Hint.NONE, null);
         }
-        return channels.computeIfAbsent(endpoint, key -> new EndpointChannel(key, () -> maker.open(key)));
+        return channels.computeIfAbsent(endpoint, key -> new EndpointChannel(key, maker, tunnels));
     }
 }

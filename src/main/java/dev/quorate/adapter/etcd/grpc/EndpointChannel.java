@@ -1,9 +1,10 @@
 package dev.quorate.adapter.etcd.grpc;
 
 import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.Tunnels;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
-import java.util.function.Supplier;
+import java.util.Optional;
 
 /**
  * Keeps the channel of one endpoint. After a failed connection the channel is closed, and replaced when it is needed again. gRPC
@@ -13,17 +14,20 @@ import java.util.function.Supplier;
 final class EndpointChannel {
 
     private final Endpoint endpoint;
-    private final Supplier<ManagedChannel> maker;
+    private final ChannelMaker maker;
+    private final Tunnels tunnels;
+    private Optional<Tunnels.Tunnel> tunnel;
     private ManagedChannel channel;
 
-    EndpointChannel(Endpoint endpoint, Supplier<ManagedChannel> maker) {
+    EndpointChannel(Endpoint endpoint, ChannelMaker maker, Tunnels tunnels) {
         this.endpoint = endpoint;
         this.maker = maker;
-        this.channel = open(maker);
+        this.tunnels = tunnels;
+        this.tunnel = tunnels.to(endpoint);
+        this.channel = watched(maker.open(endpoint, tunnel));
     }
 
-    private static ManagedChannel open(Supplier<ManagedChannel> maker) {
-        ManagedChannel opened = maker.get();
+    private static ManagedChannel watched(ManagedChannel opened) {
         closeOnFailure(opened);
         return opened;
     }
@@ -48,9 +52,11 @@ final class EndpointChannel {
     /** Starts to connect unless connected, and runs {@code onChange} once when the connection's state changes. */
     synchronized ReadyChannel connecting(Runnable onChange) {
         ConnectivityState state = channel.getState(true);
-        if (isFailure(state)) {
+        Optional<Tunnels.Tunnel> route = state == ConnectivityState.READY ? tunnel : tunnels.to(endpoint);
+        if (isFailure(state) || !route.equals(tunnel)) {
             channel.shutdownNow();
-            channel = open(maker);
+            tunnel = route;
+            channel = watched(maker.open(endpoint, tunnel));
             state = channel.getState(true);
         }
         channel.notifyWhenStateChanged(state, onChange);

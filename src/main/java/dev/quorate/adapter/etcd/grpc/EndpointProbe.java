@@ -83,24 +83,9 @@ final class EndpointProbe {
         if (file.isPresent()) {
             return PortState.openIf(new SocketProbe(file.get(), dialTimeout).listens());
         }
-        Optional<Tunnels.Tunnel> tunnel = security.tunnel(endpoint);
-        if (tunnel.isPresent()) {
-            return PortState.openIf(tunnel.get().problem().isEmpty());
-        }
-        InetSocketAddress address = address();
-        if (address.isUnresolved()) {
-            return PortState.UNREACHABLE;
-        }
-        try (Socket socket = connect()) {
-            return PortState.openIf(socket.isConnected());
-        } catch (IOException e) {
-            return isRefusal(e) ? PortState.CLOSED : PortState.UNREACHABLE;
-        }
-    }
-
-    private static boolean isRefusal(IOException failure) {
-        return failure instanceof ConnectException
-                && String.valueOf(failure.getMessage()).contains("refused");
+        return security.tunnel(endpoint)
+                .map(Tunnels.Tunnel::state)
+                .orElseGet(() -> PortState.of(endpoint.host(), endpoint.port(), Duration.ofMillis(timeout)));
     }
 
     /**
@@ -116,13 +101,11 @@ final class EndpointProbe {
     }
 
     private EndpointProblem refused(ConnectException cause) {
-        if (!isRefusal(cause)) {
+        if (PortState.after(cause) != PortState.CLOSED) {
             return unreachable("the host cannot be reached: " + cause.getMessage());
         }
         return new EndpointProblem(
-                "nothing is listening on this port (connection refused)",
-                "check that etcd is running on that host (systemctl status etcd), and that the port"
-                        + " matches its listen-client-urls");
+                PortState.refusal().what(), PortState.refusal().next(), EndpointProblem.Kind.FAULT);
     }
 
     private static EndpointProblem unreachable(String cause) {

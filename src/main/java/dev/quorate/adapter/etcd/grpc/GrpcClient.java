@@ -14,6 +14,7 @@ import dev.quorate.adapter.etcd.PagePorts;
 import dev.quorate.adapter.etcd.PortState;
 import dev.quorate.adapter.etcd.Readiness;
 import dev.quorate.adapter.etcd.ResponseHeader;
+import dev.quorate.adapter.etcd.TunnelFallback;
 import dev.quorate.adapter.etcd.Tunnels;
 import dev.quorate.adapter.etcd.Watches;
 import dev.quorate.base.failure.OperatorException;
@@ -140,6 +141,11 @@ record GrpcClient(Calls calls, Tunnels tunnels, boolean root) implements EtcdCli
     @Override
     public boolean lacksToken() {
         return calls.authentication().lacksToken();
+    }
+
+    @Override
+    public TunnelFallback fallback() {
+        return tunnels.fallback();
     }
 
     @Override

@@ -25,6 +25,7 @@ import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -84,7 +85,7 @@ final class PageReader implements AutoCloseable {
             if (e.failure().refusal() != Refusal.ONLY_GRPC) {
                 throw e;
             }
-            for (Endpoint other : ports.of(endpoint)) {
+            for (Endpoint other : routed(ports.of(endpoint))) {
                 try {
                     String metrics = metricsAt(other);
                     elsewhere.put(endpoint, other);
@@ -94,6 +95,16 @@ final class PageReader implements AutoCloseable {
                 }
             }
             throw e;
+        }
+    }
+
+    /** A firewall may block these although the client port is open. */
+    private List<Endpoint> routed(List<Endpoint> others) {
+        try {
+            pages.security().fallback().search(others);
+            return others;
+        } catch (InterruptedException e) {
+            throw new Interruption(e);
         }
     }
 

@@ -2,6 +2,7 @@ package dev.quorate.adapter.etcd.grpc;
 
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.adapter.etcd.TunnelFallback;
 import dev.quorate.adapter.etcd.Tunnels;
 import dev.quorate.adapter.x509.P256Verification;
 import dev.quorate.base.concurrent.Daemons;
@@ -70,6 +71,10 @@ final class TransportSecurity {
     TransportSecurity(EtcdSettings.Tls tls, Tunnels tunnels) {
         this.tls = tls;
         this.tunnels = tunnels;
+    }
+
+    TunnelFallback fallback() {
+        return tunnels.fallback();
     }
 
     /** The tunnel that carries the connections to {@code endpoint}; empty if there is none. */
@@ -153,7 +158,7 @@ final class TransportSecurity {
 
     /** The name that the server's certificate must have, if {@code endpoint} is reached at a tunnel's address. */
     Optional<String> behindTunnel(Endpoint endpoint) {
-        return secure(endpoint) ? tunnel(endpoint).map(_ -> endpoint.host()) : Optional.empty();
+        return secure(endpoint) ? tunnel(endpoint).map(tunnel -> tunnel.serverName(endpoint)) : Optional.empty();
     }
 
     /** For inspecting a server that would fail verification: {@code trust} keeps its certificates. */

@@ -1,6 +1,7 @@
 package dev.quorate.change.step.certificate;
 
 import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.TunnelFallback;
 import dev.quorate.adapter.x509.Certificate;
 import dev.quorate.adapter.x509.CertificateChain;
 import dev.quorate.base.failure.ExitCode;
@@ -32,8 +33,15 @@ public final class Handshake {
 
     /** The certificates that the server at {@code endpoint} sends. */
     public static CertificateChain chain(Endpoint endpoint, Duration timeout) {
+        return chain(endpoint, timeout, TunnelFallback.NONE);
+    }
+
+    /** The same, on the route of a client. */
+    public static CertificateChain chain(Endpoint endpoint, Duration timeout, TunnelFallback route) {
+        InetSocketAddress address =
+                route.entrance(endpoint).orElseGet(() -> new InetSocketAddress(endpoint.host(), endpoint.port()));
         Seen seen = new Seen();
-        IOException failure = shake(endpoint, (int) timeout.toMillis(), seen);
+        IOException failure = shake(endpoint, address, (int) timeout.toMillis(), seen);
         X509Certificate[] shown = seen.chain.get();
         if (shown == null) {
             String reason = failure == null ? "the server did not send one" : String.valueOf(failure.getMessage());
@@ -58,9 +66,10 @@ public final class Handshake {
         }
     }
 
-    private static @Nullable IOException shake(Endpoint endpoint, int milliseconds, Seen seen) {
+    private static @Nullable IOException shake(
+            Endpoint endpoint, InetSocketAddress address, int milliseconds, Seen seen) {
         try (Socket plain = seen.connection) {
-            plain.connect(new InetSocketAddress(endpoint.host(), endpoint.port()), milliseconds);
+            plain.connect(address, milliseconds);
             plain.setSoTimeout(milliseconds);
             try (SSLSocket socket = (SSLSocket)
                     context(seen).getSocketFactory().createSocket(plain, endpoint.host(), endpoint.port(), true)) {

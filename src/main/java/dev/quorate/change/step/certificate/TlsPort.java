@@ -1,6 +1,9 @@
 package dev.quorate.change.step.certificate;
 
 import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.EtcdClientFactory;
+import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.x509.Certificate;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.model.spec.ClusterCertificates;
@@ -9,6 +12,7 @@ import dev.quorate.model.spec.ConfigurationSpec.Ports;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A port of a member that has a certificate from a CA.
@@ -16,7 +20,7 @@ import java.util.List;
  * @param name {@code client} or {@code peer}
  * @param files where the certificate and its key are on the host
  */
-public record TlsPort(String name, Endpoint endpoint, Pair files) {
+public record TlsPort(String cluster, String name, Endpoint endpoint, Pair files) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
@@ -25,10 +29,15 @@ public record TlsPort(String name, Endpoint endpoint, Pair files) {
         Ports ports = layout.spec().configuration().ports();
         List<TlsPort> secured = new ArrayList<>();
         if (layout.spec().tls().clients().needsCertificate()) {
-            secured.add(new TlsPort("client", endpoint(layout, ports.client()), certificates.server(layout.member())));
+            secured.add(new TlsPort(
+                    layout.spec().name(),
+                    "client",
+                    endpoint(layout, ports.client()),
+                    certificates.server(layout.member())));
         }
         if (layout.spec().tls().peers().needsCertificate()) {
-            secured.add(new TlsPort("peer", endpoint(layout, ports.peer()), certificates.peer(layout.member())));
+            secured.add(new TlsPort(
+                    layout.spec().name(), "peer", endpoint(layout, ports.peer()), certificates.peer(layout.member())));
         }
         return secured;
     }
@@ -39,7 +48,15 @@ public record TlsPort(String name, Endpoint endpoint, Pair files) {
     }
 
     /** @throws OperatorException if the port cannot be reached from this machine, or presents no certificate */
-    public Certificate presented() {
-        return Handshake.chain(endpoint, TIMEOUT).leaf();
+    public Certificate presented(EtcdClientFactory clients) {
+        var settings = new EtcdSettings(
+                List.of(endpoint),
+                EtcdSettings.Tls.NONE,
+                Optional.empty(),
+                EtcdSettings.Timeouts.DEFAULT,
+                EtcdSettings.KeepAlive.DEFAULT);
+        try (EtcdClient client = clients.connect(settings.withCluster(Optional.of(cluster)))) {
+            return Handshake.chain(endpoint, TIMEOUT, client.fallback()).leaf();
+        }
     }
 }

@@ -165,6 +165,7 @@ final class AuthWatchdog {
             pipe.writeLong(settings.timeouts().dial().toMillis());
             pipe.writeLong(settings.timeouts().command().toMillis());
             writeAll(settings.route().stream().toList(), pipe);
+            writeAll(settings.cluster().stream().toList(), pipe);
         }
 
         static EtcdSettings read(DataInput pipe) throws IOException {
@@ -176,7 +177,8 @@ final class AuthWatchdog {
                             new EtcdSettings.Timeouts(
                                     Duration.ofMillis(pipe.readLong()), Duration.ofMillis(pipe.readLong())),
                             EtcdSettings.KeepAlive.DEFAULT)
-                    .withRoute(readAll(pipe).stream().findFirst());
+                    .withRoute(readAll(pipe).stream().findFirst())
+                    .withCluster(readAll(pipe).stream().findFirst());
         }
 
         private static List<String> words(EtcdSettings.Identity identity) {

@@ -3,6 +3,7 @@ package dev.quorate.feature.admin.pki;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.LoopbackRule;
 import dev.quorate.adapter.etcd.Member;
+import dev.quorate.adapter.etcd.TunnelFallback;
 import dev.quorate.adapter.x509.Certificate;
 import dev.quorate.adapter.x509.CertificateChain;
 import dev.quorate.base.failure.ExitCode;
@@ -33,10 +34,10 @@ record KnownMembers(Sessions sessions, Connections connections) {
     }
 
     /** What {@code endpoint} serves. Only the client reaches a pod, and it reports only the server's own certificate. */
-    CertificateChain chain(Endpoint endpoint, Duration timeout) {
+    CertificateChain chain(Endpoint endpoint, Duration timeout, TunnelFallback route) {
         LoopbackRule.of(sessions.current().etcd().endpoints()).require(endpoint);
         if (sessions.current().etcd().route().isEmpty()) {
-            return Handshake.chain(endpoint, timeout);
+            return Handshake.chain(endpoint, timeout, route);
         }
         return connections
                 .client()
@@ -44,6 +45,15 @@ record KnownMembers(Sessions sessions, Connections connections) {
                 .map(served -> new CertificateChain(List.of(Certificate.of(served))))
                 .orElseThrow(
                         () -> OperatorException.of(ExitCode.BAD_CONNECTION, endpoint + " has served no certificate"));
+    }
+
+    /** A handshake needs no login, so it is tried even if there can be no client. */
+    TunnelFallback route() {
+        try {
+            return connections.client().fallback();
+        } catch (OperatorException _) {
+            return TunnelFallback.NONE;
+        }
     }
 
     /** A port where a member serves a certificate. */

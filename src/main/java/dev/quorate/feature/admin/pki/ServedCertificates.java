@@ -1,6 +1,7 @@
 package dev.quorate.feature.admin.pki;
 
 import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.TunnelFallback;
 import dev.quorate.adapter.x509.Certificate;
 import dev.quorate.adapter.x509.CertificateChain;
 import dev.quorate.session.EndpointQuery;
@@ -32,8 +33,9 @@ record ServedCertificates(KnownMembers members, Clock clock) {
         List<KnownMembers.Port> ports = members.ports();
         List<Endpoint> endpoints =
                 ports.stream().map(KnownMembers.Port::endpoint).toList();
+        TunnelFallback route = members.route();
         List<Reply<CertificateChain>> replies =
-                EndpointQuery.ask(endpoints, FOR_ALL, endpoint -> members.chain(endpoint, TIMEOUT));
+                EndpointQuery.ask(endpoints, FOR_ALL, endpoint -> members.chain(endpoint, TIMEOUT, route));
         Instant now = clock.instant();
         List<CertificateListView.Row> rows = new ArrayList<>();
         List<String> remarks = new ArrayList<>();

@@ -233,6 +233,7 @@ class DeletionGuardIT {
                 found.keepAlive(),
                 found.limits(),
                 readOnly,
+                Optional.empty(),
                 Optional.empty());
         sessions = new Sessions(new Session(context, settings, Session.Options.DEFAULT));
         if (connections != null) {
