@@ -11,7 +11,7 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The port at a member's address, for a name that only the hosts can resolve. This machine reaches it without SSH. */
+/** The port at a member's address, for a name that does not lead there from here. This machine reaches it without SSH. */
 record AddressPort(String address, int number) implements LoopbackTunnel.FarEnd {
 
     private static final Duration TIMEOUT = EtcdSettings.Timeouts.DEFAULT.dial();

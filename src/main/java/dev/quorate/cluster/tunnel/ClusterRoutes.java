@@ -29,7 +29,7 @@ final class ClusterRoutes implements AutoCloseable {
     private final Function<SshSettings, HostPorts> ssh;
     private final Map<SshSettings, TunnelHost> hosts = new ConcurrentHashMap<>();
     private final Map<HostedPort, MemberTunnel> tunnels = new ConcurrentHashMap<>();
-    private final Set<String> unresolved = ConcurrentHashMap.newKeySet();
+    private final Set<String> unusableNames = ConcurrentHashMap.newKeySet();
     private final Map<AddressPort, LoopbackTunnel> byAddress = new ConcurrentHashMap<>();
     private final AtomicLong fastestNanos = new AtomicLong();
     private final Consumer<Duration> onOpen = this::opened;
@@ -64,11 +64,11 @@ final class ClusterRoutes implements AutoCloseable {
 
     /** Returns whether that is new for the name of {@code endpoint}. */
     boolean useAddress(Endpoint endpoint) {
-        return unresolved.add(endpoint.host());
+        return unusableNames.add(endpoint.host());
     }
 
     Optional<Tunnels.Tunnel> atAddress(Endpoint endpoint) {
-        if (unresolved.isEmpty() || !HostedMember.isTcp(endpoint) || !unresolved.contains(endpoint.host())) {
+        if (unusableNames.isEmpty() || !HostedMember.isTcp(endpoint) || !unusableNames.contains(endpoint.host())) {
             return Optional.empty();
         }
         return members.at(endpoint)

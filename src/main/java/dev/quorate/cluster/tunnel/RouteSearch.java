@@ -7,6 +7,7 @@ import dev.quorate.base.concurrent.Daemons;
 import dev.quorate.base.concurrent.Pending;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.model.spec.ClusterSpec;
+import dev.quorate.session.CommandScope;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
@@ -35,9 +36,12 @@ final class RouteSearch implements AutoCloseable {
 
     private final ClusterRoutes routes;
     private final Map<String, TunnelTask> searches = new ConcurrentHashMap<>();
-    private final Map<Endpoint, Long> direct = new ConcurrentHashMap<>();
+    private final Map<Endpoint, Contact> direct = new ConcurrentHashMap<>();
     private final Set<String> checked = ConcurrentHashMap.newKeySet();
     private volatile boolean hostsInUse;
+    private volatile Optional<CommandScope> onHosts = Optional.empty();
+
+    private record Contact(long time, Optional<CommandScope> command) {}
 
     RouteSearch(ClusterRoutes routes) {
         this.routes = routes;
@@ -51,15 +55,30 @@ final class RouteSearch implements AutoCloseable {
     void use(ClusterSpec cluster) {
         routes.members().add(cluster);
         hostsInUse = true;
+        onHosts = CommandScope.current();
     }
 
     void connectedDirectly(Endpoint endpoint) {
-        direct.put(endpoint, System.nanoTime());
+        var now = new Contact(System.nanoTime(), CommandScope.current());
+        // A check for the prompt must not erase what a running command has seen.
+        direct.merge(
+                endpoint,
+                now,
+                (last, _) -> new Contact(now.time(), now.command().or(last::command)));
+    }
+
+    /** A command that changes hosts may have closed the port itself. It must then fail, as the clients do. */
+    private boolean wasOpenBeforeChange(Endpoint endpoint) {
+        Contact last = direct.get(endpoint);
+        return last != null
+                && onHosts.isPresent()
+                && onHosts.equals(last.command())
+                && onHosts.equals(CommandScope.current());
     }
 
     /** Whether some member was just reached directly, so that a silent one is probably down. */
     boolean isNetworkOpen() {
-        return direct.values().stream().anyMatch(time -> System.nanoTime() - time < DIRECT_TIME.toNanos());
+        return direct.values().stream().anyMatch(last -> System.nanoTime() - last.time() < DIRECT_TIME.toNanos());
     }
 
     /** @param others the endpoints of the client */
@@ -96,7 +115,7 @@ final class RouteSearch implements AutoCloseable {
 
     private boolean search(Endpoint endpoint, List<Endpoint> others, boolean forced) throws InterruptedException {
         HostedMember member = routes.members().at(endpoint).orElse(null);
-        if (member == null) {
+        if (member == null || wasOpenBeforeChange(endpoint)) {
             return false;
         }
         Endpoint address = member.dialled(endpoint);
@@ -111,8 +130,16 @@ final class RouteSearch implements AutoCloseable {
                     || (loggedIn
                             ? here == PortState.CLOSED || sshd.get()
                             : !reachesAnother(here, others) && sshd.get());
+            if (worthIt && isOpenAtOwnAddress(member, address)) {
+                return member.isCalled(endpoint.host()) && routes.useAddress(endpoint);
+            }
             return worthIt && tryHost(member, endpoint, here);
         }
+    }
+
+    private static boolean isOpenAtOwnAddress(HostedMember member, Endpoint tried) {
+        return !tried.host().equals(member.address())
+                && PortState.of(member.address(), tried.port(), FIRST_TIMEOUT) == PortState.OPEN;
     }
 
     /** The second direct attempt notices a member that has just started, and a host that has just booted. */

@@ -17,6 +17,7 @@ import dev.quorate.adapter.remote.ssh.HostPorts;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.AtomicFile;
+import dev.quorate.model.spec.file.ClusterFile;
 import dev.quorate.session.CommandScope;
 import dev.quorate.session.Session;
 import dev.quorate.session.StateDirectory;
@@ -234,6 +235,32 @@ class HostTunnelsTest {
         assertThat(afterFailure(client(TunnelMode.AUTO), first).orElseThrow().serverName(first))
                 .isEqualTo("localhost");
         assertThat(host.targets).containsOnly("127.0.0.1");
+    }
+
+    @Test
+    void doesNotHideThatAChangeHasClosedAPort() throws Exception {
+        Tunnels client = client(TunnelMode.AUTO);
+        host.logIn();
+        try (var _ = command(new ArrayList<>())) {
+            programs.getLast().following(_ -> null).open(ClusterFile.load(home.resolve("clusters/prod/cluster.yaml")));
+            client.fallback().connected(first);
+
+            assertThat(client.fallback().search(List.of(first))).isFalse();
+        }
+        assertThat(client.fallback().search(List.of(first))).isTrue();
+    }
+
+    @Test
+    void aBlockedPublicAddressNeedsNoLoginIfTheOwnOneIsReached() throws Exception {
+        describe("public: [127.0.0.4]");
+        Tunnels client = client(TunnelMode.AUTO);
+        try (var _ = listening()) {
+            assertThat(client.fallback().search(List.of(new Endpoint("https://127.0.0.4:" + port))))
+                    .isTrue();
+
+            assertThat(client.to(first)).isEmpty();
+            assertThat(host.logins).hasValue(0);
+        }
     }
 
     private ServerSocket listening() throws IOException {
