@@ -1,5 +1,10 @@
 package dev.quorate.cluster.shared;
 
+import dev.quorate.model.spec.ClusterSpec;
+import org.junit.jupiter.params.provider.CsvSource;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.cluster.home.ClusterDirectory;
@@ -18,10 +23,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The record that a host had when a change of settings was killed, in a cluster that the release ccd8eb5b had built and changed. */
+/** Records that hosts had. The first was left when a change of settings was killed, in a cluster that the release ccd8eb5b had built and changed. */
 class StoredRecordTest {
 
     static final Path FORMAT_1 = Path.of("src/test/resources/dev/quorate/releases/shared-record/format-1");
+
+private static final Path CLUSTERS = Path.of("src/test/resources/dev/quorate/releases/8ad4b232/home/clusters");
 
     @TempDir
     private Path home;
@@ -80,6 +87,23 @@ class StoredRecordTest {
         assertThat(copy.file()).content().contains(version).doesNotContain("snapshot-count");
         assertThat(copy.applied()).hasSameTextualContentAs(copy.file());
     }
+
+/** The first operator's journal and a copy that is made from a host's record say the same. */
+@ParameterizedTest
+@CsvSource({"drafted,", "changing, SETTINGS", "moving, SETTINGS", "switching, TLS_SWITCH", "upgrading, VERSION", "restoring, RECOVERY"})
+void whatTheReleaseWithFormat8LeftUnfinishedIsKnownToAll(String name, UnfinishedOperation.Kind kind) throws IOException {
+var stored = new ClusterDirectory(CLUSTERS.resolve(name));
+Path onHost = stored.members().resolve("etcd2/var/lib/quorate-etcd/shared");
+ClusterSpec spec = ClusterDocument.parse(stored.file(), Files.readString(stored.file())).spec();
+
+ClusterDirectory copy = join(HostRecords.parse(Files.readString(onHost), spec).orElseThrow(), home);
+
+assertThat(copy.sharedBase()).hasSameTextualContentAs(onHost);
+for (ClusterDirectory each : List.of(stored, copy)) {
+assertThat(JoinedMembers.of(each).names()).containsExactly("etcd1", "etcd2", "etcd3");
+assertThat(UnfinishedOperations.of(each)).extracting(UnfinishedOperation::kind).isEqualTo(Stream.ofNullable(kind).toList());
+}
+}
 
     @Test
     void oneChangedCharacterMakesItDamaged() throws IOException {
