@@ -213,11 +213,11 @@ record HostSurvey(List<NodeLayout> members, List<Stage> stages, List<StepOutcome
                 .toList();
     }
 
-    /** Whether there are hosts, but none can be worked on. One whose etcd belongs to another system rules out all. */
+    /** Whether there are hosts, but none can be worked on. One whose etcd belongs to another system, or that is the wrong machine, rules out all. */
     boolean allOut() {
         return (!members.isEmpty() && fit().isEmpty())
                 || obstacles().outcomes().stream()
-                        .anyMatch(outcome -> outcome.refused() && outcome.step() instanceof CheckOtherEtcd);
+                        .anyMatch(outcome -> outcome.refused() && (outcome.step() instanceof CheckOtherEtcd || outcome.step() instanceof CheckHostIdentity));
     }
 
     /** @throws OperatorException if a host that is {@code needed} cannot be worked on, or if none can */
