@@ -1,5 +1,6 @@
 package dev.quorate.cluster.shared;
 
+import dev.quorate.cluster.home.AppliedSettings;
 import dev.quorate.model.spec.ClusterSpec;
 import org.junit.jupiter.params.provider.CsvSource;
 import java.util.List;
@@ -103,6 +104,19 @@ for (ClusterDirectory each : List.of(stored, copy)) {
 assertThat(JoinedMembers.of(each).names()).containsExactly("etcd1", "etcd2", "etcd3");
 assertThat(UnfinishedOperations.of(each)).extracting(UnfinishedOperation::kind).isEqualTo(Stream.ofNullable(kind).toList());
 }
+}
+
+@Test
+void aStoredDraftIsToldFromTheTargetOfAChange() {
+assertThat(inForce("drafted")).contains("3.5.30").doesNotContain("max-request-bytes");
+assertThat(inForce("changing")).contains("snapshot-count: 70000");
+assertThat(inForce("moving")).contains("peer: 2390");
+assertThat(inForce("switching")).contains("clients: mutual");
+assertThat(inForce("upgrading")).contains("3.6.16");
+}
+
+private static String inForce(String cluster) {
+return AppliedSettings.read(new ClusterDirectory(CLUSTERS.resolve(cluster))).inForce().orElseThrow().text();
 }
 
     @Test
