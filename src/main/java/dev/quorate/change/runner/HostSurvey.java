@@ -217,7 +217,9 @@ record HostSurvey(List<NodeLayout> members, List<Stage> stages, List<StepOutcome
     boolean allOut() {
         return (!members.isEmpty() && fit().isEmpty())
                 || obstacles().outcomes().stream()
-                        .anyMatch(outcome -> outcome.refused() && (outcome.step() instanceof CheckOtherEtcd || outcome.step() instanceof CheckHostIdentity));
+                        .anyMatch(outcome -> outcome.refused()
+                                && (outcome.step() instanceof CheckOtherEtcd
+                                        || outcome.step() instanceof CheckHostIdentity));
     }
 
     /** @throws OperatorException if a host that is {@code needed} cannot be worked on, or if none can */

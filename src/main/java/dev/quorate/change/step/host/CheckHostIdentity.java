@@ -1,5 +1,6 @@
 package dev.quorate.change.step.host;
 
+import dev.quorate.base.job.Tolerated;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.x509.HostRules;
 import dev.quorate.base.failure.OperatorException;
@@ -73,7 +74,7 @@ public final class CheckHostIdentity implements CheckStep {
                     .map(MemberState::member)
                     .toList();
         } catch (OperatorException e) {
-            // Tolerated.failure("ask which members respond", e);
+            Tolerated.failure("ask which members respond", e);
             return List.of();
         }
     }
@@ -111,7 +112,7 @@ public final class CheckHostIdentity implements CheckStep {
         try {
             return layout.node().readData().flatMap(DataDirectory::ownEntry);
         } catch (OperatorException e) {
-            // Tolerated.failure("read the data of " + layout.name(), e);
+            Tolerated.failure("read the data of " + layout.name(), e);
             return Optional.empty();
         }
     }
