@@ -7,6 +7,7 @@ backups GeneratedBackupsIT
 container-disasters GeneratedDisastersInContainersIT
 statefulset-disasters GeneratedDisastersInStatefulSetsIT
 statefulsets StatefulSet*
+histories ClusterHistoriesIT
 host-disasters **/disasters/*
 host-drills DrillsOnHostsE2E#arePassed*
 drills **/practice/**/*

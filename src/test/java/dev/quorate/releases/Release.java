@@ -1,8 +1,8 @@
 package dev.quorate.releases;
 
 import dev.quorate.base.files.Sha256;
-import java.nio.charset.StandardCharsets;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -19,7 +19,7 @@ enum Release {
     SECOND("9402d64e"),
     SIXTH("0920c737"),
     SEVENTH("ccd8eb5b"),
- EIGHTH("8ad4b232");
+    EIGHTH("8ad4b232");
 
     /** Where the home was when it was written. */
     static final String HOME = "/srv/quorate";
@@ -66,16 +66,16 @@ enum Release {
             Files.copy(from, to);
         } else {
             String stored = Files.readString(from);
-String edited = edit.apply(stored);
-Files.writeString(to, name.equals("shared") && !edited.equals(stored) ? withNewChecksum(edited) : edited);
+            String edited = edit.apply(stored);
+            Files.writeString(to, name.equals("shared") && !edited.equals(stored) ? withNewChecksum(edited) : edited);
         }
         Files.setPosixFilePermissions(to, PosixFilePermissions.fromString(mode(name)));
     }
 
-private static String withNewChecksum(String record) {
-String body = record.substring(0, record.lastIndexOf("sha256 "));
-return body + "sha256 " + Sha256.of(body.getBytes(StandardCharsets.UTF_8)) + "\n";
-}
+    private static String withNewChecksum(String record) {
+        String body = record.substring(0, record.lastIndexOf("sha256 "));
+        return body + "sha256 " + Sha256.of(body.getBytes(StandardCharsets.UTF_8)) + "\n";
+    }
 
     /** Git does not keep them. */
     private static String mode(String name) {

@@ -1,25 +1,26 @@
 package dev.quorate.releases;
 
-import dev.quorate.feature.practice.sandbox.SandboxProcesses;
-import org.junit.jupiter.api.AfterEach;
-import java.util.ArrayList;
-import dev.quorate.cluster.home.ClusterDirectory;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
-import dev.quorate.testing.LoggedProcess;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import dev.quorate.Program;
-import java.nio.file.StandardCopyOption;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import java.util.function.UnaryOperator;
-import dev.quorate.cluster.records.UnfinishedOperations;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorate.Program;
+import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.records.UnfinishedOperations;
+import dev.quorate.feature.practice.sandbox.SandboxProcesses;
+import dev.quorate.testing.LoggedProcess;
 import dev.quorate.testing.etcd.EtcdBinaries;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Clusters that the release with format 8 left with a draft, or after the first member of a change. No other test uses their loopback networks. */
 @Tag("long")
@@ -49,7 +50,10 @@ class StoredChangesIT {
 
         run("cluster resume --yes");
 
-        assertThat(MEMBERS).allSatisfy(member -> assertThat(root(member).resolve(CONFIGURATION)).content().contains(setting));
+        assertThat(MEMBERS)
+                .allSatisfy(member -> assertThat(root(member).resolve(CONFIGURATION))
+                        .content()
+                        .contains(setting));
         assertFinished();
     }
 
@@ -80,7 +84,9 @@ class StoredChangesIT {
 
     private void assertFinished() {
         run("cluster drift");
-        assertThat(UnfinishedOperations.of(new ClusterDirectory(home.resolve("clusters").resolve(cluster)))).isEmpty();
+        assertThat(UnfinishedOperations.of(
+                        new ClusterDirectory(home.resolve("clusters").resolve(cluster))))
+                .isEmpty();
         assertThat(run("get greeting")).isEqualTo("greeting\nhello\n");
     }
 
@@ -91,21 +97,29 @@ class StoredChangesIT {
         List<LoggedProcess> members = new ArrayList<>();
         for (String member : MEMBERS) {
             install(member, EtcdBinaries.V3_5);
-            Path first = Files.writeString(root(member).resolve("first-start.yaml"),
-                    Files.readString(root(member).resolve(CONFIGURATION)).replace("state: existing", "state: new").replace(":2390", ":2380"));
+            Path first = Files.writeString(
+                    root(member).resolve("first-start.yaml"),
+                    Files.readString(root(member).resolve(CONFIGURATION))
+                            .replace("state: existing", "state: new")
+                            .replace(":2390", ":2380"));
             members.add(LoggedProcess.start(
-                    new ProcessBuilder(EtcdBinaries.etcd(EtcdBinaries.V3_5).toString(), "--config-file", first.toString()),
+                    new ProcessBuilder(
+                            EtcdBinaries.etcd(EtcdBinaries.V3_5).toString(), "--config-file", first.toString()),
                     root(member).resolve("log")));
         }
         run("context use " + name);
-        LoggedProcess.await("three healthy members", members).until(() -> program().run("endpoint", "health").status() == 0);
+        LoggedProcess.await("three healthy members", members)
+                .until(() -> program().run("endpoint", "health").status() == 0);
         program().scriptSucceeds("put greeting hello; put second write; put third write");
     }
 
     private void install(String member, String version) throws IOException {
         Path programs = Files.createDirectories(root(member).resolve("usr/local/bin"));
         for (String name : List.of("etcd", "etcdctl", "etcdutl")) {
-            Files.copy(EtcdBinaries.etcd(version).resolveSibling(name), programs.resolve(name), StandardCopyOption.REPLACE_EXISTING);
+            Files.copy(
+                    EtcdBinaries.etcd(version).resolveSibling(name),
+                    programs.resolve(name),
+                    StandardCopyOption.REPLACE_EXISTING);
         }
     }
 

@@ -1,24 +1,22 @@
 package dev.quorate.cluster.shared;
 
-import dev.quorate.cluster.home.AppliedSettings;
-import dev.quorate.model.spec.ClusterSpec;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.cluster.home.AppliedSettings;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.cluster.records.UnfinishedOperations;
+import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.file.ClusterDocument;
 import dev.quorate.model.spec.file.PortableFile;
 import dev.quorate.model.spec.file.SettingPath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,7 +27,7 @@ class StoredRecordTest {
 
     static final Path FORMAT_1 = Path.of("src/test/resources/dev/quorate/releases/shared-record/format-1");
 
-private static final Path CLUSTERS = Path.of("src/test/resources/dev/quorate/releases/8ad4b232/home/clusters");
+    private static final Path CLUSTERS = Path.of("src/test/resources/dev/quorate/releases/8ad4b232/home/clusters");
 
     @TempDir
     private Path home;
@@ -89,35 +87,50 @@ private static final Path CLUSTERS = Path.of("src/test/resources/dev/quorate/rel
         assertThat(copy.applied()).hasSameTextualContentAs(copy.file());
     }
 
-/** The first operator's journal and a copy that is made from a host's record say the same. */
-@ParameterizedTest
-@CsvSource({"drafted,", "changing, SETTINGS", "moving, SETTINGS", "switching, TLS_SWITCH", "upgrading, VERSION", "restoring, RECOVERY"})
-void whatTheReleaseWithFormat8LeftUnfinishedIsKnownToAll(String name, UnfinishedOperation.Kind kind) throws IOException {
-var stored = new ClusterDirectory(CLUSTERS.resolve(name));
-Path onHost = stored.members().resolve("etcd2/var/lib/quorate-etcd/shared");
-ClusterSpec spec = ClusterDocument.parse(stored.file(), Files.readString(stored.file())).spec();
+    /** The first operator's journal and a copy that is made from a host's record say the same. */
+    @ParameterizedTest
+    @CsvSource({
+        "drafted,",
+        "changing, SETTINGS",
+        "moving, SETTINGS",
+        "switching, TLS_SWITCH",
+        "upgrading, VERSION",
+        "restoring, RECOVERY"
+    })
+    void whatTheReleaseWithFormat8LeftUnfinishedIsKnownToAll(String name, UnfinishedOperation.Kind kind)
+            throws IOException {
+        var stored = new ClusterDirectory(CLUSTERS.resolve(name));
+        Path onHost = stored.members().resolve("etcd2/var/lib/quorate-etcd/shared");
+        ClusterSpec spec = ClusterDocument.parse(stored.file(), Files.readString(stored.file()))
+                .spec();
 
-ClusterDirectory copy = join(HostRecords.parse(Files.readString(onHost), spec).orElseThrow(), home);
+        ClusterDirectory copy =
+                join(HostRecords.parse(Files.readString(onHost), spec).orElseThrow(), home);
 
-assertThat(copy.sharedBase()).hasSameTextualContentAs(onHost);
-for (ClusterDirectory each : List.of(stored, copy)) {
-assertThat(JoinedMembers.of(each).names()).containsExactly("etcd1", "etcd2", "etcd3");
-assertThat(UnfinishedOperations.of(each)).extracting(UnfinishedOperation::kind).isEqualTo(Stream.ofNullable(kind).toList());
-}
-}
+        assertThat(copy.sharedBase()).hasSameTextualContentAs(onHost);
+        for (ClusterDirectory each : List.of(stored, copy)) {
+            assertThat(JoinedMembers.of(each).names()).containsExactly("etcd1", "etcd2", "etcd3");
+            assertThat(UnfinishedOperations.of(each))
+                    .extracting(UnfinishedOperation::kind)
+                    .isEqualTo(Stream.ofNullable(kind).toList());
+        }
+    }
 
-@Test
-void aStoredDraftIsToldFromTheTargetOfAChange() {
-assertThat(inForce("drafted")).contains("3.5.30").doesNotContain("max-request-bytes");
-assertThat(inForce("changing")).contains("snapshot-count: 70000");
-assertThat(inForce("moving")).contains("peer: 2390");
-assertThat(inForce("switching")).contains("clients: mutual");
-assertThat(inForce("upgrading")).contains("3.6.16");
-}
+    @Test
+    void aStoredDraftIsToldFromTheTargetOfAChange() {
+        assertThat(inForce("drafted")).contains("3.5.30").doesNotContain("max-request-bytes");
+        assertThat(inForce("changing")).contains("snapshot-count: 70000");
+        assertThat(inForce("moving")).contains("peer: 2390");
+        assertThat(inForce("switching")).contains("clients: mutual");
+        assertThat(inForce("upgrading")).contains("3.6.16");
+    }
 
-private static String inForce(String cluster) {
-return AppliedSettings.read(new ClusterDirectory(CLUSTERS.resolve(cluster))).inForce().orElseThrow().text();
-}
+    private static String inForce(String cluster) {
+        return AppliedSettings.read(new ClusterDirectory(CLUSTERS.resolve(cluster)))
+                .inForce()
+                .orElseThrow()
+                .text();
+    }
 
     @Test
     void oneChangedCharacterMakesItDamaged() throws IOException {

@@ -1,9 +1,9 @@
 package dev.quorate.change.step.host;
 
-import dev.quorate.base.job.Tolerated;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.x509.HostRules;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.job.Tolerated;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.cluster.node.JoiningMember;
 import dev.quorate.cluster.node.Listeners;

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * @param abandoned whether the operator abandons it in the end, if that is possible
  * @param detail chooses what else there is to choose
  */
-record Change(Operation operation, int steps, boolean paused, Event event, boolean abandoned, int detail) {
+record Change(Operation operation, int steps, Stop stop, Event event, boolean abandoned, int detail) {
 
     /** From this seed on, a colleague takes over. */
     static final long FIRST_TAKEOVER = 1_000_000;
@@ -34,7 +34,9 @@ record Change(Operation operation, int steps, boolean paused, Event event, boole
         SHRINK(8, false),
         MOVE(2, true),
         TLS_SWITCH(24, true),
-        RESTORE(15, false);
+        RESTORE(15, false),
+        /** Only in a {@link History}. */
+        NEW_HOST(1, false);
 
         /** It has not finished after this many steps. */
         private final int steps;
@@ -47,6 +49,14 @@ record Change(Operation operation, int steps, boolean paused, Event event, boole
         }
     }
 
+    enum Stop {
+        KILLED,
+        PAUSED,
+        /** By Ctrl-C. */
+        INTERRUPTED,
+        COMPLETED
+    }
+
     enum Event {
         CRASH,
         TWO_CRASHES,
@@ -54,7 +64,11 @@ record Change(Operation operation, int steps, boolean paused, Event event, boole
         RESTART_OF_ALL,
         OTHER_CHANGE,
         COLLEAGUE_WITH_EMPTY_HOME,
-        COLLEAGUE_WITH_STALE_COPY;
+        COLLEAGUE_WITH_STALE_COPY,
+        /** This and the following occur only in a {@link History}. */
+        NOTHING,
+        UNAPPLIED_EDIT,
+        EXCLUDED_HOSTS_RETURN;
 
         boolean isTakeover() {
             return this == COLLEAGUE_WITH_EMPTY_HOME || this == COLLEAGUE_WITH_STALE_COPY;
@@ -64,15 +78,19 @@ record Change(Operation operation, int steps, boolean paused, Event event, boole
     /** Any 45 consecutive seeds have each operation with each event; of the takeovers, any 18 do. */
     static Scenario scenario(long seed) {
         var random = new SplittableRandom(seed);
-        Operation operation = Operation.values()[Math.floorMod(seed, Operation.values().length)];
+        List<Operation> operations = Stream.of(Operation.values())
+                .takeWhile(each -> each != Operation.NEW_HOST)
+                .toList();
+        Operation operation = operations.get(Math.floorMod(seed, operations.size()));
         List<Event> events = Stream.of(Event.values())
+                .takeWhile(each -> each != Event.NOTHING)
                 .filter(each -> each.isTakeover() == (seed >= FIRST_TAKEOVER))
                 .toList();
         Event event = events.get(Math.floorMod(seed, events.size()));
         var change = new Change(
                 operation,
                 1 + random.nextInt(operation.steps),
-                operation.pauses && random.nextInt(3) == 0,
+                operation.pauses && random.nextInt(3) == 0 ? Stop.PAUSED : Stop.KILLED,
                 event,
                 random.nextInt(5) < 2,
                 random.nextInt(1000));
@@ -82,7 +100,7 @@ record Change(Operation operation, int steps, boolean paused, Event event, boole
         boolean tls = switch (operation) {
             case RENEWAL, ROTATION -> true;
             case TLS_SWITCH -> false;
-            case SETTINGS, UPGRADE, GROW, SHRINK, MOVE, RESTORE -> random.nextInt(3) == 0;
+            case SETTINGS, UPGRADE, GROW, SHRINK, MOVE, RESTORE, NEW_HOST -> random.nextInt(3) == 0;
         };
         String form = List.of("yaml", "environment", "flags", "variables").get(random.nextInt(4));
         var layout = new Layout(form, tls ? "per-member" : "", Storage.PLAIN, false, false);
@@ -91,6 +109,16 @@ record Change(Operation operation, int steps, boolean paused, Event event, boole
                 operation == Operation.UPGRADE ? EtcdBinaries.V3_5 : versions.get(random.nextInt(versions.size()));
         return new Scenario(
                 version, members, layout, Login.NONE, operation == Operation.RESTORE, List.of(), Optional.of(change));
+    }
+
+    /** The same with {@code other}, stopped where and how that can be. */
+    Change as(Operation other) {
+        Stop possible = paused() && !other.pauses ? Stop.INTERRUPTED : stop;
+        return new Change(other, 1 + (steps - 1) % other.steps, possible, event, abandoned, detail);
+    }
+
+    boolean paused() {
+        return stop == Stop.PAUSED;
     }
 
     boolean issuesCertificates() {
@@ -104,6 +132,7 @@ record Change(Operation operation, int steps, boolean paused, Event event, boole
             case UPGRADE -> Set.of(Cause.Kind.OPERATION_UNFINISHED, Cause.Kind.VERSION, Cause.Kind.SETTING);
             case SETTINGS, MOVE, TLS_SWITCH ->
                 Set.of(Cause.Kind.OPERATION_UNFINISHED, Cause.Kind.CONFIGURATION_DIFFERS, Cause.Kind.SETTING);
+            case NEW_HOST -> Set.of();
             case RENEWAL, ROTATION -> Set.of(Cause.Kind.OPERATION_UNFINISHED, Cause.Kind.CONFIGURATION_DIFFERS);
             case GROW ->
                 Set.of(
@@ -129,8 +158,11 @@ record Change(Operation operation, int steps, boolean paused, Event event, boole
 
     @Override
     public String toString() {
+        if (stop == Stop.COMPLETED) {
+            return "%s completed, %s".formatted(operation, event).toLowerCase(Locale.ROOT);
+        }
         return "%s %s after %d steps, %s, then %s"
-                .formatted(operation, paused ? "paused" : "killed", steps, event, abandoned ? "abandoned" : "finished")
+                .formatted(operation, stop, steps, event, abandoned ? "abandoned" : "finished")
                 .toLowerCase(Locale.ROOT);
     }
 }

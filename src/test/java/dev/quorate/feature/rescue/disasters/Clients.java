@@ -225,6 +225,18 @@ final class Clients implements AutoCloseable {
         interval = CALM;
     }
 
+    /** Call it when their loss has been judged. */
+    void forgetWritesMissingAt(String member) throws IOException, InterruptedException {
+        List<Write> before = writes();
+        Set<String> present = readAt(member);
+        writes.removeAll(
+                before.stream().filter(write -> !present.contains(write.key())).toList());
+    }
+
+    void hold() {
+        held = true;
+    }
+
     /** Writers stop when they see the revision fall, and go on after a repair. */
     void release() {
         held = false;

@@ -59,24 +59,30 @@ final class Colleague {
         return Optional.of(home.resolve(APPLICATIONS)).filter(Files::exists);
     }
 
+    static void setCertificatesOfApplications(Path home, Path pki) throws IOException {
+        Files.deleteIfExists(home.resolve(APPLICATIONS));
+        Files.createSymbolicLink(home.resolve(APPLICATIONS), pki);
+    }
+
     void takeOver() throws IOException, InterruptedException {
         lab.transcript().add("a colleague takes over");
         KnownCluster found = lab.known();
         if (Files.exists(cluster.pki().resolve("client.crt"))) {
             Path issued = lab.home().resolve("issued");
             copy(cluster.pki(), issued);
-            Files.createSymbolicLink(lab.home().resolve(APPLICATIONS), issued);
+            setCertificatesOfApplications(lab.home(), issued);
         }
         Files.move(cluster.members(), new ClusterDirectory(own).members());
         Files.move(cluster.directory(), lab.home().resolve(FIRST));
         Files.move(own, cluster.directory());
         if (!hasCopy) {
-            join(found);
+            join(lab, found);
         }
     }
 
     /** What {@code cluster adopt --hosts} does once it has found the members, for which it needs SSH. */
-    private void join(KnownCluster found) throws IOException, InterruptedException {
+    static void join(Lab lab, KnownCluster found) throws IOException, InterruptedException {
+        ClusterDirectory cluster = Lab.clusterIn(lab.home());
         var state = new StateDirectory(lab.home().resolve("quorate"));
         ClusterHosts hosts = LocalCluster.hosts(state);
         FoundRecord record = FoundRecord.of(found.document().spec(), HostRecords.read(hosts, found, _ -> true))

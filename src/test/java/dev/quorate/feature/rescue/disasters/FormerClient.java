@@ -19,15 +19,15 @@ final class FormerClient {
     FormerClient(Lab lab) throws IOException {
         this.lab = lab;
         this.secure = lab.clientsUseTls().get();
-        this.certificates = Files.createDirectories(lab.home().resolve("former-client"));
+        this.certificates = Files.createTempDirectory(lab.home(), "former-client");
         for (String name : secure ? List.of("ca.crt", "client.crt", "client.key") : List.<String>of()) {
-            Files.copy(Lab.clusterIn(lab.home()).pki().resolve(name), certificates.resolve(name));
+            Files.copy(lab.clientCertificates().resolve(name), certificates.resolve(name));
         }
     }
 
     boolean isServedBy(String member) throws InterruptedException {
         for (int tries = 0; tries < TRIES; tries++) {
-            try (var client = new IndependentClient(lab.anonymous(member, secure, certificates))) {
+            try (var client = new IndependentClient(lab.loggedIn(lab.anonymous(member, secure, certificates)))) {
                 client.call(etcd -> etcd.getKVClient().get(Clients.bytes("any")));
                 return true;
             } catch (IOException _) {

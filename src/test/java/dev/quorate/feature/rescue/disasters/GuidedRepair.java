@@ -26,6 +26,8 @@ final class GuidedRepair implements Questions {
     /** The program would report it as its own error. */
     private Optional<Throwable> broken = Optional.empty();
 
+    private Optional<Report> last = Optional.empty();
+
     GuidedRepair(Lab lab, Incident incident, Rules rules) {
         this.lab = lab;
         this.incident = incident;
@@ -44,6 +46,7 @@ final class GuidedRepair implements Questions {
         Rules.require(1, !said.condition().isEmpty(), "recover --repair gives no diagnosis: " + result.error());
         Rules.require(
                 4, result.status() != 0 || said.healthy(), "recover --repair succeeded, but said " + said.condition());
+        last = Optional.of(said);
         List<Report.Run> runs = said.runs();
         for (int index = 0; index < runs.size(); index++) {
             rules.afterStep(runs.get(index), result.text(), ends.get(index));
@@ -52,6 +55,11 @@ final class GuidedRepair implements Questions {
         List<String> commands = runs.stream().map(run -> run.step().command()).toList();
         Rules.require(1, Set.copyOf(commands).size() == commands.size(), "a step was repeated: " + commands);
         return commands;
+    }
+
+    /** The diagnosis and the advice with which the run has ended. */
+    Optional<Report> last() {
+        return last;
     }
 
     private void read(String note) {

@@ -1,6 +1,7 @@
 package dev.quorate.feature.rescue.disasters;
 
 import dev.quorate.Program;
+import dev.quorate.base.failure.ExitCode;
 import dev.quorate.cluster.advice.Action;
 import dev.quorate.feature.rescue.disasters.Change.Operation;
 import dev.quorate.feature.rescue.disasters.Fault.Kind;
@@ -53,34 +54,64 @@ final class Halfway {
 
     /** Returns the faults of the event. */
     List<Fault> stop() throws IOException, InterruptedException {
-        Files.writeString(file, edited());
-        String line = unattended(command());
-        Program.Result result = change.paused() ? paused(line) : KilledCommand.run(lab, line, change.steps());
-        heed(result);
-        if (result.status() == 0 && change.paused()) {
+        if (!begin()) {
+            Rules.require(7, change.paused(), "the operation was complete before it could be killed");
             lab.transcript().add("the pause came after the last member");
             takeOver(false);
             return faults();
         }
-        Rules.require(7, result.status() != 0, "the operation was complete before it could be killed");
-        Rules.require(
-                7,
-                change.paused() || result.status() == KilledCommand.KILLED || isHalted(result),
-                "the operation has failed by itself");
-        Rules.require(
-                7,
-                !change.paused() || isHalted(result) || !result.text().contains("Error:"),
-                "a pause is reported as an error");
         takeOver(true);
         requireNamed(colleague.isPresent() ? List.of("status") : List.of("status", "doctor --period 1ms"));
         if (colleague.isPresent() && change.operation() == Operation.RESTORE && !change.abandoned()) {
             Rules.require(
                     10, lab.type(unattended(command())).status() == 0, "the colleague cannot continue the restore");
         }
+        return event();
+    }
+
+    /** Returns whether the operation is unfinished. */
+    boolean begin() throws IOException, InterruptedException {
+        Files.writeString(file, edited());
+        if (change.operation() == Operation.NEW_HOST) {
+            lab.site().readdress(moving());
+        }
+        String line = unattended(command());
+        Program.Result result = lab.followingHints(line, () -> run(line));
+        heed(result);
+        boolean asIntended = switch (change.stop()) {
+            case KILLED -> result.status() == KilledCommand.KILLED;
+            case INTERRUPTED -> result.status() == ExitCode.INTERRUPTED.status();
+            case PAUSED -> !result.text().contains("Error:");
+            case COMPLETED -> false;
+        };
+        Rules.require(7, result.status() == 0 || asIntended || isHalted(result), "the operation has failed by itself");
+        return result.status() != 0;
+    }
+
+    private Program.Result run(String line) throws IOException, InterruptedException {
+        Thread console = Thread.currentThread();
+        return switch (change.stop()) {
+            case KILLED -> KilledCommand.run(lab, line, change.steps());
+            case PAUSED -> stopped(line, this::pause);
+            case INTERRUPTED -> {
+                Program.Result result = stopped(line, console::interrupt);
+                Thread.interrupted(); // it was meant for the command
+                yield result;
+            }
+            case COMPLETED -> lab.type(line, Lab.console(lab.home()));
+        };
+    }
+
+    /** Returns the faults that belong to the event. */
+    List<Fault> event() throws IOException, InterruptedException {
         if (change.event() == Change.Event.OTHER_CHANGE) {
             heed(lab.type(unattended(otherChange())));
         }
         return faults();
+    }
+
+    private String moving() {
+        return "etcd" + (1 + change.detail() % 3);
     }
 
     private void takeOver(boolean unfinished) throws IOException, InterruptedException {
@@ -96,10 +127,14 @@ final class Halfway {
 
     private String edited() {
         return switch (change.operation()) {
-            case SETTINGS -> before.replace("bcrypt-cost: 4", "bcrypt-cost: 4, snapshot-count: 5000");
+            case SETTINGS ->
+                before.replace(
+                        "bcrypt-cost: 4",
+                        "bcrypt-cost: 4, "
+                                + (before.contains("snapshot-count") ? "max-wals: 7" : "snapshot-count: 5000"));
             case MOVE -> before.replace("configuration:\n", "configuration:\n  ports: {peer: 2390}\n");
             case TLS_SWITCH -> before.replace(PLAIN, "tls: {clients: mutual, peers: mutual}");
-            case UPGRADE, RENEWAL, ROTATION, GROW, SHRINK, RESTORE -> before;
+            case UPGRADE, RENEWAL, ROTATION, GROW, SHRINK, RESTORE, NEW_HOST -> before;
         };
     }
 
@@ -111,6 +146,8 @@ final class Halfway {
             case ROTATION -> "pki rotate-ca lab";
             case GROW -> "cluster grow %s=%s lab".formatted(FOURTH, lab.site().address(FOURTH));
             case SHRINK -> "cluster shrink %s lab".formatted(FOURTH);
+            case NEW_HOST ->
+                "member replace %s lab --host %s".formatted(moving(), lab.site().address(moving()));
             case RESTORE -> "recover restore %s lab".formatted(snapshot());
         };
     }
@@ -118,7 +155,7 @@ final class Halfway {
     private Path snapshot() throws IOException {
         try (Stream<Path> files =
                 Files.list(Colleague.firstOperatorsDirectory(lab.home()).resolve("snapshots"))) {
-            return files.filter(each -> each.toString().endsWith(".db"))
+            return files.filter(each -> each.getFileName().toString().matches("\\d+T\\d+Z\\.db"))
                     .findFirst()
                     .orElseThrow();
         }
@@ -137,21 +174,25 @@ final class Halfway {
     }
 
     /** The pause comes from another console, as soon as the hosts know of the change. */
-    private Program.Result paused(String line) {
+    private void pause() {
+        lab.transcript()
+                .add(Lab.console(lab.home())
+                        .runCommand(lab.loggedIn("cluster pause lab"))
+                        .text());
+    }
+
+    private Program.Result stopped(String line, Runnable stop) {
         var left = new AtomicInteger(change.steps());
         Program.Result result = Lab.console(lab.home())
                 .noting(note -> {
-                    if (KilledCommand.isStep(note) && left.decrementAndGet() == 0) {
-                        lab.transcript()
-                                .add(Lab.console(lab.home())
-                                        .runCommand("cluster pause lab")
-                                        .text());
+                    if (KilledCommand.counts(line, note) && left.decrementAndGet() == 0) {
+                        stop.run();
                     }
                 })
-                .runScript(line + " --debug");
+                .runScript(lab.loggedIn(line + " --debug"));
         lab.transcript()
-                .add("> %s (paused after %d steps)%nstatus %d%n%s"
-                        .formatted(line, change.steps(), result.status(), result.text()));
+                .add("> %s (%s after %d steps)%nstatus %d%n%s"
+                        .formatted(line, change.stop(), change.steps(), result.status(), result.text()));
         return result;
     }
 
@@ -182,7 +223,11 @@ final class Halfway {
             case TWO_CRASHES -> List.of(new Fault(Kind.KILL, Part.ALL, voters.subList(0, 2), false, 0));
             case LOST_DATA -> List.of(new Fault(Kind.WIPE, Part.ALL, voters.subList(0, 1), false, 0));
             case RESTART_OF_ALL -> List.of(new Fault(Kind.KILL, Part.ALL, all, true, 0));
-            case OTHER_CHANGE, COLLEAGUE_WITH_EMPTY_HOME, COLLEAGUE_WITH_STALE_COPY -> List.of();
+            case UNAPPLIED_EDIT ->
+                List.of(new Fault(
+                        change.detail() % 3 == 0 ? Kind.KILL : Kind.WIPE, Part.ALL, voters.subList(0, 1), false, 0));
+            case EXCLUDED_HOSTS_RETURN -> List.of(new Fault(Kind.HOST_GONE, Part.ALL, voters.subList(0, 2), false, 0));
+            case NOTHING, OTHER_CHANGE, COLLEAGUE_WITH_EMPTY_HOME, COLLEAGUE_WITH_STALE_COPY -> List.of();
         };
     }
 
@@ -206,9 +251,13 @@ final class Halfway {
 
     /** Continues or abandons the operation, as {@code recover} says. Returns the lines that were typed. */
     List<String> end() throws IOException, InterruptedException {
+        return end(unfinished());
+    }
+
+    List<String> end(List<Unfinished> named) throws IOException, InterruptedException {
         requireServed("after the advice");
         List<String> lines = new ArrayList<>();
-        for (Unfinished operation : unfinished()) {
+        for (Unfinished operation : named) {
             boolean abandons = change.abandoned() && !operation.toAbandon().isEmpty();
             lines.addAll(abandons ? abandoning(operation) : List.of(continuing(operation)));
         }
@@ -225,7 +274,7 @@ final class Halfway {
             }
             Rules.require(10, result.status() == 0, "'%s' has failed: %s".formatted(line, result.errorText()));
         }
-        Rules.require(10, unfinished().isEmpty(), "something is still unfinished after " + lines);
+        Rules.require(10, lines.isEmpty() || unfinished().isEmpty(), "something is still unfinished after " + lines);
         Rules.require(10, lab.type("cluster drift lab").status() == 0, "the hosts differ from the file after " + lines);
         requireServed("after " + lines);
         return lines;

@@ -44,15 +44,31 @@ class HostSite implements Site {
 
     @Override
     public String address(String member) {
-        return addresses.get(member);
+        return addresses.get(machine(member));
+    }
+
+    /** The test host on which {@code member} runs. */
+    String machine(String member) {
+        return member;
+    }
+
+    @Override
+    public List<String> installed() {
+        return List.of("etc/etcd", "etc/default/etcd", "etc/systemd/system/etcd.service", "usr/local/bin/etcd");
+    }
+
+    @Override
+    public String process(String member) {
+        return shell(member, "systemctl show -p MainPID --value etcd | grep -vx 0 || true");
     }
 
     /** As the host sees it, with what it has mounted. */
     @Override
     public Path root(String member) {
         try {
-            long container = Long.parseLong(
-                    Files.readString(hosts.disk(member).resolveSibling("pid")).strip());
+            long container =
+                    Long.parseLong(Files.readString(hosts.disk(machine(member)).resolveSibling("pid"))
+                            .strip());
             ProcessHandle init = ProcessHandle.of(container)
                     .flatMap(process -> process.children().findFirst())
                     .orElseThrow();
@@ -63,7 +79,7 @@ class HostSite implements Site {
     }
 
     final String shell(String member, String script) {
-        return hosts.run(member, "sh", "-c", script).strip();
+        return hosts.run(machine(member), "sh", "-c", script).strip();
     }
 
     @Override
@@ -89,10 +105,10 @@ class HostSite implements Site {
     @Override
     public void setReachable(String member, boolean reachable) {
         if (reachable) {
-            hosts.repair(member);
+            hosts.repair(machine(member));
             awaitAddress(member);
         } else {
-            hosts.cut(member);
+            hosts.cut(machine(member));
         }
     }
 

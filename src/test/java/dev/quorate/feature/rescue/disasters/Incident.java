@@ -88,15 +88,34 @@ final class Incident implements AutoCloseable {
         }
         clients.awaitWrites();
         copyForRollBacks();
-        if (lab.scenario().backup()) {
-            clients.writes().forEach(write -> inBackup.add(write.key()));
-            assertThat(lab.type("snapshot save").status()).as("snapshot save").isZero();
-        }
+        saveBackup();
         if (lab.scenario().layout().longLog()) {
             clients.lengthenLog();
         }
         clients.awaitWrites();
         lab.type("status");
+    }
+
+    /** For a cluster that already has a past. */
+    void liveBriefly() throws InterruptedException {
+        saveBackup();
+        clients.awaitWrites();
+    }
+
+    private void saveBackup() throws InterruptedException {
+        if (lab.scenario().backup()) {
+            clients.writes().forEach(write -> inBackup.add(write.key()));
+            assertThat(lab.type("snapshot save").status()).as("snapshot save").isZero();
+        }
+    }
+
+    /** A host that seemed gone for good boots, and starts its member. Writers wait for the next repair, as they could reach the old cluster. */
+    void bringBack(String member) throws IOException, InterruptedException {
+        lab.transcript().add("the host of %s returns".formatted(member));
+        clients.hold();
+        hitBy(Kind.HOST_GONE).remove(member);
+        site.setReachable(member, true);
+        start(member);
     }
 
     void happen(List<Fault> faults) throws IOException, InterruptedException {

@@ -4,6 +4,7 @@ import dev.quorate.cluster.advice.Action;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,7 +18,7 @@ record Installations(Lab lab, Map<String, Installation> members) {
     private static final Set<Action> WHOLE_CLUSTER =
             Set.of(Action.CONTINUE_RECOVERY, Action.ABORT_RECOVERY, Action.UPGRADE);
 
-    /** @param process the content of the file in which a sandbox notes the process; empty if none runs */
+    /** @param process see {@link Site#process}; empty if none runs */
     private record Installation(Map<Path, String> files, String process) {}
 
     static Installations of(Lab lab) throws IOException, InterruptedException {
@@ -25,25 +26,28 @@ record Installations(Lab lab, Map<String, Installation> members) {
         for (String member :
                 lab.scenario().change().isPresent() ? lab.scenario().members() : List.<String>of()) {
             Path root = lab.site().root(member);
-            String process = lab.site().runs(member) ? Files.readString(root.resolve("process")) : "";
-            members.put(member, new Installation(files(root), process));
+            String process = lab.site().runs(member) ? lab.site().process(member) : "";
+            members.put(member, new Installation(stamps(filesIn(root, lab.site().installed())), process));
         }
         return new Installations(lab, members);
     }
 
-    private static Map<Path, String> files(Path root) throws IOException {
-        Map<Path, String> files = new TreeMap<>();
-        for (Path top : Stream.of("start", "etc", "usr/local/bin")
-                .map(root::resolve)
-                .filter(Files::exists)
-                .toList()) {
+    static List<Path> filesIn(Path root, List<String> places) throws IOException {
+        List<Path> files = new ArrayList<>();
+        for (Path top : places.stream().map(root::resolve).filter(Files::exists).toList()) {
             try (Stream<Path> tree = Files.walk(top)) {
-                for (Path file : tree.filter(Files::isRegularFile).toList()) {
-                    files.put(file, Files.size(file) + " " + Files.getLastModifiedTime(file));
-                }
+                tree.filter(Files::isRegularFile).forEach(files::add);
             }
         }
         return files;
+    }
+
+    private static Map<Path, String> stamps(List<Path> files) throws IOException {
+        Map<Path, String> stamps = new TreeMap<>();
+        for (Path file : files) {
+            stamps.put(file, Files.size(file) + " " + Files.getLastModifiedTime(file));
+        }
+        return stamps;
     }
 
     void requireKeptBy(Report.Step step) throws IOException, InterruptedException {

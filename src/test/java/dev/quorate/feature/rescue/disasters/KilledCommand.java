@@ -44,9 +44,14 @@ final class KilledCommand {
         return note.matches(".+ on .+: done \\(.*");
     }
 
-    /** Until {@code cluster grow} changes a host, it has left nothing that must be continued. */
-    private static boolean preparesGrowth(String line, String note) {
-        return line.contains("cluster grow") && note.matches(".*(issue certificates|update cluster file) on .*");
+    static boolean counts(String line, String note) {
+        return isStep(note) && !onlyPrepares(line, note);
+    }
+
+    /** Until {@code cluster grow} or a renewal changes a host, it has left nothing that must be continued. */
+    private static boolean onlyPrepares(String line, String note) {
+        return line.matches("(cluster grow|pki renew) .*")
+                && note.matches(".*(issue certificates|update cluster file) on .*");
     }
 
     public static void main(String[] words) {
@@ -54,7 +59,7 @@ final class KilledCommand {
         Program.Result result = Lab.console(Path.of(words[0]))
                 .noting(note -> {
                     System.err.println(note);
-                    if (isStep(note) && !preparesGrowth(words[1], note) && left.decrementAndGet() == 0) {
+                    if (counts(words[1], note) && left.decrementAndGet() == 0) {
                         Runtime.getRuntime().halt(KILLED);
                     }
                 })

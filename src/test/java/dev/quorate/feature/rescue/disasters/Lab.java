@@ -25,7 +25,22 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * @param home the operator's home directory
  * @param clientsUseTls how the applications connect at present
  */
-record Lab(Scenario scenario, Site site, Path home, Transcript transcript, AtomicBoolean clientsUseTls) {
+record Lab(Scenario scenario, Site site, Path home, Transcript transcript, AtomicBoolean clientsUseTls, Hints hints) {
+
+    /** What the operator does when a command asks for something first. */
+    @FunctionalInterface
+    interface Hints {
+        /** Returns whether {@code line} is to be repeated. */
+        boolean follow(String line, Program.Result refused) throws InterruptedException;
+    }
+
+    /** One way to run a command. */
+    @FunctionalInterface
+    interface Attempt<E extends Exception> {
+        Program.Result run() throws E, InterruptedException;
+    }
+
+    private static final int MAX_HINTS = 3;
 
     static final String PASSWORD = "root-password";
 
@@ -38,7 +53,12 @@ record Lab(Scenario scenario, Site site, Path home, Transcript transcript, Atomi
                 site,
                 home,
                 transcript,
-                new AtomicBoolean(scenario.layout().tls()));
+                new AtomicBoolean(scenario.layout().tls()),
+                (_, _) -> false);
+    }
+
+    Lab with(Scenario other, Hints followed) {
+        return new Lab(other, site, home, transcript, clientsUseTls, followed);
     }
 
     static ClusterDirectory clusterIn(Path home) {
@@ -75,7 +95,16 @@ record Lab(Scenario scenario, Site site, Path home, Transcript transcript, Atomi
 
     /** Runs {@code line}, with the password if there is one. */
     Program.Result type(String line) throws InterruptedException {
-        return run(loggedIn(line));
+        return followingHints(line, () -> run(loggedIn(line)));
+    }
+
+    <E extends Exception> Program.Result followingHints(String line, Attempt<E> attempt)
+            throws E, InterruptedException {
+        Program.Result result = attempt.run();
+        for (int left = MAX_HINTS; left > 0 && result.status() != 0 && hints.follow(line, result); left--) {
+            result = attempt.run();
+        }
+        return result;
     }
 
     Program.Result type(String line, Program console) throws InterruptedException {
@@ -137,10 +166,13 @@ record Lab(Scenario scenario, Site site, Path home, Transcript transcript, Atomi
 
     /** How a client reaches one member, without a login. */
     EtcdSettings anonymous(String member) {
-        Path pki = site.clientCertificates()
+        return anonymous(member, clientsUseTls.get(), clientCertificates());
+    }
+
+    Path clientCertificates() {
+        return site.clientCertificates()
                 .or(() -> Colleague.certificatesOfApplications(home))
                 .orElse(clusterIn(home).pki());
-        return anonymous(member, clientsUseTls.get(), pki);
     }
 
     EtcdSettings anonymous(String member, boolean tls, Path pki) {
@@ -159,8 +191,12 @@ record Lab(Scenario scenario, Site site, Path home, Transcript transcript, Atomi
     }
 
     EtcdSettings client(String member) {
+        return loggedIn(anonymous(member));
+    }
+
+    EtcdSettings loggedIn(EtcdSettings settings) {
         return scenario.login() == Scenario.Login.PASSWORD
-                ? anonymous(member).withCredentials(new EtcdSettings.Credentials("root", PASSWORD))
-                : anonymous(member);
+                ? settings.withCredentials(new EtcdSettings.Credentials("root", PASSWORD))
+                : settings;
     }
 }

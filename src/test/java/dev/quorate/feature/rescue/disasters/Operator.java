@@ -38,15 +38,33 @@ final class Operator {
 
     private Optional<Instant> firstLine = Optional.empty();
 
+    private final ReturningHosts returning;
+    private final List<Report> reports = new ArrayList<>();
+    private boolean readsOn;
+
+    /** What {@code recover --repair} has said at its end. */
+    private Optional<Report> afterRepair = Optional.empty();
+
     /** @param guided whether they let {@code recover --repair} run the commands that it can */
     Operator(Lab lab, Incident incident, Rules rules, boolean guided) {
         this.guided = guided;
+        this.returning = new ReturningHosts(lab, incident);
         this.lab = lab;
         this.incident = incident;
         this.rules = rules;
         this.consoleKill = lab.scenario().faults().stream()
                 .filter(fault -> fault.kind() == Kind.KILLED_CONSOLE)
                 .findFirst();
+    }
+
+    /** They also follow the advice at the end of a repair, and that for a healthy cluster. */
+    Operator followingLaterAdvice() {
+        readsOn = true;
+        return this;
+    }
+
+    List<Report> reports() {
+        return Collections.unmodifiableList(reports);
     }
 
     /** The advised lines so far. */
@@ -62,10 +80,13 @@ final class Operator {
     /** Returns whether the cluster is healthy in the end. If not, the rest is up to a person. */
     boolean rescue() throws IOException, InterruptedException {
         for (int round = 0; round < MAX_ROUNDS; round++) {
-            Report said = diagnose(round == 0);
-            if (said.healthy()) {
+            Report said = readsOn ? latest() : diagnose(round == 0);
+            reports.add(said);
+            if (returning.comeBackAfter(said)) {
+                rules.countAgain();
+            } else if (said.healthy()) {
                 rules.judgeHealthy("recover");
-                if (!ended(Kind.HOST_BACK_LATER)) {
+                if (!ended(Kind.HOST_BACK_LATER) && !(readsOn && followAny(untried(said.advice())))) {
                     return true;
                 }
             } else if (!followAny(said.advice())) {
@@ -74,6 +95,20 @@ final class Operator {
             }
         }
         throw Rules.broken(1, "the advice does not end");
+    }
+
+    private Report latest() throws IOException, InterruptedException {
+        Report said = afterRepair.isPresent()
+                ? afterRepair.get()
+                : Report.of(lab.type("recover -w json").output());
+        afterRepair = Optional.empty();
+        Rules.require(1, !said.condition().isEmpty(), "recover gives no diagnosis");
+        rules.judgeDiagnosis(said, !typed.isEmpty());
+        return said;
+    }
+
+    private List<Step> untried(List<Step> advice) {
+        return advice.stream().filter(step -> !typed.contains(step.command())).toList();
     }
 
     /** Runs {@code recover}, and meanwhile {@code status}, as monitoring would. The slow {@code doctor} runs once, if the cluster serves. */
@@ -115,7 +150,9 @@ final class Operator {
         }
         boolean noHost =
                 step.action() == Action.CHECK_HOSTS && incident.present().isEmpty();
-        if (step.command().isEmpty() || step.needsOtherSnapshot() || noHost) {
+        boolean noSpare =
+                returning.areAway() && NEW_HOST.matcher(step.command()).find();
+        if (noSpare || step.command().isEmpty() || step.needsOtherSnapshot() || noHost) {
             return false;
         }
         if (!repairs(step)) {
@@ -132,7 +169,9 @@ final class Operator {
             return false;
         }
         firstLine = firstLine.or(() -> Optional.of(Instant.now()));
-        List<String> commands = new GuidedRepair(lab, incident, rules).run();
+        var repair = new GuidedRepair(lab, incident, rules);
+        List<String> commands = repair.run();
+        afterRepair = commands.isEmpty() ? Optional.empty() : repair.last();
         commands.forEach(command -> typed.add("--repair: " + command));
         outdated |= !commands.isEmpty();
         return !commands.isEmpty();

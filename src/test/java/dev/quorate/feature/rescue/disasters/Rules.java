@@ -32,6 +32,8 @@ import org.awaitility.core.ConditionTimeoutException;
  *   <li>Advice does what it said and no more: see {@link Installations}.
  *   <li>A client that was served is still served, unless a question said otherwise: see {@link FormerClient}.
  *   <li>When the operation has been finished or abandoned, the hosts are as the cluster file says.
+ *   <li>An unapplied edit changes nothing: see {@link Draft}.
+ *   <li>No advice starts a member that a recovery has excluded: see {@link ReturningHosts}.
  * </ol>
  */
 final class Rules {
@@ -67,6 +69,8 @@ final class Rules {
 
     /** The last write of a judgment that nothing has outdated yet. */
     private Optional<Write> judged = Optional.empty();
+
+    private String firstVoter = "";
 
     /** Call it after the faults. */
     Rules(Lab lab, Incident incident, Clients clients) throws IOException {
@@ -188,6 +192,7 @@ final class Rules {
         for (String member : members) {
             requireWrites(before, member, losses.isEmpty() ? 4 : 2, said);
         }
+        firstVoter = members.getFirst();
         judged = Optional.of(written.get(members.getLast()));
         return judged.get();
     }
@@ -249,8 +254,7 @@ final class Rules {
     void judgeHealthy(String command) throws IOException, InterruptedException {
         Write last = judgeData(command);
         require(3, !last.stray(), "the revision fell to " + last.revision());
-        Set<String> present =
-                clients.readAt(lab.known().spec().members().getFirst().name());
+        Set<String> present = clients.readAt(firstVoter);
         List<Write> events = clients.writes().stream()
                 .filter(write -> present.contains(write.key()) && write.revision() <= last.revision())
                 .toList();

@@ -139,6 +139,18 @@ record Scenario(
         };
     }
 
+    /** The same cluster at a later time. */
+    Scenario during(Change next, String running, List<String> present) {
+        return new Scenario(
+                running,
+                present,
+                layout,
+                login,
+                next.operation() == Change.Operation.RESTORE,
+                faults,
+                Optional.of(next));
+    }
+
     boolean has(Kind kind) {
         return faults.stream().anyMatch(fault -> fault.kind() == kind);
     }
@@ -200,7 +212,11 @@ record Scenario(
     /** The cluster file. */
     String file(Site site) {
         var text = new StringBuilder("name: lab\nmembers:\n");
-        members.forEach(name -> text.append("  - {name: %s, address: %s}\n".formatted(name, site.address(name))));
+        members.forEach(name -> text.append("  - {name: %s, address: %s%s}\n"
+                .formatted(
+                        name,
+                        site.address(name),
+                        site.alias(name).map(", host: "::concat).orElse(""))));
         String source = change.isPresent()
                 ? ""
                 : ", source: " + EtcdBinaries.etcd(version).getParent();

@@ -39,6 +39,12 @@ final class Seeds implements AutoCloseable {
         Site open(Scenario scenario, Path home) throws IOException;
     }
 
+    /** Runs a seed, and returns what has happened. */
+    @FunctionalInterface
+    interface Trial {
+        String run(Lab lab, long seed) throws IOException, InterruptedException;
+    }
+
     /** How many kinds of fault a seed has injected, and how many of them {@code recover} has named. */
     private record Naming(int injected, int named) {}
 
@@ -65,15 +71,19 @@ final class Seeds implements AutoCloseable {
     }
 
     Stream<DynamicTest> tests(List<Long> seeds) {
+        return tests(seeds, this::rescue, MAX_DURATION);
+    }
+
+    Stream<DynamicTest> tests(List<Long> seeds, Trial trial, Duration limit) {
         List<DynamicTest> tests = new ArrayList<>();
         for (long seed : seeds) {
             Future<?> run = threads.submit(() -> {
-                run(seed);
+                run(seed, trial);
                 return null;
             });
             tests.add(DynamicTest.dynamicTest("seed " + seed, () -> {
                 try {
-                    run.get(MAX_DURATION.toSeconds(), TimeUnit.SECONDS);
+                    run.get(limit.toSeconds(), TimeUnit.SECONDS);
                 } catch (ExecutionException e) {
                     throw e.getCause();
                 } finally {
@@ -84,7 +94,7 @@ final class Seeds implements AutoCloseable {
         return tests.stream();
     }
 
-    private void run(long seed) throws IOException {
+    private void run(long seed, Trial trial) throws IOException {
         Scenario scenario = scenarios.apply(seed);
         String name = prefix + seed;
         var transcript = new Transcript(Files.createDirectories(TRANSCRIPTS).resolve(name + ".log"));
@@ -93,7 +103,7 @@ final class Seeds implements AutoCloseable {
         Instant start = Instant.now();
         try (Site site = sites.open(scenario, home)) {
             open.put(seed, site);
-            String outcome = rescue(new Lab(scenario, site, home, transcript), seed);
+            String outcome = withLogs(trial, new Lab(scenario, site, home, transcript), seed);
             report(
                     transcript,
                     "%s passed in %d s: %s => %s"
@@ -156,6 +166,12 @@ final class Seeds implements AutoCloseable {
             return outcome
                     + outage.map(time -> ", first write after " + time.toMillis() + " ms")
                             .orElse("");
+        }
+    }
+
+    private static String withLogs(Trial trial, Lab lab, long seed) throws IOException, InterruptedException {
+        try {
+            return trial.run(lab, seed);
         } catch (AssertionError | ConditionTimeoutException e) {
             for (String member : lab.scenario().members()) {
                 lab.transcript()
@@ -202,6 +218,9 @@ final class Seeds implements AutoCloseable {
     public void close() {
         stop();
         Runtime.getRuntime().removeShutdownHook(atExit);
+        if (namings.isEmpty()) {
+            return;
+        }
         System.out.printf(
                 "recover named a true cause in %d of %d incidents, and %d of %d faults%n",
                 namings.stream().filter(each -> each.named() > 0).count(),

@@ -1,7 +1,9 @@
 package dev.quorate.feature.rescue.disasters;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /** Where the members of a scenario run. What happens there is done without the console. */
@@ -35,6 +37,21 @@ interface Site extends AutoCloseable {
 
     /** The address that the host of {@code member} has now. */
     String address(String member);
+
+    /** The name by which SSH reaches that host, if it is not the address. */
+    default Optional<String> alias(String member) {
+        return Optional.empty();
+    }
+
+    /** Where a member's programs, settings and certificates are, below its {@link #root}. */
+    default List<String> installed() {
+        return List.of("start", "etc", "usr/local/bin");
+    }
+
+    /** Changes when the running {@code member} is restarted. */
+    default String process(String member) throws IOException {
+        return Files.readString(root(member).resolve("process"));
+    }
 
     /** The root of the file system of its host. */
     Path root(String member);

@@ -12,6 +12,9 @@
  *   <li>{@link UnfinishedChangesIT} kills or pauses an operation, and lets an event follow. From seed 1000000 on, a colleague
  *       takes over instead, with an empty state directory or a stale copy. After the rescue, the operation is finished or
  *       abandoned.
+ *   <li>{@link ClusterHistoriesIT} keeps one cluster, with TLS and authentication, through ten such operations by a {@link Team}
+ *       of three. Further events are an unapplied edit and excluded hosts that return. The operator also follows the advice
+ *       that comes after a repair. {@code -Depisodes=1-3,7} runs a part of the history.
  *   <li>{@link GeneratedDisastersOnHostsIT} adds blocked and one-way peer ports, names that do not resolve, full disks, wrong
  *       clocks and a wrong file owner.
  *   <li>{@link GeneratedDisastersInContainersIT} uses Compose or Podman, without TLS and without the faults that only a new
