@@ -1,6 +1,7 @@
 package dev.quorate.base.files;
 
 import java.io.IOException;
+import java.nio.channels.ClosedByInterruptException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
@@ -27,7 +28,18 @@ public final class AtomicFile {
     /** Writes a file that only its owner can read. Creates its directory if needed. */
     public static void write(Path file, String text) throws IOException {
         PrivateFiles.createDirectory(PrivateFiles.directory(file));
-        write(file, text.getBytes(StandardCharsets.UTF_8), _ -> {});
+        byte[] content = text.getBytes(StandardCharsets.UTF_8);
+        try {
+            write(file, content, _ -> {});
+        } catch (ClosedByInterruptException _) {
+            // The file is small, and callers would report Ctrl-C as a fault of the disk. Their next wait notices it.
+            Thread.interrupted();
+            try {
+                write(file, content, _ -> {});
+            } finally {
+                Thread.currentThread().interrupt();
+            }
+        }
     }
 
     /** @param preparation gives the new file its owner and permissions; until then it is private */

@@ -16,6 +16,22 @@ class AtomicFileTest {
     private Path home;
 
     @Test
+    void leavesCtrlCToTheCaller() throws Exception {
+        Path file = home.resolve("context");
+        boolean interrupted;
+
+        Thread.currentThread().interrupt();
+        try {
+            AtomicFile.write(file, "whole");
+        } finally {
+            interrupted = Thread.interrupted();
+        }
+
+        assertThat(file).hasContent("whole");
+        assertThat(interrupted).isTrue();
+    }
+
+    @Test
     void writesForTheOwnerAlone() throws Exception {
         Path file = home.resolve("deep/er/context");
 
