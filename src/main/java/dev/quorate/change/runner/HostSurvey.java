@@ -5,6 +5,7 @@ import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.MemberAccess;
+import dev.quorate.change.operation.RecordUse;
 import dev.quorate.change.step.host.CheckHostIdentity;
 import dev.quorate.change.step.host.CheckOtherEtcd;
 import dev.quorate.change.step.host.ReachHost;
@@ -101,6 +102,10 @@ record HostSurvey(List<NodeLayout> members, List<Stage> stages, List<StepOutcome
                 .without(member -> joining.contains(member) && operation.succeedsWithout(member), _ -> NOT_JOINED)
                 .without(operation::succeedsWithout, _ -> UNREACHABLE);
         stages.forEach(stage -> new Telling(listener).stageFinished(stage, needed.outcomes(), Duration.ZERO));
+        if (operation.recordUse() == RecordUse.FENCE) {
+            // One unfit host must not keep the old cluster running. Each step identifies its member by the data.
+            return needed;
+        }
         Function<Stage, PlanReport> inspect = inspection(runner, operation, listener);
         return needed.with(inspect, CheckHostIdentity::byAddresses, "")
                 .without(operation::succeedsWithout, failure -> "skipped because " + failure.what())

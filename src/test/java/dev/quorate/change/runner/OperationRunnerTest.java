@@ -2,6 +2,7 @@ package dev.quorate.change.runner;
 
 import static dev.quorate.change.runner.FlagCommand.line;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.adapter.remote.FileAccess;
@@ -14,6 +15,7 @@ import dev.quorate.base.time.WorkingClock;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.OperationTools;
+import dev.quorate.change.recovery.FenceCluster;
 import dev.quorate.change.step.host.KeepRecord;
 import dev.quorate.cluster.binary.EtcdBinaries;
 import dev.quorate.cluster.home.ClusterDirectory;
@@ -22,6 +24,7 @@ import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.home.UnattendedRepair;
 import dev.quorate.cluster.hosts.ClusterHosts.Hosts;
+import dev.quorate.cluster.hosts.OtherEtcd;
 import dev.quorate.cluster.records.OperationJournal;
 import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.diagnosis.result.SeenDiagnosis;
@@ -283,6 +286,19 @@ class OperationRunnerTest {
 
         assertThat(events).containsExactly("ask", "begin", "done, 2 changes");
         assertThat(flags()).containsExactly("etcd1", "etcd3");
+    }
+
+    @Test
+    void anotherSystemsEtcdOnOneHostStopsEverythingButFencing() throws Exception {
+        hosts.get("etcd2")
+                .answering(
+                        OtherEtcd.search("etcd.service", cluster.spec().etcd().program())
+                                .line(),
+                        "found k3s sure /k3s\nport 2379\n");
+
+        assertThatThrownBy(() -> runner().run(line().assumingYes(), cluster, new RaiseFlag(false)))
+                .hasMessageContaining("already runs etcd");
+        assertThatNoException().isThrownBy(() -> runner().run(line().assumingYes(), cluster, new FenceCluster()));
     }
 
     @Test
