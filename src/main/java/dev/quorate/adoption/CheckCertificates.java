@@ -68,12 +68,12 @@ public record CheckCertificates(NodeLayout layout, Clock clock, List<NodeLayout>
     /** The ways to get certificates for a cluster whose CA is not on this machine. */
     public static Hint remedy(ClusterSpec spec) {
         String imports = spec.certificates().peerAuthority().isPresent()
-                ? "both CAs with 'pki import' (use --peer for the peer CA)"
-                : "the CA with 'pki import'";
-        return Hint.fix(("install valid certificates on the host, or import %s and run 'recover certificates'; if"
+                ? "both CAs with 'pki import --cluster %s' (use --peer for the peer CA)".formatted(spec.name())
+                : "the CA with 'pki import --cluster %s'".formatted(spec.name());
+        return Hint.fix(("install valid certificates on the host, or import %s and run 'recover certificates %s'; if"
                                 + " you do not have the CA key, run 'recover certificates %s --new-ca', which keeps existing"
                                 + " clients working")
-                        .formatted(imports, spec.name()))
+                        .formatted(imports, spec.name(), spec.name()))
                 .plus("; then ", Hint.repeat("run this command again"));
     }
 

@@ -90,11 +90,10 @@ public record LoginCheck(Predicate<String> restarted, boolean readsKeys) {
         if (!failure.refusal().isAboutLogin()) {
             return Optional.empty();
         }
-        return Optional.of(
-                new StepState.Blocked(
-                        "authentication is enabled, and this change needs a login that may %s (%s)"
-                                .formatted(purpose, failure.what()),
-                        Hint.repeat(
-                                "run the command again as a user with the root role: add --user NAME, and in a script --password-file FILE")));
+        return Optional.of(new StepState.Blocked(
+                "authentication is enabled, and this change needs a login that may %s (%s)"
+                        .formatted(purpose, failure.what()),
+                Hint.fix(
+                        "log in as a user with the root role: add --user NAME, and in a script --password-file FILE")));
     }
 }
