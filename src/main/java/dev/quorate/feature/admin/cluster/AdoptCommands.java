@@ -154,10 +154,7 @@ public record AdoptCommands(
                 RepairAdoption.foundOr(() -> new ClusterAdopter(connections, access.hosts()).adopt(invocation));
         ClusterJoin join = ClusterJoin.of(invocation, stateDirectory, adoption.sharedRecord(access.hosts()));
         newCluster.requireFree(invocation, join.name());
-        guardContext(
-                invocation,
-                adoption.spec().named(join.name()),
-                invocation.get(ADDRESSES).isEmpty());
+        guardContext(invocation, adoption.spec().named(join.name()));
         Optional<PortableFile> recorded = join.file();
         if (recorded.isPresent()) {
             join(invocation, newCluster, join, recorded.get());
@@ -166,7 +163,8 @@ public record AdoptCommands(
         }
     }
 
-    private void guardContext(Invocation invocation, ClusterSpec found, boolean throughSession) {
+    private void guardContext(Invocation invocation, ClusterSpec found) {
+        boolean throughSession = invocation.get(ADDRESSES).isEmpty() && !invocation.given(StatefulSetChoice.NAMESPACE);
         if (!invocation.get(ClusterFlags.PRINT)) {
             guard.beforeAdopting(invocation, found, throughSession, invocation.get(ClusterFlags.FORCE));
         }
@@ -238,7 +236,7 @@ public record AdoptCommands(
             throws IOException, InterruptedException {
         String name = invocation.get(NAME).orElseThrow();
         Adoption adoption = inspect(invocation, chosen, name);
-        guardContext(invocation, adoption.spec(), !invocation.given(StatefulSetChoice.NAMESPACE));
+        guardContext(invocation, adoption.spec());
         newCluster.write(invocation, adoption.spec(), "The cluster " + name + ", as found in Kubernetes.");
         if (!invocation.get(ClusterFlags.PRINT) && !invocation.dryRun()) {
             remember(adoption, newCluster.target(invocation, name));
