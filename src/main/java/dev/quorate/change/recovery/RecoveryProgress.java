@@ -39,10 +39,12 @@ public final class RecoveryProgress {
     public static Optional<UnfinishedRecovery> unfinished(KnownCluster cluster, List<NodeLayout> answering, Clock clock)
             throws InterruptedException {
         Optional<RecoveryRecord> found = RecoveryRecord.read(cluster.clusterDirectory());
-        if (found.isEmpty()) {
-            return Optional.empty();
-        }
-        RecoveryRecord record = found.get();
+        return found.isEmpty() ? Optional.empty() : Optional.of(unfinished(found.get(), cluster, answering, clock));
+    }
+
+    private static UnfinishedRecovery unfinished(
+            RecoveryRecord record, KnownCluster cluster, List<NodeLayout> answering, Clock clock)
+            throws InterruptedException {
         Set<String> silent = new LinkedHashSet<>(cluster.members(List.of()));
         silent.removeAll(record.request().without());
         JoinedMembers joined = JoinedMembers.of(cluster.clusterDirectory());
@@ -68,7 +70,7 @@ public final class RecoveryProgress {
                 record.request().inPlace().isPresent() ? RecoveryPhase.IN_PLACE : of(record, joined, hosts);
         Optional<RecoveryRequest> own = ownRequest(cluster, record);
         phase = matches(record, own, cluster, clock) ? phase : phase.obsolete();
-        return Optional.of(new UnfinishedRecovery(
+        return new UnfinishedRecovery(
                 own.orElse(record.request()).line(),
                 Duration.between(record.begun(), clock.instant()),
                 phase,
@@ -76,7 +78,7 @@ public final class RecoveryProgress {
                 runningNow(cluster),
                 !spared || !hosts.isEmpty() || record.verified(),
                 phase.isObsolete() ? Optional.empty() : lack(own.isEmpty(), elsewhere),
-                record.request().without()));
+                record.request().without());
     }
 
     private static Optional<String> runningNow(KnownCluster cluster) {

@@ -46,11 +46,7 @@ final class MemberCauses {
                                                 .orElse("")))));
         for (MemberEvidence member : evidence.members()) {
             if (evidence.isRetired(member) && !member.hasProcess()) {
-                // Whatever keeps it from starting, such as a disabled unit, must not be repaired.
-                causes.add(Cause.fact(
-                        Kind.REMOVED_MEMBER,
-                        member.name(),
-                        "excluded by a recovery, and still has the old data; do not start it"));
+                causes.add(excluded(member));
                 continue;
             }
             causes.addAll(LogCauses.of(evidence, member));
@@ -67,6 +63,14 @@ final class MemberCauses {
                     .forEach(change -> causes.add(Cause.fact(Kind.SETTING, member.name(), change.what())));
         }
         return causes;
+    }
+
+    /** It replaces all other causes: what keeps such a member from starting, such as a disabled unit, must not be repaired. */
+    private static Cause excluded(MemberEvidence member) {
+        return Cause.fact(
+                Kind.REMOVED_MEMBER,
+                member.name(),
+                "excluded by a recovery, and still has the old data; do not start it");
     }
 
     /** The fullest database of a cluster that has a quorum, unless it has room. */

@@ -39,12 +39,13 @@ public record StatusCommands(ClusterStatus status, RecordWarnings records) imple
         records.unfinished().forEach(operation -> invocation.note(operation.note()));
         if (report instanceof MembersReport found) {
             status.nonMembers(found.state()).forEach(invocation::note);
-            records.retired(found.state())
-                    .or(() -> records.otherCluster(found.state()))
-                    .or(() -> lostWrites(found.state(), asked))
-                    .ifPresent(invocation::note);
+            againstRecords(found.state(), asked).ifPresent(invocation::note);
         }
         report.requireWorking();
+    }
+
+    private Optional<String> againstRecords(ClusterState state, Instant asked) {
+        return records.retired(state).or(() -> records.otherCluster(state)).or(() -> lostWrites(state, asked));
     }
 
     /** Only the leader is sure to have applied all writes. */
