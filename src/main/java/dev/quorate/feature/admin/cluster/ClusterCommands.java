@@ -139,17 +139,20 @@ public record ClusterCommands(MemberChanges changes, CommandSpec.Handler status)
         KnownCluster cluster = TurnOnTls.start(changes.choice().draft(invocation));
         cluster.remarks().forEach(invocation::note);
         if (invocation.get(OFFLINE)) {
-            PlanReport report =
-                    new OfflinePlan(changes.operations().get().access().offline(cluster)).report();
-            invocation.print(
-                    PlanView.of(report, cluster.spec(), invocation.get(FULL) ? PlanDetail.FULL : PlanDetail.NORMAL));
-            invocation.note("No host was contacted. This plan assumes empty hosts, and has no hash for --approve.");
+            planOffline(invocation, cluster);
             return;
         }
         changes.operations()
                 .get()
                 .preview()
                 .show(invocation, cluster, preview(cluster, options(invocation)), invocation.get(FULL));
+    }
+
+    private void planOffline(Invocation invocation, KnownCluster cluster) throws InterruptedException {
+        PlanReport report = new OfflinePlan(changes.operations().get().access().offline(cluster)).report();
+        invocation.print(
+                PlanView.of(report, cluster.spec(), invocation.get(FULL) ? PlanDetail.FULL : PlanDetail.NORMAL));
+        invocation.note("No host was contacted. This plan assumes empty hosts, and has no hash for --approve.");
     }
 
     private static ClusterOperation preview(KnownCluster cluster, PlanOptions options) {
@@ -188,8 +191,8 @@ public record ClusterCommands(MemberChanges changes, CommandSpec.Handler status)
 
     private void up(Invocation invocation) throws Exception {
         boolean applies = !invocation.get(START_ONLY) && !invocation.get(UPDATE_FILE);
-        KnownCluster cluster =
-                applies ? changes.choice().draft(invocation) : changes.choice().cluster(invocation);
+        ClusterChoice choice = changes.choice();
+        KnownCluster cluster = applies ? choice.draft(invocation) : choice.cluster(invocation);
         requireOneMode(invocation);
         if (invocation.given(OptionChange.FLAG)) {
             setOptions(invocation, cluster);

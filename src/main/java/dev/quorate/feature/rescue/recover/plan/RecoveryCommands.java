@@ -21,6 +21,7 @@ import dev.quorate.change.recovery.RestoreCluster;
 import dev.quorate.change.recovery.RestoreSource;
 import dev.quorate.change.view.PlanHash;
 import dev.quorate.cluster.home.ClusterChoice;
+import dev.quorate.cluster.home.ClusterDraft;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.feature.SharedServices;
@@ -44,6 +45,7 @@ import dev.quorate.session.passphrase.SudoFlags;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** {@code recover restore}, {@code recover force-new-cluster} and {@code recover auth}. */
@@ -156,8 +158,7 @@ record RecoveryCommands(SharedServices shared, ClusterChoice choice) implements 
     }
 
     private void restore(Invocation invocation) throws Exception {
-        KnownCluster cluster =
-                onNewHosts(invocation, choice.cluster(invocation).draft().takeAll());
+        KnownCluster cluster = onNewHosts(invocation, ClusterDraft::takeAll);
         Recovery recovery = recovery(invocation, cluster);
         var readers = new RestoreSource.Readers(cluster, recovery.members(cluster.spec()));
         try (var restore = new RestoreCluster(
@@ -169,8 +170,7 @@ record RecoveryCommands(SharedServices shared, ClusterChoice choice) implements 
 
     private void forceNewCluster(Invocation invocation) throws Exception {
         OmittedKeys.of(invocation).requireSalvage(invocation.get(SALVAGE));
-        KnownCluster cluster =
-                onNewHosts(invocation, choice.cluster(invocation).draft().takeIfRebuilding());
+        KnownCluster cluster = onNewHosts(invocation, ClusterDraft::takeIfRebuilding);
         Optional<String> from = source(invocation, cluster);
         Optional<NodeSpec> survivor = invocation.get(IN_PLACE).map(cluster::member);
         if (survivor.isPresent()) {
@@ -233,8 +233,8 @@ record RecoveryCommands(SharedServices shared, ClusterChoice choice) implements 
         }
     }
 
-    private static KnownCluster onNewHosts(Invocation invocation, KnownCluster before) {
-        KnownCluster cluster = before;
+    private KnownCluster onNewHosts(Invocation invocation, Function<ClusterDraft, KnownCluster> edits) {
+        KnownCluster cluster = edits.apply(choice.cluster(invocation).draft());
         for (String word : invocation.get(HOST)) {
             NodeSpec member = NodeSpec.parse(word);
             cluster = cluster.with(text -> text.withAddress(member.name(), member.address()));
