@@ -190,9 +190,7 @@ public record ClusterCommands(MemberChanges changes, CommandSpec.Handler status)
     }
 
     private void up(Invocation invocation) throws Exception {
-        boolean applies = !invocation.get(START_ONLY) && !invocation.get(UPDATE_FILE);
-        ClusterChoice choice = changes.choice();
-        KnownCluster cluster = applies ? choice.draft(invocation) : choice.cluster(invocation);
+        KnownCluster cluster = clusterOfUp(invocation);
         requireOneMode(invocation);
         if (invocation.given(OptionChange.FLAG)) {
             setOptions(invocation, cluster);
@@ -204,6 +202,11 @@ public record ClusterCommands(MemberChanges changes, CommandSpec.Handler status)
             ContextGuard.of(changes.contexts().get()).beforeBuilding(invocation, cluster);
             apply(invocation, cluster, orderOf(cluster));
         }
+    }
+
+    private KnownCluster clusterOfUp(Invocation invocation) {
+        boolean applies = !invocation.get(START_ONLY) && !invocation.get(UPDATE_FILE);
+        return applies ? changes.choice().draft(invocation) : changes.choice().cluster(invocation);
     }
 
     private static void requireOneMode(Invocation invocation) {
