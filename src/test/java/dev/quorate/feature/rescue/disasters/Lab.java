@@ -31,7 +31,7 @@ record Lab(Scenario scenario, Site site, Path home, Transcript transcript, Atomi
     @FunctionalInterface
     interface Hints {
         /** Returns whether {@code line} is to be repeated. */
-        boolean follow(String line, Program.Result refused) throws InterruptedException;
+        boolean follow(String line, String hint) throws InterruptedException;
     }
 
     /** One way to run a command. */
@@ -101,7 +101,7 @@ record Lab(Scenario scenario, Site site, Path home, Transcript transcript, Atomi
     <E extends Exception> Program.Result followingHints(String line, Attempt<E> attempt)
             throws E, InterruptedException {
         Program.Result result = attempt.run();
-        for (int left = MAX_HINTS; left > 0 && result.status() != 0 && hints.follow(line, result); left--) {
+        for (int left = MAX_HINTS; left > 0 && result.status() != 0 && hints.follow(line, hintOf(result)); left--) {
             result = attempt.run();
         }
         return result;
@@ -110,6 +110,11 @@ record Lab(Scenario scenario, Site site, Path home, Transcript transcript, Atomi
     Program.Result type(String line, Program console) throws InterruptedException {
         return run(loggedIn(line), console);
     }
+
+private static String hintOf(Program.Result result) {
+int start = result.text().lastIndexOf("Hint:");
+return start < 0 ? "" : result.text().substring(start);
+}
 
     String loggedIn(String line) {
         return scenario.login() == Scenario.Login.PASSWORD && !site.keepsPassword()

@@ -13,7 +13,7 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
-/** The typed fields of a command's JSON output. The sentences in it are not read. */
+/** The typed fields of a command's JSON output. Of its sentences, only the commands in a hint are read. */
 record Report(JsonNode json) {
 
     /**
@@ -30,7 +30,7 @@ record Report(JsonNode json) {
             OptionalLong keptRevision,
             List<String> goneHosts,
             List<String> members,
-            boolean hasSideEffects) {
+            boolean hasSideEffects, String effect) {
 
         /** Whether it needs a snapshot that Quorate does not know. */
         boolean needsOtherSnapshot() {
@@ -94,7 +94,7 @@ record Report(JsonNode json) {
                         : OptionalLong.empty(),
                 gone,
                 each(advice.path("members")).map(JsonNode::asText).toList(),
-                advice.has("side_effects"));
+                advice.has("side_effects"), advice.path("effect").asText());
     }
 
     /** The ways to end an operation. */

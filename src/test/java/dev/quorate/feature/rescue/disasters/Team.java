@@ -110,10 +110,8 @@ final class Team implements Lab.Hints {
     }
 
     @Override
-    public boolean follow(String line, Program.Result refused) throws InterruptedException {
-        int start = refused.text().lastIndexOf("Hint:");
-        String hint = start < 0 ? "" : refused.text().substring(start);
-        if (hint.contains(UPDATE) && !line.startsWith(UPDATE)) {
+    public boolean follow(String line, String hint) throws InterruptedException {
+        if (hint.matches("(?s).*cluster adopt( lab)? --update.*") && !line.startsWith(UPDATE)) {
             updateCopy();
         } else if (hint.contains("pki import") && present != Person.BUILDER && !line.startsWith("pki import")) {
             require("pki import %1$s/ca.crt %1$s/ca.key".formatted(buildersPki()));
