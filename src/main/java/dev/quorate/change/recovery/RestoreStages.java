@@ -1,6 +1,7 @@
 package dev.quorate.change.recovery;
 
 import dev.quorate.backup.snapshot.HostRestoreTools;
+import dev.quorate.change.identity.CheckHostIdentity;
 import dev.quorate.change.kubernetes.ApiServers;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.stages.ClusterStages;
@@ -9,7 +10,6 @@ import dev.quorate.change.stages.HostPreparation;
 import dev.quorate.change.stages.JoinStages;
 import dev.quorate.change.stages.RecordCluster;
 import dev.quorate.change.stages.RemovalStages;
-import dev.quorate.change.step.host.CheckHostIdentity;
 import dev.quorate.change.step.host.PrepareLogDirectory;
 import dev.quorate.change.step.member.DeletedDatabases;
 import dev.quorate.change.step.member.StartMember;

@@ -2,9 +2,9 @@ package dev.quorate.change.stages;
 
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.identity.CheckHostIdentity;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.SnapshotTaker;
-import dev.quorate.change.step.host.CheckHostIdentity;
 import dev.quorate.change.step.member.IfReachable;
 import dev.quorate.change.step.member.IfReachable.Reach;
 import dev.quorate.change.step.member.MoveDataAside;

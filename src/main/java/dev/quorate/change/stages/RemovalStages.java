@@ -1,8 +1,8 @@
 package dev.quorate.change.stages;
 
+import dev.quorate.change.identity.CheckHostIdentity;
 import dev.quorate.change.journal.ChangeRecords;
 import dev.quorate.change.operation.OperationContext;
-import dev.quorate.change.step.host.CheckHostIdentity;
 import dev.quorate.change.step.host.RemoveFiles;
 import dev.quorate.change.step.host.RemoveFirewallRules;
 import dev.quorate.change.step.host.RemoveGroup;

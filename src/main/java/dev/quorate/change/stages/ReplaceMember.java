@@ -1,13 +1,13 @@
 package dev.quorate.change.stages;
 
 import dev.quorate.adoption.CheckCertificates;
+import dev.quorate.change.identity.CheckHostIdentity;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.OperationKind;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.operation.SnapshotTaker;
-import dev.quorate.change.step.host.CheckHostIdentity;
 import dev.quorate.change.step.member.CheckRejoin;
 import dev.quorate.change.step.member.CheckRoomToJoin;
 import dev.quorate.change.step.member.DisarmStaleAlarm;
@@ -164,7 +164,7 @@ public record ReplaceMember(
         return Stage.sequence(
                 cluster.inspectedTogether(Stage.sequence(
                         List.of(
-                                CheckHostIdentity.of(cluster, joining.reached()).onlyIf(old.equals(member)),
+                                checkHost(cluster),
                                 checkJoin(cluster),
                                 Stage.of(rejoin).onlyIf(leaves)),
                         List.of(FenceMember.reached(cluster), stages.importAuthority(), staying.checkAuthority()),
@@ -216,6 +216,12 @@ public record ReplaceMember(
     @Override
     public OperationKind kind() {
         return isRepair() ? OperationKind.UNRESTRICTED : OperationKind.PLANNED;
+    }
+
+    /** A host that the member leaves for good is checked by {@link LeaveStages}, if it responds. */
+    private Stage checkHost(OperationContext cluster) {
+        return CheckHostIdentity.of(cluster, List.of(cluster.layout(member, State.EXISTING)))
+                .onlyIf(old.equals(member));
     }
 
     private Stage checkJoin(OperationContext cluster) {

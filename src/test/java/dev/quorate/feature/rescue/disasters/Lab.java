@@ -111,10 +111,10 @@ record Lab(Scenario scenario, Site site, Path home, Transcript transcript, Atomi
         return run(loggedIn(line), console);
     }
 
-private static String hintOf(Program.Result result) {
-int start = result.text().lastIndexOf("Hint:");
-return start < 0 ? "" : result.text().substring(start);
-}
+    private static String hintOf(Program.Result result) {
+        int start = result.text().lastIndexOf("Hint:");
+        return start < 0 ? "" : result.text().substring(start);
+    }
 
     String loggedIn(String line) {
         return scenario.login() == Scenario.Login.PASSWORD && !site.keepsPassword()

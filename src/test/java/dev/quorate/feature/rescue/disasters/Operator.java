@@ -201,10 +201,10 @@ final class Operator {
                 outdated = true;
                 yield true;
             }
-case ENABLE_COMMAND -> {
-outdated = lab.hints().follow("recover", step.effect());
-yield outdated;
-}
+            case ENABLE_COMMAND -> {
+                outdated = lab.hints().follow("recover", step.effect());
+                yield outdated;
+            }
             case COMPARE_SLOWLY -> ended(Kind.SLOW_HASH);
             default -> false;
         };

@@ -30,7 +30,8 @@ record Report(JsonNode json) {
             OptionalLong keptRevision,
             List<String> goneHosts,
             List<String> members,
-            boolean hasSideEffects, String effect) {
+            boolean hasSideEffects,
+            String effect) {
 
         /** Whether it needs a snapshot that Quorate does not know. */
         boolean needsOtherSnapshot() {
@@ -94,7 +95,8 @@ record Report(JsonNode json) {
                         : OptionalLong.empty(),
                 gone,
                 each(advice.path("members")).map(JsonNode::asText).toList(),
-                advice.has("side_effects"), advice.path("effect").asText());
+                advice.has("side_effects"),
+                advice.path("effect").asText());
     }
 
     /** The ways to end an operation. */

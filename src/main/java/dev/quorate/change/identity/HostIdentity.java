@@ -1,4 +1,4 @@
-package dev.quorate.change.step.host;
+package dev.quorate.change.identity;
 
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.Member;

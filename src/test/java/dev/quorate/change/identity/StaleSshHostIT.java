@@ -1,4 +1,4 @@
-package dev.quorate.change.step.host;
+package dev.quorate.change.identity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
