@@ -59,7 +59,10 @@ public final class HostDownload implements CommandOutput {
             throws IOException, InterruptedException {
         try {
             copy(host, file, Channels.newOutputStream(target));
-        } catch (OperatorException _) { // any cause other than the disk occurs again
+        } catch (OperatorException e) { // any cause other than the disk occurs again
+            if (e.getCause() != null && e.failure().exitCode() == ExitCode.IO) { // it was changed in transfer
+                target.truncate(0);
+            }
             copyInBlocks(HostFileChannel.of(host, file, size), target, host.name() + ":" + file);
         }
         return target;

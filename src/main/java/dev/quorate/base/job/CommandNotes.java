@@ -1,5 +1,6 @@
 package dev.quorate.base.job;
 
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,11 @@ public final class CommandNotes implements AutoCloseable {
         if (receiver != null) {
             receiver.accept(note);
         }
+    }
+
+    /** A value that is the same only for the threads of one command; empty outside of a command. */
+    public static Optional<Object> command() {
+        return Optional.ofNullable(CURRENT.get());
     }
 
     @Override

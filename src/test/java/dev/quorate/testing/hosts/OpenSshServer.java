@@ -23,12 +23,15 @@ public final class OpenSshServer implements AutoCloseable {
 
     public static final String GUEST_PASSWORD = "guest-password";
 
+    public static final String CODE_PROMPT = "STRESS Password:";
+
     private static final String ADDRESS = "127.0.0.1";
     private static final int MAX_POLLS = 200;
 
     /** Other users than the machine's, seen by this server alone. {@code $1} has their files, the rest is the server. */
     private static final String WITH_USERS = """
         mount --bind "$1/passwd" /etc/passwd && mount --bind "$1/shadow" /etc/shadow &&
+        { [ ! -d "$1/pam.d" ] || mount --bind "$1/pam.d" /etc/pam.d; } &&
         mount -t tmpfs none /run && mkdir -m 755 /run/sshd && shift && exec "$@"
         """;
 
@@ -65,6 +68,34 @@ public final class OpenSshServer implements AutoCloseable {
         OpenSshServer server = new OpenSshServer(directory, port, builder.start());
         server.awaitListening();
         return server;
+    }
+
+    /**
+     * A server whose PAM asks {@value #CODE_PROMPT}, and accepts each word that begins with {@code code} once. Needs root.
+     *
+     * @param methods as for AuthenticationMethods
+     */
+    public static OpenSshServer withCodes(Path directory, String methods, String... settings)
+            throws IOException, InterruptedException {
+        Path pam = Files.createDirectories(directory.resolve("pam.d"));
+        Path check = Files.writeString(
+                directory.resolve("check"),
+                "word=$(tr -d '\\0'); case $word in code*) exec mkdir \"$0.$word\"; esac; exit 1");
+        Files.write(
+                pam.resolve("sshd"),
+                List.of(
+                        "auth required pam_stress.so",
+                        "auth required pam_exec.so quiet expose_authtok /bin/sh " + check,
+                        "account required pam_permit.so",
+                        "session required pam_permit.so"));
+        List<String> lines = new ArrayList<>(List.of(settings));
+        lines.addAll(List.of("UsePAM yes", "AuthenticationMethods " + methods));
+        return start(directory, lines.toArray(String[]::new));
+    }
+
+    /** How many logins it has completed. */
+    public long logins() throws IOException {
+        return log().lines().filter(line -> line.startsWith("Accepted ")).count();
     }
 
     /** Whether it has users of its own, so that {@link #GUEST} may come in. */

@@ -203,7 +203,7 @@ final class Clients {
 
         @Override
         public OutputStream getOutputStream() throws IOException {
-            return socket.getOutputStream();
+            return new UninterruptedOutput(socket.getOutputStream());
         }
 
         @Override

@@ -11,6 +11,7 @@ import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Explains why a server could not be reached. */
 final class ConnectFailure {
@@ -67,11 +68,11 @@ final class ConnectFailure {
                     "check that sshd is running and listening on this port");
         }
         String why = why(e);
-        if (why.contains("Unable to reach a settlement")) {
+        if (lacksAlgorithm(e)) {
             return bad(
                     "%s and Quorate have no SSH algorithm in common: %s".formatted(hop, why),
-                    "enable curve25519-sha256, an Ed25519, ECDSA or RSA host key, and aes-ctr in the host's"
-                            + " sshd_config");
+                    "install the OpenSSH client, 8.5 or newer, which Quorate then uses; test it with: ssh "
+                            + hop.sshArguments());
         }
         return bad(
                 "cannot open an SSH connection to %s: %s".formatted(hop, why),
@@ -92,6 +93,17 @@ final class ConnectFailure {
                         "start sshd or the tunnel; to manage this machine without SSH, specify its host name or"
                                 + " its network address"),
                 refusal);
+    }
+
+    /** sshj has no type for this failure. */
+    static boolean lacksAlgorithm(@Nullable Throwable thrown) {
+        return thrown instanceof IOException
+                && String.valueOf(thrown.getMessage()).contains("Unable to reach a settlement");
+    }
+
+    /** {@code failure} of the built-in client, with the reason why the system's ssh did not help. */
+    static Failure ofBoth(Failure failure, IOException ofSsh) {
+        return failure.withHint(failure.next().plus("; ", "ssh failed too: " + why(ofSsh)));
     }
 
     /** Whether {@code failure} means that nothing listens on the port. */

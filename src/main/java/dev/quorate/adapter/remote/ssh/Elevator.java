@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 record Elevator(Secrets secrets, SudoPasswords passwords) {
 
     private static final Pattern NOT_ALLOWED =
-            Pattern.compile("not in the sudoers file|is not allowed to (execute|run)");
+            Pattern.compile("not in the sudoers file|is not allowed to (execute|run)|afraid I can't do that");
 
     /** @throws OperatorException if root is needed but the user cannot become root */
     Elevation elevation(Runner runner, SshHop end, Sudo sudo) throws InterruptedException {

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,7 +30,7 @@ final class HelperProgram {
     private final Process process;
     private final Capture errors;
 
-    private HelperProgram(Process process) {
+    HelperProgram(Process process) {
         this.process = process;
         errors = new Capture(process.getErrorStream(), MAX_ERRORS);
     }
@@ -51,6 +52,19 @@ final class HelperProgram {
     }
 
     static HelperProgram start(List<String> command, Map<String, String> environment) throws IOException {
+        return new HelperProgram(builder(command, environment).start());
+    }
+
+    /** Starts a program that Ctrl-C does not reach: a connection is still needed then, to end a command on the host. */
+    static Process detached(List<String> command, Map<String, String> environment) throws IOException {
+        List<String> words = new ArrayList<>(find("setsid", environment)
+                .map(setsid -> List.of(setsid.toString()))
+                .orElse(List.of("/bin/sh", "-c", "trap '' INT; exec \"$@\"", "sh")));
+        words.addAll(command);
+        return builder(words, environment).start();
+    }
+
+    private static ProcessBuilder builder(List<String> command, Map<String, String> environment) {
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().keySet().retainAll(environment.keySet());
         environment.forEach((name, value) -> {
@@ -58,7 +72,7 @@ final class HelperProgram {
                 builder.environment().put(name, value);
             }
         });
-        return new HelperProgram(builder.start());
+        return builder;
     }
 
     /** @throws IOException if the program cannot be started or does not end in time */
@@ -82,7 +96,11 @@ final class HelperProgram {
 
     /** The end of what the program wrote to its standard error, in one line. For a program that has ended. */
     String errors() throws InterruptedException {
-        String line = errors.text().strip().replaceAll("\\s*\\R\\s*", "; ").replaceAll("\\p{Cntrl}", " ");
+        return lastWords(errors.text());
+    }
+
+    static String lastWords(String text) {
+        String line = text.strip().replaceAll("\\s*\\R\\s*", "; ").replaceAll("\\p{Cntrl}", " ");
         return line.length() <= MAX_REASON_LENGTH ? line : "..." + line.substring(line.length() - MAX_REASON_LENGTH);
     }
 

@@ -65,10 +65,8 @@ record KeyFile(Path path, State state, Optional<KeyProvider> provider, String pr
         if (publicKey(path).isPresent()) {
             return broken(path, "a public key whose private key is not in the SSH agent");
         }
-        if (embeddedKey(path)
-                .filter(key -> KeyBlobs.type(key).startsWith("sk-"))
-                .isPresent()) {
-            return broken(path, "a security key, which works only through the SSH agent");
+        if (isSecurityKey(path)) {
+            return broken(path, "a security key, which needs OpenSSH or the SSH agent");
         }
         Finder finder = new Finder(passphrase);
         try {
@@ -82,6 +80,12 @@ record KeyFile(Path path, State state, Optional<KeyProvider> provider, String pr
                     ? new KeyFile(path, State.LOCKED, Optional.empty(), "which needs a passphrase")
                     : broken(path, "which is not a private key (%s)".formatted(e.getMessage()));
         }
+    }
+
+    static boolean isSecurityKey(Path path) {
+        return embeddedKey(path)
+                .filter(key -> KeyBlobs.type(key).startsWith("sk-"))
+                .isPresent();
     }
 
     private static KeyFile broken(Path path, String problem) {

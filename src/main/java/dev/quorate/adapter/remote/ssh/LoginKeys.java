@@ -86,7 +86,7 @@ final class LoginKeys {
                 .forEach(path -> tried.add(path + ", which is missing or not a certificate"));
     }
 
-    private static Optional<Agent> agent(SshHop hop) {
+    static Optional<Agent> agent(SshHop hop) {
         String word = hop.options().value("identityagent").orElse("SSH_AUTH_SOCK");
         if (word.equals("none")) {
             return Optional.empty();

@@ -1,6 +1,7 @@
 package dev.quorate.adapter.remote.ssh;
 
-import java.util.ArrayList;
+import java.io.IOException;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -37,7 +38,7 @@ enum LoginMethod {
                 .map("PreferredAuthentications "::concat);
     }
 
-    /** The end of a hint after a refused login: the settings that kept a method from being tried, or that only ssh applies. */
+    /** The end of a hint after a refused login: the settings that kept a method from being tried. */
     static String untried(SSHClient client, SshOptions options) {
         Set<String> limits = new LinkedHashSet<>();
         Stream.of(values())
@@ -46,16 +47,30 @@ enum LoginMethod {
         if (options.is("identitiesonly", "yes")) {
             limits.add("IdentitiesOnly yes");
         }
-        List<String> unsupported = new ArrayList<>(options.undecided());
-        Stream.of("PKCS11Provider", "ControlPath")
-                .filter(name -> options.enabled(name.toLowerCase(Locale.ROOT)).isPresent())
-                .forEach(unsupported::add);
-        Stream.of("GSSAPI", "Hostbased")
-                .filter(name -> options.is(name.toLowerCase(Locale.ROOT) + "authentication", "yes"))
-                .filter(name -> client.getUserAuth().getAllowedMethods().stream()
-                        .anyMatch(method -> method.startsWith(name.toLowerCase(Locale.ROOT))))
-                .forEach(name -> unsupported.add(name + "Authentication"));
         return (limits.isEmpty() ? "" : "; ~/.ssh/config restricts the login with " + String.join(" and ", limits))
-                + (unsupported.isEmpty() ? "" : "; quorate does not support " + String.join(" and ", unsupported));
+                + (options.undecided().isEmpty()
+                        ? ""
+                        : "; only ssh can evaluate " + String.join(" and ", options.undecided()));
+    }
+
+    /** Whether the operator has a means that only ssh can use, and would use before a password. */
+    static boolean needsOpenSsh(SSHClient client, SshHop hop) throws InterruptedException {
+        SshOptions options = hop.options();
+        Collection<String> offered = client.getUserAuth().getAllowedMethods();
+        boolean hardware = options.enabled("pkcs11provider").isPresent()
+                || hop.identities().stream().anyMatch(KeyFile::isSecurityKey);
+        return (hardware && PUBLIC_KEY.isOfferedTo(client))
+                || (offered.contains("hostbased") && options.is("hostbasedauthentication", "yes"))
+                || (offered.contains("gssapi-with-mic") && options.is("gssapiauthentication", "yes") && hasTicket(hop));
+    }
+
+    private static boolean hasTicket(SshHop hop) throws InterruptedException {
+        try {
+            return HelperProgram.run(List.of("klist", "-s"), hop.tokens().environment())
+                            .status()
+                    == 0;
+        } catch (IOException _) { // Kerberos is not installed
+            return false;
+        }
     }
 }

@@ -43,14 +43,21 @@ final class ProxyCommandSocket extends Socket {
         List<String> words =
                 List.of("/bin/sh", "-c", IGNORE_INTERRUPT, shell, hop.tokens().line(command));
         try {
-            Pipe answers = Pipe.open();
-            var socket = new ProxyCommandSocket(HelperProgram.start(words, environment), answers);
-            Daemons.start("ssh proxy command", socket::relay);
-            return socket;
+            return of(HelperProgram.start(words, environment));
         } catch (IOException e) {
             throw OperatorException.of(
                     ExitCode.BAD_CONNECTION, "cannot start the ProxyCommand of %s: %s".formatted(hop, e.getMessage()));
         }
+    }
+
+    static ProxyCommandSocket of(HelperProgram program) throws IOException {
+        var socket = new ProxyCommandSocket(program, Pipe.open());
+        Daemons.start("ssh proxy command", socket::relay);
+        return socket;
+    }
+
+    ForwardedConnection streams() {
+        return new ForwardedConnection(getInputStream(), getOutputStream(), this);
     }
 
     /** A read from a process can be neither interrupted nor ended by closing it; a read from a channel can. */

@@ -7,13 +7,14 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import net.schmizz.sshj.SSHClient;
 import net.schmizz.sshj.connection.channel.Channel;
 import net.schmizz.sshj.connection.channel.OpenFailException;
 import net.schmizz.sshj.connection.channel.direct.Session;
 import net.schmizz.sshj.connection.channel.direct.Signal;
 import org.jspecify.annotations.Nullable;
 
-/** One run of a command line on a connection. */
+/** One session of the built-in client. */
 final class RemoteProcess implements HostProcess {
 
     private static final Duration STATUS = Duration.ofSeconds(5);
@@ -21,35 +22,34 @@ final class RemoteProcess implements HostProcess {
     private static final Duration BETWEEN_OPENINGS = Duration.ofMillis(20);
     private static final int SIGNALLED = 128;
 
-    private final Connection connection;
+    private final Runnable release;
     private final Session.Command command;
 
-    private RemoteProcess(Connection connection, Session.Command command) {
-        this.connection = connection;
+    private RemoteProcess(Runnable release, Session.Command command) {
+        this.release = release;
         this.command = command;
     }
 
-    static RemoteProcess start(Connection connection, String line, Runnable makeRoom)
+    static RemoteProcess start(SSHClient client, Runnable makeRoom, Runnable release)
             throws IOException, InterruptedException {
-        connection.places().acquire();
         Session session = null;
         RemoteProcess started = null;
         try {
-            session = open(connection, makeRoom);
-            started = new RemoteProcess(connection, begin(session, line));
+            session = open(client, makeRoom);
+            started = new RemoteProcess(release, begin(session));
             return started;
         } finally {
             if (started == null) {
-                leave(connection, session);
+                leave(release, session);
             }
         }
     }
 
     /** Tries again if the server refuses a session: it still counts a session for a moment after it was closed. */
-    private static Session open(Connection connection, Runnable makeRoom) throws IOException, InterruptedException {
+    private static Session open(SSHClient client, Runnable makeRoom) throws IOException, InterruptedException {
         for (int tries = 1; ; tries++) {
             try {
-                return CommandChannel.open(connection.client());
+                return CommandChannel.open(client);
             } catch (OpenFailException e) {
                 if (tries == MAX_OPENINGS) {
                     throw e;
@@ -79,12 +79,12 @@ final class RemoteProcess implements HostProcess {
 
     @Override
     public void close() {
-        leave(connection, command);
+        leave(release, command);
     }
 
-    private static Session.Command begin(Session session, String line) throws IOException {
+    private static Session.Command begin(Session session) throws IOException {
         try {
-            return session.exec(line);
+            return session.exec(LoginShell.LINE);
         } catch (IllegalStateException e) { // sshj throws this if the server has gone
             throw new IOException("the connection was closed", e);
         }
@@ -121,10 +121,10 @@ final class RemoteProcess implements HostProcess {
      * Closes the session in the background, because closing waits for the command to end. Its permit is released only
      * afterwards: the server counts sessions that are not closed.
      */
-    private static void leave(Connection connection, @Nullable Channel session) {
+    private static void leave(Runnable release, @Nullable Channel session) {
         Daemons.start("ssh close", () -> {
             close(session);
-            connection.places().release();
+            release.run();
         });
     }
 

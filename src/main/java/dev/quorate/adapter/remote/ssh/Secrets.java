@@ -5,6 +5,7 @@ import dev.quorate.base.job.JobLocal;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -14,7 +15,7 @@ import java.util.concurrent.locks.ReentrantLock;
  */
 final class Secrets {
 
-    private static final int TRIES = 3;
+    static final int TRIES = 3;
 
     private final SshQuestions questions;
     private final Map<String, char[]> opened = new ConcurrentHashMap<>();
@@ -38,6 +39,41 @@ final class Secrets {
 
     boolean person() {
         return questions.person();
+    }
+
+    Optional<char[]> known(String purpose) {
+        return Optional.ofNullable(opened.get(purpose));
+    }
+
+    void remember(String purpose, char[] secret) {
+        opened.put(purpose, secret);
+    }
+
+    /** Reserves the operator for the calling thread, and hides what is typed, until the result is closed. */
+    SshQuestions.Unseen reserve() throws InterruptedException {
+        ReentrantLock lock = asking.get();
+        lock.lockInterruptibly();
+        boolean hidden = false;
+        try {
+            SshQuestions.Unseen unseen = questions.unseen();
+            hidden = true;
+            return () -> {
+                try {
+                    unseen.close();
+                } finally {
+                    lock.unlock();
+                }
+            };
+        } finally {
+            if (!hidden) {
+                lock.unlock();
+            }
+        }
+    }
+
+    /** @param tries how often it was typed before */
+    char[] typed(String prompt, int tries) {
+        return questions.secret(tries == 0 ? prompt : "Incorrect, try again. " + prompt);
     }
 
     boolean agrees(String question) throws InterruptedException {
@@ -86,7 +122,7 @@ final class Secrets {
 
     private boolean tried(String purpose, String prompt, Lock lock) throws IOException, InterruptedException {
         for (int tries = 0; tries < TRIES; tries++) {
-            char[] typed = questions.secret(tries == 0 ? prompt : "Incorrect, try again. " + prompt);
+            char[] typed = typed(prompt, tries);
             if (typed.length == 0) {
                 return false;
             }

@@ -1,11 +1,17 @@
 package dev.quorate.adapter.remote.ssh;
 
+import dev.quorate.base.concurrent.Daemons;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /** One output stream of a session, without what precedes its mark. It ends quietly if a mark is missing; the session asks why. */
@@ -59,8 +65,24 @@ final class SessionStream extends InputStream {
         return -1;
     }
 
-    /** @throws EOFException if the stream ends before its first mark */
-    InputStream content() throws IOException {
+    /** Waits for the first mark, and returns false if the stream ends before it. */
+    boolean awaitBeginning(Duration timeout) throws IOException, InterruptedException {
+        var reading = new FutureTask<>(this::content);
+        Daemons.start("session start", reading);
+        try {
+            reading.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+            return true;
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof EOFException) {
+                return false;
+            }
+            throw ProcessStreams.broken(e);
+        } catch (TimeoutException e) {
+            throw new IOException("no response within %d s".formatted(timeout.toSeconds()), e);
+        }
+    }
+
+    private InputStream content() throws IOException {
         if (content == null) {
             skipGreeting();
             begun = true;

@@ -112,6 +112,7 @@ final class SshConfigResolver {
         }
         given.forEach((keyword, value) -> words.put(keyword, List.of(value)));
         words.computeIfPresent("hostname", (_, names) -> List.of(literal(names.getFirst())));
+        words.computeIfPresent("controlpath", (_, paths) -> List.of(literal(paths.getFirst())));
         SshOptions options = new SshOptions(words, List.of());
         SshTokens ofSsh = tokens(typed, options).withHome(accountHome());
         for (String keyword :

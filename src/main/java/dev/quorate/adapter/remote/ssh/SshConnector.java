@@ -1,21 +1,14 @@
 package dev.quorate.adapter.remote.ssh;
 
 import dev.quorate.base.failure.ExitCode;
-import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.job.JobLocal;
 import java.io.IOException;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
-import net.schmizz.sshj.SSHClient;
-import net.schmizz.sshj.common.Message;
-import net.schmizz.sshj.common.SSHPacket;
-import net.schmizz.sshj.transport.TransportException;
-import net.schmizz.sshj.userauth.UserAuthException;
-import net.schmizz.sshj.userauth.method.AbstractAuthMethod;
 
 /** Opens connections server by server, and checks the host key of each before logging in. */
-record SshConnector(Clients clients, Routes routes, Authentication authentication, Secrets secrets, SshLimits limits) {
+record SshConnector(Clients clients, Routes routes, JobLocal<SharedLogins> logins, Secrets secrets, SshLimits limits) {
 
     private static final ThisMachine MACHINE = ThisMachine.real();
 
@@ -27,21 +20,55 @@ record SshConnector(Clients clients, Routes routes, Authentication authenticatio
     LoginTransport connect(SshSettings settings) throws InterruptedException {
         List<SshHop> route = routes.to(settings);
         Optional<LoginTransport> here = MACHINE.mayBeEndOf(route) ? toThisMachine(route.getLast()) : Optional.empty();
-        if (here.isPresent()) {
-            return here.get();
+        return here.isPresent() ? here.get() : new Connection(route.getLast(), logIn(route));
+    }
+
+    private SshLogin logIn(List<SshHop> route) throws InterruptedException {
+        Optional<SshLogin> open = logins.get().at(route).take();
+        if (open.isPresent()) {
+            return open.get();
         }
-        Connection connection = new Connection(settings.name());
+        SshHop hop = route.getLast();
+        Optional<ControlLink> master = ControlLink.ofOperator(hop);
+        // A jump host may allow no session.
+        if (master.isEmpty() || !(hop.jumpHost() || master.get().answers(hop.timeout(limits.connect())))) {
+            return checkAndLogIn(route, Optional.empty());
+        }
+        boolean checkedBySsh = hop.ignoredSettings().isEmpty()
+                && hop.settings().knownHosts().isEmpty()
+                && new TrustedKeys(hop).isListed();
+        return checkedBySsh ? throughCheckedMaster(route, master.get()) : checkAndLogIn(route, master);
+    }
+
+    private SshLogin checkAndLogIn(List<SshHop> route, Optional<ControlLink> master) throws InterruptedException {
+        return atEnd(
+                route,
+                server -> new LoginAttempt(
+                                server, server.reach(secrets), logins.get().at(route), secrets)
+                        .run(master));
+    }
+
+    /**
+     * ssh has checked the host key against the same files when it opened the master. That is enough only if the server cannot be
+     * reached again without a question, as behind a jump host that wants a code.
+     */
+    private SshLogin throughCheckedMaster(List<SshHop> route, ControlLink master) throws InterruptedException {
         try {
-            for (SshHop hop : route) {
-                SSHClient client = reach(hop, connection);
-                connection.add(hop, client);
-                logIn(client, hop);
+            return new SshConnector(clients, routes, logins, nobody(), limits)
+                    .checkAndLogIn(route, Optional.of(master));
+        } catch (OperatorException e) {
+            boolean unreached = e.getCause() instanceof LoginRefusedException || e.getCause() instanceof IOException;
+            if (!unreached || e.failure().exitCode() != ExitCode.BAD_CONNECTION) {
+                throw e;
             }
-            return connection;
-        } catch (FailureException | InterruptedException e) {
-            connection.close();
-            throw e;
+            var login = new SshLogin(master, Optional.empty());
+            logins.get().at(route).keep(Optional.of(login));
+            return login;
         }
+    }
+
+    private static Secrets nobody() {
+        return new Secrets(SshQuestions.nobody());
     }
 
     /**
@@ -49,10 +76,10 @@ record SshConnector(Clients clients, Routes routes, Authentication authenticatio
      * shell, so that commands keep the environment that sshd gives them.
      */
     private Optional<LoginTransport> toThisMachine(SshHop hop) throws InterruptedException {
-        Connection connection = new Connection(hop.name());
-        Contact contact;
+        var server = new ServerAdmission(hop, Optional.empty(), clients, limits);
+        ServerContact contact;
         try {
-            contact = contact(hop, connection, hop.acceptNew());
+            contact = server.contact(hop.acceptNew());
         } catch (OperatorException e) {
             if (!ConnectFailure.isRefusal(e)) {
                 throw e;
@@ -62,40 +89,25 @@ record SshConnector(Clients clients, Routes routes, Authentication authenticatio
             }
             throw ConnectFailure.ofLoopback(e);
         }
-        contact.client().ifPresent(client -> connection.add(hop, client));
         boolean own = MACHINE.hasHostKey(contact.key().key());
-        boolean loggedIn = false;
-        try {
-            loggedIn = own
-                    && contact.client().isPresent()
-                    && logsInUnattended(contact.client().get(), hop);
-        } finally {
-            if (!loggedIn) {
-                connection.close();
-            }
+        if (!own || !contact.trusted()) {
+            contact.hangUp();
+            return own ? Optional.of(new LocalShell(hop)) : Optional.empty();
         }
-        return own ? Optional.of(loggedIn ? connection : new LocalShell(hop)) : Optional.empty();
-    }
-
-    private boolean logsInUnattended(SSHClient client, SshHop hop) throws InterruptedException {
         try {
-            new Authentication(new Secrets(SshQuestions.nobody())).logIn(client, hop);
-            clients.keepAlive(client);
-            return true;
-        } catch (IOException e) {
-            Interruptions.rethrow(e);
-            return false;
-        } catch (OperatorException | IllegalStateException _) { // sshj throws the latter if the server has gone
-            return false;
+            var attempt = new LoginAttempt(server, contact, logins.get().at(List.of(hop)), nobody());
+            return Optional.of(new Connection(hop, attempt.run(Optional.empty())));
+        } catch (OperatorException _) {
+            return Optional.of(new LocalShell(hop));
         }
     }
 
     /** The key a host presents, and what is known about it. Logs in to the jump hosts, but not to the host itself. */
     SeenHostKey probe(SshSettings settings) throws InterruptedException {
-        return before(settings, (last, connection) -> {
-            Contact contact = contact(last, connection, false);
-            contact.client().ifPresent(SshHandshake::close);
-            return new TrustedKeys(last).check(contact.key());
+        return atEnd(routes.to(settings), server -> {
+            ServerContact contact = server.contact(false);
+            contact.hangUp();
+            return new TrustedKeys(server.hop()).check(contact.key());
         });
     }
 
@@ -106,139 +118,32 @@ record SshConnector(Clients clients, Routes routes, Authentication authenticatio
     /** Whether a host accepts a public key. Logs in to the jump hosts, but not to the host itself. */
     boolean letsIn(SshSettings settings, String publicKey) throws InterruptedException {
         KeyQuestion question = new KeyQuestion(publicKey);
-        return before(settings, (last, connection) -> {
-            try (SSHClient client = reach(last, connection)) {
-                client.auth(last.user(), question);
-            } catch (UserAuthException e) {
+        return atEnd(routes.to(settings), server -> {
+            ServerContact contact = server.reach(secrets);
+            try {
+                if (contact.client().isEmpty()) {
+                    return server.openSsh().orElseThrow().letsIn(contact.key(), publicKey);
+                }
+                Authentication.offer(contact.client().get(), server.hop(), question);
                 return question.taken();
             } catch (IOException e) {
-                throw failure(last, e);
+                Interruptions.rethrow(e);
+                throw ConnectFailure.of(server.hop(), e, limits.connect());
+            } finally {
+                contact.hangUp();
             }
-            return question.taken();
         });
     }
 
     /** Work on the last server of a route, reached through the servers before it. */
     @FunctionalInterface
     private interface Arrival<T> {
-        T at(SshHop last, Connection before) throws InterruptedException;
+        T at(ServerAdmission server) throws InterruptedException;
     }
 
-    private <T> T before(SshSettings settings, Arrival<T> arrival) throws InterruptedException {
-        List<SshHop> hops = routes.to(settings);
-        try (Connection connection = new Connection(settings.name())) {
-            for (SshHop hop : hops.subList(0, hops.size() - 1)) {
-                SSHClient client = reach(hop, connection);
-                connection.add(hop, client);
-                logIn(client, hop);
-            }
-            return arrival.at(hops.getLast(), connection);
-        }
-    }
-
-    /** @param client empty if the key was refused */
-    private record Contact(Optional<SSHClient> client, PresentedKey key) {}
-
-    private SSHClient reach(SshHop hop, Connection before) throws InterruptedException {
-        Contact first = contact(hop, before, hop.acceptNew());
-        if (first.client().isPresent()) {
-            return first.client().get();
-        }
-        admit(hop, new TrustedKeys(hop).check(first.key()));
-        Contact second = contact(hop, before, false);
-        if (second.client().isEmpty()) {
-            new TrustedKeys(hop).check(second.key()).requireKnown();
-        }
-        return second.client()
-                .orElseThrow(() -> ConnectFailure.of(
-                        hop, new IOException("two checks of the host key gave different results"), limits.connect()));
-    }
-
-    /** A certificate that is not accepted may be for a key of another type than the known one, which the server has too. */
-    private Contact contact(SshHop hop, Connection before, boolean acceptNew) throws InterruptedException {
-        TrustedKeys trusted = new TrustedKeys(hop);
-        Contact contact = contact(hop, before, new HostKeyCheck(trusted, trusted.algorithms(true), acceptNew));
-        if (contact.client().isEmpty()
-                && contact.key().authority().isPresent()
-                && trusted.check(contact.key()).standing() == SeenHostKey.Standing.CHANGED) {
-            Contact bare = contact(hop, before, new HostKeyCheck(trusted, trusted.algorithms(false), false));
-            return bare.client().isPresent() ? bare : contact;
-        }
-        return contact;
-    }
-
-    private Contact contact(SshHop hop, Connection before, HostKeyCheck check) throws InterruptedException {
-        Optional<SSHClient> client = new SshHandshake(clients, hop, limits).open(check, before);
-        return new Contact(client, check.seen().orElseThrow());
-    }
-
-    private void admit(SshHop hop, SeenHostKey seen) throws InterruptedException {
-        if (seen.standing() == SeenHostKey.Standing.UNKNOWN && (hop.acceptNew() || operatorTrusts(hop, seen))) {
-            seen.remember();
-        } else {
-            seen.requireKnown();
-        }
-    }
-
-    private boolean operatorTrusts(SshHop hop, SeenHostKey seen) throws InterruptedException {
-        return !hop.strict() && secrets.person() && secrets.agrees(HostKeyMessages.question(hop, seen));
-    }
-
-    private void logIn(SSHClient client, SshHop hop) throws InterruptedException {
-        try {
-            authentication.logIn(client, hop);
-            clients.keepAlive(client);
-        } catch (IOException e) {
-            throw failure(hop, e);
-        } catch (IllegalStateException e) { // sshj throws this if the server has gone
-            throw failure(hop, new IOException("the server closed the connection", e));
-        }
-    }
-
-    private OperatorException failure(SshHop hop, IOException e) throws InterruptedException {
-        Interruptions.rethrow(e);
-        if (String.valueOf(e.getMessage()).contains("Too many authentication failures")) {
-            return OperatorException.of(
-                    ExitCode.BAD_CONNECTION,
-                    hop + " closed the login after too many rejected keys",
-                    "correct the path of the private key",
-                    e);
-        }
-        return ConnectFailure.of(hop, e, limits.connect());
-    }
-
-    /** Asks a server whether it accepts a key, without signing (RFC 4252, 7): this needs no private key and does not log in. */
-    private static final class KeyQuestion extends AbstractAuthMethod {
-
-        private final String algorithm;
-        private final byte[] blob;
-        private boolean taken;
-
-        /** @param publicKey type and Base64, as in {@code authorized_keys} */
-        KeyQuestion(String publicKey) {
-            super("publickey");
-            String[] words = publicKey.split("\\s+");
-            algorithm = words[0].equals("ssh-rsa") ? "rsa-sha2-512" : words[0];
-            blob = Base64.getDecoder().decode(words[1]);
-        }
-
-        @Override
-        protected SSHPacket buildReq() throws UserAuthException {
-            return super.buildReq().putBoolean(false).putString(algorithm).putString(blob);
-        }
-
-        @Override
-        public void handle(Message message, SSHPacket packet) throws UserAuthException, TransportException {
-            if (message == Message.USERAUTH_60) {
-                taken = true;
-                throw new UserAuthException("it was only asked");
-            }
-            super.handle(message, packet);
-        }
-
-        /** Whether the server accepts the key. */
-        boolean taken() {
-            return taken;
+    private <T> T atEnd(List<SshHop> route, Arrival<T> arrival) throws InterruptedException {
+        try (SshLogin jump = route.size() == 1 ? null : logIn(route.subList(0, route.size() - 1))) {
+            return arrival.at(new ServerAdmission(route.getLast(), Optional.ofNullable(jump), clients, limits));
         }
     }
 }

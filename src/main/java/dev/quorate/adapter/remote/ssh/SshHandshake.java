@@ -29,7 +29,7 @@ final class SshHandshake {
      * @return empty if {@code check} refused the host key
      * @throws OperatorException if the server cannot be reached
      */
-    Optional<SSHClient> open(HostKeyCheck check, Connection before) throws InterruptedException {
+    Optional<SSHClient> open(HostKeyCheck check, Optional<SshLogin> before) throws InterruptedException {
         SSHClient client = clients.client(check, limits.connect());
         try (HandshakeLimit watch = HandshakeLimit.over(client, limits.handshake())) {
             try {
@@ -52,10 +52,9 @@ final class SshHandshake {
         }
     }
 
-    private void join(SSHClient client, Connection before) throws IOException {
-        SSHClient previous = before.last();
-        if (previous != null) {
-            client.connectVia(previous.newDirectConnection(hop.address(), hop.port()));
+    private void join(SSHClient client, Optional<SshLogin> before) throws IOException, InterruptedException {
+        if (before.isPresent()) {
+            before.get().link().jump(client, hop);
             return;
         }
         Optional<String> command = hop.options().enabled("proxycommand");

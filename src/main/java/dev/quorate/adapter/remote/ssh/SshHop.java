@@ -16,7 +16,8 @@ import java.util.stream.Stream;
  */
 record SshHop(SshSettings settings, SshTokens tokens, boolean jumpHost) {
 
-    private static final List<String> DEFAULT_IDENTITIES = List.of("id_ed25519", "id_ecdsa", "id_rsa");
+    private static final List<String> DEFAULT_IDENTITIES =
+            List.of("id_ed25519", "id_ecdsa", "id_rsa", "id_ed25519_sk", "id_ecdsa_sk");
 
     /** For messages. */
     String name() {
@@ -125,6 +126,14 @@ record SshHop(SshSettings settings, SshTokens tokens, boolean jumpHost) {
     /** {@code user@address}, or {@code user@[address]:port} if the port is not 22. */
     String login() {
         return user() + "@" + place();
+    }
+
+    /** The words with which the operator's ssh reaches this server. */
+    String sshArguments() {
+        return settings.jump().map(jump -> "-J " + jump + " ").orElse("")
+                + (settings.port().isPresent() ? "-p " + port() + " " : "")
+                + settings.user().map(user -> user + "@").orElse("")
+                + settings.destination();
     }
 
     /** The address as {@code known_hosts} writes it: {@code host} or {@code [host]:port}. */

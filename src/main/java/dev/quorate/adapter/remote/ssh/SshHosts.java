@@ -14,6 +14,7 @@ public final class SshHosts implements AutoCloseable {
 
     private final SshConnector connector;
     private final Elevator elevator;
+    private final JobLocal<SharedLogins> logins = new JobLocal<>(SharedLogins::new, SharedLogins::close);
     private final SudoPasswords passwords = new SudoPasswords();
 
     /** Each job has its own connections, because a host is busy while its login waits for an answer. */
@@ -22,8 +23,7 @@ public final class SshHosts implements AutoCloseable {
     /** @param environment the environment variables; {@code HOME}, {@code PATH} and {@code SSH_AUTH_SOCK} are used, and commands of the SSH configuration get all */
     public SshHosts(SshQuestions questions, Map<String, String> environment, SshLimits limits) {
         Secrets secrets = new Secrets(questions);
-        connector = new SshConnector(
-                new Clients(limits), new Routes(environment), new Authentication(secrets), secrets, limits);
+        connector = new SshConnector(new Clients(limits), new Routes(environment), logins, secrets, limits);
         elevator = new Elevator(secrets, passwords);
     }
 
@@ -86,6 +86,7 @@ public final class SshHosts implements AutoCloseable {
     @Override
     public void close() {
         close(hosts.get());
+        logins.get().close();
     }
 
     private static void close(Map<SshSettings, Entry> hosts) {

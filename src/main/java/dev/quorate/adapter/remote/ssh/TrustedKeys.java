@@ -23,7 +23,7 @@ record TrustedKeys(SshHop hop) {
 
     private static final List<Path> SYSTEM_FILES =
             List.of(Path.of("/etc/ssh/ssh_known_hosts"), Path.of("/etc/ssh/ssh_known_hosts2"));
-    private static final List<String> TYPES =
+    static final List<String> TYPES =
             List.of("ssh-ed25519", "ecdsa-sha2-nistp256", "ecdsa-sha2-nistp384", "ecdsa-sha2-nistp521", "ssh-rsa");
 
     /** What to ask for first: the types of known keys, and all certificates if an authority is known. sshj goes by type. */

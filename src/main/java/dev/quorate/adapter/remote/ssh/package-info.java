@@ -11,6 +11,12 @@
  * ({@code ShellPool}), and cost one round trip. Streams, large inputs and every command for which no shell is available run in a
  * session of their own.
  *
+ * <p>The login shell sees one fixed line ({@code LoginShell}), and all output is marked ({@code HostSession}), so neither the kind of
+ * that shell nor its greetings matter.
+ *
+ * <p>Each server on a route has its own {@code SshLink}, of sshj or of the system's ssh. {@code ServerAdmission} checks the host key
+ * for both, and only then does {@code LoginAttempt} choose between them.
+ *
  * <p>If a login would lead back to this machine ({@code ThisMachine}) and is not set up, only the {@code Transport} differs: the same command lines run
  * in a local shell, with the same sudo, files and services. {@code ProgramHost} does the same through a program such as kubectl.
  *

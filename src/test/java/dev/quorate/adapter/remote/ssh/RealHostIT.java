@@ -10,8 +10,10 @@ import dev.quorate.testing.hosts.TestHosts;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -20,6 +22,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What only whole hosts have: sudo, and a power switch. */
 @Tag("hosts")
@@ -156,6 +160,19 @@ class RealHostIT {
 
     private static Optional<SudoPasswords.Given> given(String password) {
         return Optional.of(new SudoPasswords.Given(password.toCharArray(), "a file"));
+    }
+
+    /** One has sudo-rs, the other tcsh and a greeting. */
+    @ParameterizedTest
+    @ValueSource(strings = {"etcd2", "etcd3"})
+    void transfersUnderSudoWithAPasswordOnOtherKindsOfHost(String name) throws Exception {
+        connections = fixture.asking(new Answers("wrong", "ops-password"));
+        Host host = connections.host(fixture.settings(name, "ops").withSudo(Sudo.AUTO));
+        byte[] content = new byte[200_000];
+        new Random(1).nextBytes(content);
+
+        assertThat(user(host)).isEqualTo("root");
+        assertThat(Arrays.mismatch(host.run(ShellCommand.reads("cat").withInput(content)).output(), content)).isEqualTo(-1);
     }
 
     @Test

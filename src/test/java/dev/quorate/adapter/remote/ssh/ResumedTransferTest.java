@@ -14,8 +14,10 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.Sleeper;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Random;
@@ -127,6 +129,17 @@ class ResumedTransferTest {
             assertThatThrownBy(() -> HostDownload.copy(program.host(), local, new ByteArrayOutputStream()))
                     .hasMessageContaining("was changed in transfer: 6291456 bytes were written");
         }
+    }
+
+    @Test
+    void aSalvageKeepsNothingOfADownloadWithAGap() throws Exception {
+        Path copy = Files.createFile(directory.resolve("copy"));
+        try (var program = breaking("cat --", "sh -c \"$1\" | tr -d '\\001'", PLAIN);
+                var target = FileChannel.open(copy, StandardOpenOption.WRITE)) {
+            HostDownload.copyDamaged(program.host(), local, content.length, target);
+        }
+
+        assertThat(Files.mismatch(copy, local)).isEqualTo(-1);
     }
 
     @Test
