@@ -172,7 +172,9 @@ class RealHostIT {
         new Random(1).nextBytes(content);
 
         assertThat(user(host)).isEqualTo("root");
-        assertThat(Arrays.mismatch(host.run(ShellCommand.reads("cat").withInput(content)).output(), content)).isEqualTo(-1);
+        assertThat(Arrays.mismatch(
+                        host.run(ShellCommand.reads("cat").withInput(content)).output(), content))
+                .isEqualTo(-1);
     }
 
     @Test

@@ -57,6 +57,9 @@ class SshPortsIT {
         client.output().flush();
         server.getOutputStream().write(server.getInputStream().readNBytes(bytes.length));
 
-        assertThat(client.input().readNBytes(bytes.length)).isEqualTo(bytes);
+        // readNBytes(int) ends with a read of no bytes, on which sshj blocks.
+        byte[] echoed = new byte[bytes.length];
+        client.input().readNBytes(echoed, 0, echoed.length);
+        assertThat(echoed).isEqualTo(bytes);
     }
 }
