@@ -60,6 +60,11 @@ record RecordProbe(EvidenceCollector collector, StateDirectory stateDirectory) {
             return Optional.empty();
         }
         CopyComparison found = CopyComparison.of(cluster.known().orElseThrow(), records);
+        if (found.standing() == CopyComparison.Standing.REMOVED
+                || found.standing() == CopyComparison.Standing.REPLACED) {
+            return Optional.of(
+                    new OutdatedCopy(true, true, found.copy().externalFile().isEmpty()));
+        }
         boolean stale = found.standing() == CopyComparison.Standing.STALE;
         if (!stale && found.standing() != CopyComparison.Standing.FORKED) {
             return Optional.empty();
@@ -95,7 +100,7 @@ record RecordProbe(EvidenceCollector collector, StateDirectory stateDirectory) {
         }
         KnownCluster known = found.copy().cluster();
         String warning = "warning: %s; %s".formatted(found.summary(), found.remedy());
-        if (standing != CopyComparison.Standing.BEHIND && standing != CopyComparison.Standing.STALE) {
+        if (standing == CopyComparison.Standing.FORKED || standing == CopyComparison.Standing.REMOVED) {
             CommandNotes.say(warning);
             return Optional.empty();
         }

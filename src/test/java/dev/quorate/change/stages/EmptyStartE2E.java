@@ -44,8 +44,9 @@ class EmptyStartE2E {
             fencesTheHostsThatARecoveryLeavesOut(cluster);
 
             cluster.run("cluster down --yes");
-            assertThat(on(cluster, "etcd1", "ls /etc/systemd/system /var/lib"))
-                    .doesNotContain("etcd.service", "quorate");
+            assertThat(on(cluster, "etcd1", "ls /etc/systemd/system /var/lib").lines())
+                    .filteredOn(name -> name.contains("etcd.service") || name.contains("quorate"))
+                    .containsExactly("quorate-etcd.service.removed");
         }
     }
 
