@@ -82,6 +82,14 @@ public record MemberInstallation(
                 lastExit);
     }
 
+    /** Without the obstacles that come from comparing its addresses with the cluster file. */
+    MemberInstallation atAnyAddress() {
+        List<HostFact> others = obstacles.stream()
+                .filter(each -> each.kind() != HostFact.Kind.STORED_URL && each.kind() != HostFact.Kind.ADDRESS)
+                .toList();
+        return new MemberInstallation(version, snapshotIndex, others, unchecked, lastExit);
+    }
+
     /** The paths of its certificates are guesses, so the obstacle is {@code why} its settings could not be read. */
     MemberInstallation assumed(Failure why) {
         List<HostFact> certain = new ArrayList<>(obstacles);

@@ -42,7 +42,7 @@ public record OutdatedCopy(boolean replacedAuthority, boolean endedOperations, b
                 found.reason(),
                 List.of(),
                 certificates,
-                found.installation(),
+                found.installation().atAnyAddress(),
                 found.lastBackup(),
                 found.management());
     }

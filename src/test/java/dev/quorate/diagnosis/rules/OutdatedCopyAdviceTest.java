@@ -2,7 +2,9 @@ package dev.quorate.diagnosis.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
+import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.diagnosis.evidence.CertificateFindings;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
@@ -31,6 +33,19 @@ class OutdatedCopyAdviceTest {
 
         assertThat(found.condition()).isEqualTo(ClusterCondition.CERTIFICATES_REJECTED);
         assertThat(found.reasons()).anyMatch(reason -> reason.contains("pki renew"));
+    }
+
+    @Test
+    void doesNotSendAMovedMemberBackToItsOldAddress() {
+        MemberFindings moved = MemberFixtures.findings(MemberFixtures.data(2, 10, Optional.empty()), "", List.of())
+                .with(Optional.of(HostFact.of("stored-url-moved", "https://new:2380", "https://old:2380", "etcd1")));
+        ClusterEvidence evidence =
+                new BrokenCluster().unanswering(moved).off().off().evidence();
+
+        Diagnosis found = DiagnosisRules.assess(new OutdatedCopy(false, false, true).removeFrom(evidence))
+                .diagnosis();
+
+        assertThat(found.advice()).extracting(Advice::action).isNotEmpty().doesNotContain(Action.REMOVE_OBSTACLE);
     }
 
     private static Diagnosis diagnose(OutdatedCopy copy) {

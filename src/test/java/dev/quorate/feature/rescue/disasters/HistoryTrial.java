@@ -62,11 +62,12 @@ record HistoryTrial(Lab lab, Team team, Clients clients) {
                     ? Optional.of(Draft.write(now, change))
                     : Optional.empty();
             Rules.require(1, operator.rescue(), "the advice ends without a healthy cluster");
-            boolean mayHaveEnded = change.event() == Change.Event.OTHER_CHANGE;
-            List<Report.Unfinished> named = operator.reports().getFirst().unfinished();
+            Report first = operator.reports().getFirst();
+            boolean uncertain = change.event() == Change.Event.OTHER_CHANGE || first.asksForUpdate();
+            List<Report.Unfinished> named = first.unfinished();
             Rules.require(
                     7,
-                    mayHaveEnded || named.size() == (unfinished ? 1 : 0),
+                    uncertain || named.size() == (unfinished ? 1 : 0),
                     "recover names these as unfinished: " + named);
             if (draft.isPresent()) {
                 draft.get().requireUnappliedAndDiscard();

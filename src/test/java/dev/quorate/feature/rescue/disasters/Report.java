@@ -51,6 +51,11 @@ record Report(JsonNode json) {
         return json.at("/diagnosis/condition").asText();
     }
 
+    /** Whether it was made from a copy that must be updated first. */
+    boolean asksForUpdate() {
+        return advice().stream().anyMatch(step -> step.command().matches("cluster adopt .*--update.*"));
+    }
+
     boolean healthy() {
         return condition().equals("healthy");
     }

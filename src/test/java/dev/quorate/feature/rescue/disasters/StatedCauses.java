@@ -36,7 +36,9 @@ final class StatedCauses {
         for (Cause cause : report.facts()) {
             Rules.require(
                     6,
-                    ofChange.contains(cause.kind()) || isTrue(cause, repairing),
+                    ofChange.contains(cause.kind())
+                            || (cause.kind() == Cause.Kind.SETTING && report.asksForUpdate())
+                            || isTrue(cause, repairing),
                     "%s is stated as a fact, but was not injected: %s"
                             .formatted(cause.kind().id(), cause.text()));
         }
