@@ -68,7 +68,7 @@ public final class ExistingMembers {
                             .filter(text -> text.contains(layout.spec().token()))
                             .isPresent();
         } catch (OperatorException e) {
-            Tolerated.failure("look for data on " + node.name(), e);
+            Tolerated.failure("check the data on " + node.name(), e);
             return false;
         }
     }
