@@ -82,7 +82,7 @@ class AdviceForEveryRuntimeTest {
             ".*/SharedOperations",
             // They are part of the command that they name, or of one that is refused with it.
             "feature/practice/drill/.*|feature/admin/cluster/upgrade/.*|change/schedule/.*",
-            ".*/(ApiServerPause|RotateAuthority|BackupAgentChange|BackupReinstaller|CheckInPlace|CheckServed|ClusterCommands|ClusterDown|KnownBackups|LostHosts|MigrateCommands|RecoverCertificates|RollingCommands|ScheduleChange|ScheduleStatus|SchedulesView|ShrinkCluster|TrustOldAuthority|UnfinishedOperations)",
+            ".*/(ApiServerPause|RotateAuthority|BackupAgentChange|BackupReinstaller|CheckInPlace|CheckServed|ClusterCommands|ClusterDown|KnownBackups|LostHosts|MigrateCommands|RecoverCertificates|ChangeAbort|ScheduleChange|ScheduleStatus|SchedulesView|ShrinkCluster|TrustOldAuthority|UnfinishedOperations)",
             // They ask the runtime first.
             "change/runtime/.*|.*/(GuardCluster|ManualStart|Recovery|RemovedMember|TlsRequirements)"));
 

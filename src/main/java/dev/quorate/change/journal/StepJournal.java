@@ -63,7 +63,7 @@ public record StepJournal(ClusterDirectory clusterDirectory, String command) {
             }
         } catch (IOException e) {
             // The next run that succeeds tries again.
-            Tolerated.failure("clear " + file(), e);
+            Tolerated.failure("update " + file(), e);
         }
     }
 

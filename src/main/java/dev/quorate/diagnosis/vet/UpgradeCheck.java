@@ -1,9 +1,11 @@
 package dev.quorate.diagnosis.vet;
 
+import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
 import dev.quorate.cluster.advice.RepairOptions;
 import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
+import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.session.health.Metrics;
 import dev.quorate.session.health.MetricsPeriod;
 import dev.quorate.session.health.VersionRise;
@@ -25,7 +27,8 @@ record UpgradeCheck(ClusterEvidence evidence) {
     }
 
     private Optional<VersionRise> rise(Advice step) {
-        if (!step.action().removesMember()) {
+        boolean starts = step.action() == Action.START_MEMBERS || step.action() == Action.CONFIGURE_MEMBERS;
+        if (!starts && !step.action().removesMember()) {
             return Optional.empty();
         }
         List<Metrics> metrics = evidence.readings().members().stream()
@@ -34,6 +37,20 @@ record UpgradeCheck(ClusterEvidence evidence) {
                 .toList();
         boolean upgrading = evidence.records().unfinished().stream()
                 .anyMatch(each -> each.kind() == UnfinishedOperation.Kind.VERSION);
-        return evidence.state().flatMap(state -> VersionRise.without(step.members(), state, metrics, upgrading));
+        return evidence.state()
+                .flatMap(state -> VersionRise.without(step.members(), state, metrics, upgrading))
+                .filter(rise -> !starts || evidence.members().stream().noneMatch(member -> holdsBack(member, rise)));
+    }
+
+    /** A member that is down keeps the cluster version low if it has the older binary, or cannot start because its data is gone. */
+    private static boolean holdsBack(MemberEvidence member, VersionRise rise) {
+        return member.findings()
+                .filter(found -> found.data().isEmpty()
+                        || found.installation()
+                                .version()
+                                .filter(installed ->
+                                        installed.minor() < rise.to().minor())
+                                .isPresent())
+                .isPresent();
     }
 }

@@ -36,15 +36,27 @@ class UnfinishedChangeAdviceTest {
     })
     void aPersonDecidesOnAReplacementThatRaisesTheClusterVersion(
             String version, boolean recorded, Automation expected) {
-        MemberReadings member = SampleReadings.readings(
-                1, SampleReadings.status(1, 10), "etcd_cluster_version{cluster_version=\"%s\"} 1".formatted(version));
         var upgrade = UnfinishedOperation.of(UnfinishedOperation.Kind.VERSION, "cluster upgrade 3.5.30", "prod");
-        ClusterEvidence evidence = wiped.with(wiped.depth(), Readings.of(List.of(member), Readings.Backups.NONE))
+        ClusterEvidence evidence = at(version, wiped)
                 .with(wiped.records().withUnfinished(recorded ? List.of(upgrade) : List.of(), Optional.empty()));
 
         Advice step = DiagnosisRules.assess(evidence).diagnosis().advice().getFirst();
 
         assertThat(step.action()).isEqualTo(Action.REPLACE_MEMBER);
+        assertThat(Automation.of(step)).isEqualTo(expected);
+    }
+
+    /** The stopped member has the binary of 3.5, like the others. */
+    @ParameterizedTest
+    @CsvSource({"3.4, ATTENDED", "3.5, UNATTENDED"})
+    void aPersonDecidesOnAStartThatRaisesTheClusterVersion(String version, Automation expected) {
+        ClusterEvidence stopped =
+                new BrokenCluster().serving().serving().stopped(2, 9).evidence();
+
+        Advice step =
+                DiagnosisRules.assess(at(version, stopped)).diagnosis().advice().getFirst();
+
+        assertThat(step.action()).isEqualTo(Action.START_MEMBERS);
         assertThat(Automation.of(step)).isEqualTo(expected);
     }
 
@@ -55,5 +67,11 @@ class UnfinishedChangeAdviceTest {
 
         assertThat(Observation.notChecked(new EvidenceObservations(evidence).unchecked()))
                 .contains("not checked: unfinished changes of other consoles (permission denied)");
+    }
+
+    private static ClusterEvidence at(String version, ClusterEvidence evidence) {
+        MemberReadings member = SampleReadings.readings(
+                1, SampleReadings.status(1, 10), "etcd_cluster_version{cluster_version=\"%s\"} 1".formatted(version));
+        return evidence.with(evidence.depth(), Readings.of(List.of(member), Readings.Backups.NONE));
     }
 }
