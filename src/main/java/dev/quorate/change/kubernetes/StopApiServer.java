@@ -5,6 +5,7 @@ import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Stops an API server with its controller manager and scheduler.
@@ -34,5 +35,10 @@ record StopApiServer(ControlPlane pods, Polling.Condition replaced) implements S
     @Override
     public void apply() throws InterruptedException {
         pods.stop();
+    }
+
+    @Override
+    public Optional<Step> reversal() {
+        return Optional.of(new StartApiServer(pods));
     }
 }

@@ -6,7 +6,6 @@ import dev.quorate.kernel.plan.CheckStep;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -15,12 +14,10 @@ import java.util.function.Consumer;
  * recovery, or if this machine has no room for the surviving data.
  *
  * @param data which an interrupted recovery may have made
- * @param journal the file that makes this recovery continue the interrupted one
  * @param justRead what {@code choice} has found a moment ago
  * @param seen receives the member whose data will be used
  */
-record CheckSurvivors(
-        SurvivorChoice choice, SurvivingData data, Path journal, Optional<Survivors> justRead, Consumer<Survivor> seen)
+record CheckSurvivors(SurvivorChoice choice, SurvivingData data, Optional<Survivors> justRead, Consumer<Survivor> seen)
         implements CheckStep {
     /** For the entries of the log that the database does not have yet. */
     private static final long ROOM_FOR_LOG = 16 << 20;
@@ -61,6 +58,7 @@ record CheckSurvivors(
                 .map(_ -> StepState.blocked(
                         "the cluster has been running again since its data was saved"
                                 + (Files.exists(data.file()) ? " in " + data.file() : ""),
-                        "to start over with its current data, delete " + journal));
+                        "to start over with its current data, run 'recover abort %1$s' and then 'recover %1$s'"
+                                .formatted(choice.name())));
     }
 }

@@ -12,6 +12,7 @@ import dev.quorate.change.recovery.clients.PresentState;
 import dev.quorate.change.stages.RecordCluster;
 import dev.quorate.change.step.host.CheckBinaries;
 import dev.quorate.change.step.host.PrepareLogDirectory;
+import dev.quorate.change.step.member.DeletedDatabases;
 import dev.quorate.change.step.member.StopMember;
 import dev.quorate.cluster.advice.Loss;
 import dev.quorate.cluster.home.KnownCluster;
@@ -64,6 +65,11 @@ public record ForceInPlace(KnownCluster cluster, NodeSpec survivor, Recovery rec
                 .findFirst()
                 .orElseGet(() -> context.layout(survivor, State.NEW));
         List<Node> nodes = OperationContext.nodes(context.reached());
+        var deleted = new DeletedDatabases(nodes);
+        var outage = new RecoveryOutage(
+                new RecoveryMeans(context.only(List.of(member)), List.of()),
+                context.etcd(),
+                recovery.hasOldData(context));
         return List.of(
                 recovery.excluded(context).check(),
                 CheckHostIdentity.of(context, context.reached()),
@@ -79,14 +85,14 @@ public record ForceInPlace(KnownCluster cluster, NodeSpec survivor, Recovery rec
                                 .toList()))),
                 Stage.of(new RecordRecovery(
                         recovery.recordInPlace(context, survivor.name()), Optional.empty(), context)),
-                recovery.apiServers().stop(() -> false),
-                StopMember.allForOutage(nodes),
+                outage.stopping(recovery.apiServers().stop(() -> false)),
+                Stage.parallel(nodes, node -> outage.stopping(StopMember.forOutage(node, deleted), node, deleted)),
                 Stage.of(new RecordCluster(context, List.of(member), List.of())),
-                Stage.of(new ForceMember(
+                outage.touchingData(Stage.of(new ForceMember(
                         member.node(),
                         context.timestamp(),
                         context.tools().polling(),
-                        new HostRestoreTools(context.tools().binaries()))),
+                        new HostRestoreTools(context.tools().binaries())))),
                 Stage.of(context.remember(List.of(survivor.name()))),
                 Stage.of(RejoinMembers.announce(context, survivor)));
     }

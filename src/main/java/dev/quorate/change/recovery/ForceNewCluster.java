@@ -148,9 +148,7 @@ public final class ForceNewCluster implements RecoveryOperation {
         SurvivingData surviving = new SurvivingData(file, stages.first());
         data = Optional.of(surviving);
         SalvageData step = new SalvageData(choice, surviving, stages.tools(), this::found);
-        Path journal = RecoveryRecord.file(context.clusterDirectory());
-        Stage check =
-                Stage.of(new CheckSurvivors(choice, surviving, journal, surveyed, best -> chosen = Optional.of(best)));
+        Stage check = Stage.of(new CheckSurvivors(choice, surviving, surveyed, best -> chosen = Optional.of(best)));
         return Stage.sequence(
                 context.inspectedTogether(List.of(
                         recovery.excluded(context).check(), check.onlyIf(!record.verified()), checkRoom(context))),

@@ -25,6 +25,7 @@ import dev.quorate.kernel.plan.Step;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.MemberUrls;
 import dev.quorate.model.spec.NodeSpec;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -262,6 +263,13 @@ public final class Recovery {
     /** Whether {@link #record} is that of an interrupted recovery. */
     boolean continues() {
         return continued.isPresent();
+    }
+
+    /** Whether no interrupted recovery has begun to replace data. One that this recovery does not continue may have. */
+    boolean hasOldData(OperationContext context) {
+        return continued
+                .map(RecoveryPhase.PREPARING::equals)
+                .orElseGet(() -> !Files.exists(RecoveryRecord.file(context.clusterDirectory())));
     }
 
     /** Whether the interrupted recovery has given all members their new data, so that none is replaced now. */

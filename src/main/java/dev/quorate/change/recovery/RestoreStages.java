@@ -28,7 +28,6 @@ import dev.quorate.model.spec.MemberUrls;
 import dev.quorate.model.spec.NodeSpec;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
@@ -47,6 +46,7 @@ final class RestoreStages {
     private final List<Node> nodes;
     private final List<StagedData> staged;
     private final List<StopOldMember> stops;
+    private final RecoveryOutage outage;
     private final HostRestoreTools tools;
     private final ApiServers apiServers;
     private final List<ExcludedMember> excluded;
@@ -78,6 +78,9 @@ final class RestoreStages {
         this.stops = IntStream.range(0, staged.size())
                 .mapToObj(index -> new StopOldMember(staged.get(index), installed.get(index), deleted))
                 .toList();
+        // A snapshot is copied to the hosts before the stop.
+        var means = new RecoveryMeans(cluster, recovery.snapshot().isPresent() ? List.of() : founding());
+        this.outage = new RecoveryOutage(means, cluster.etcd(), recovery.hasOldData(given));
     }
 
     /** The members whose hosts are used, all of which start the new cluster: those on record as still to join, too. */
@@ -215,7 +218,7 @@ final class RestoreStages {
     }
 
     private Stage stopMembers() {
-        return Stage.parallel(stops, Function.identity());
+        return Stage.parallel(stops, stop -> outage.stopping(stop, stop.data().node(), stop.deleted()));
     }
 
     /** Replaces the data of all members, and starts those that have got {@code snapshot}. */
@@ -227,11 +230,11 @@ final class RestoreStages {
         List<NodeLayout> founders = started.current();
         return List.of(
                 Stage.parallel(founding(), data -> new RestoreData(data, record, snapshot, bump, tools)),
-                apiServers.stop(() -> replaced(staged)),
+                outage.stopping(apiServers.stop(() -> replaced(staged))),
                 stopMembers(),
-                RemovalStages.revertDataDirectories(cluster.reached()),
-                emptyJoining(),
-                Stage.parallel(founding(), ReplaceData::new),
+                outage.touchingData(RemovalStages.revertDataDirectories(cluster.reached())),
+                outage.touchingData(emptyJoining()),
+                outage.touchingData(Stage.parallel(founding(), ReplaceData::new)),
                 Stage.parallel(founding(), data -> afterwards(StartMember.withNewData(data.node()), List.of(data))),
                 Stage.of(afterwards(started.awaitHealthy(), staged)),
                 new ClusterStages(started, recovery.options()).rememberMembers(),

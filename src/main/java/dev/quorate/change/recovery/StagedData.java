@@ -123,6 +123,14 @@ final class StagedData {
         return directory().resolve("snapshot.db");
     }
 
+    /** A free name among the files of the recovery, with which the file is deleted. */
+    Path scratchFile() throws InterruptedException {
+        Path file = directory().resolve("transfer-test");
+        directories().getFirst().stage();
+        files().delete(file);
+        return file;
+    }
+
     /** Where the {@link SurvivingData} is kept. */
     Path salvaged() throws InterruptedException {
         return directory().resolve("survivor.db");

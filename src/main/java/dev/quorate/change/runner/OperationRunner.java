@@ -34,7 +34,7 @@ import java.util.Optional;
  *   <li>No host is changed before the operator has agreed, and none is locked while the operator reads the plan.
  *   <li>Steps run only under both locks, with a current copy. The checks of the preview are repeated under the locks.
  *   <li>An operation is on record before its first change, or the operator is warned. A console may be killed at any time.
- *   <li>The runner undoes nothing. A failure says which members are down, and the same command continues the operation.
+ *   <li>Only steps that have a reversal are undone. A failure says which members are down, and the same command continues the operation.
  * </ul>
  */
 public final class OperationRunner {

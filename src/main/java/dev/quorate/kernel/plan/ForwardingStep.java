@@ -29,6 +29,11 @@ public interface ForwardingStep extends Step {
     }
 
     @Override
+    default Optional<Step> reversal() {
+        return wrapped().reversal();
+    }
+
+    @Override
     default boolean changes() {
         return wrapped().changes();
     }

@@ -51,8 +51,12 @@ public final class PlanRunner {
     /** Like {@link #run(Plan, PlanListener, PlanQuestions)}, but every change must pass {@code gate}. */
     public PlanReport run(Plan plan, PlanListener listener, PlanQuestions operator, StepGate gate) {
         RunMode changing = new RunMode(_ -> run -> run.make(gate), StageFailure::of, true, operator);
+        Reversal reversal = new Reversal();
         try (PlanMeter meter = new PlanMeter()) {
-            return take(plan, new OneAtATime(listener, meter), changing);
+            return take(plan, new OneAtATime(listener, meter, reversal), changing);
+        } catch (OperatorException e) {
+            throw reversal.after(
+                    e, parallel, step -> new StepRun(step, Optional.empty(), PlanListener.NONE, clock).make(gate));
         }
     }
 

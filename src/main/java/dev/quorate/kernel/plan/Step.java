@@ -35,6 +35,11 @@ public interface Step {
     /** Changes the target. Called only after {@link #inspect} returned {@link StepState.Needed}. */
     void apply() throws InterruptedException;
 
+    /** The step that takes {@link #apply} back if the plan fails now. It does not run after Ctrl-C. */
+    default Optional<Step> reversal() {
+        return Optional.empty();
+    }
+
     /** Whether {@code apply} changes anything. False for a step that only waits. */
     default boolean changes() {
         return true;

@@ -10,9 +10,12 @@ import dev.quorate.adapter.etcd.EtcdSettings.Timeouts;
 import dev.quorate.adapter.etcd.PutRequest;
 import dev.quorate.adapter.etcd.grpc.GrpcClients;
 import dev.quorate.adapter.remote.Host;
+import dev.quorate.adapter.remote.Services;
 import dev.quorate.adapter.remote.local.LocalHost;
 import dev.quorate.adapter.remote.local.Supervisor;
 import dev.quorate.backup.snapshot.VerifiedSnapshot;
+import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.Sleeper;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.PlanOptions;
@@ -21,6 +24,7 @@ import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.format.datadir.DataDirectories;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.kernel.plan.PlanListener;
+import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepOutcome;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.session.health.MemberState;
@@ -83,6 +87,41 @@ class RecoveryIT {
             assertThat(parked(cluster)).hasSize(3);
             assertThat(cluster.up().changes()).isZero();
         }
+    }
+
+    @Test
+    void startsTheSurvivorAgainAfterAFailureUnlessDataWasReplaced() throws Exception {
+        try (LocalCluster cluster = LocalCluster.of(directory, 3)) {
+            cluster.up();
+            for (String lost : List.of("etcd2", "etcd3")) {
+                cluster.host(lost).services().kill("etcd");
+                cluster.host(lost).files().delete(data(cluster, lost));
+            }
+            Services survivor = cluster.host("etcd1").services();
+
+            assertThatThrownBy(() -> force(cluster, failingAt(RestoreData.class)))
+                    .hasMessageContaining("no connection");
+            assertThat(survivor.status("etcd").alive()).isTrue();
+            assertThat(cluster.host("etcd2").services().status("etcd").alive()).isFalse();
+
+            assertThatThrownBy(() -> force(cluster, failingAt(ReplaceData.class)))
+                    .hasMessageContaining("no connection");
+            assertThat(survivor.status("etcd").alive()).isFalse();
+
+            force(cluster, PlanListener.NONE);
+            assertThat(revision(cluster)).isGreaterThan(BUMP);
+        }
+    }
+
+    private static PlanListener failingAt(Class<? extends Step> kind) {
+        return new PlanListener() {
+            @Override
+            public void stepApplying(Step step) {
+                if (kind.isInstance(step.unwrapped()) && step.target().equals("etcd1")) {
+                    throw OperatorException.of(ExitCode.IO, "no connection");
+                }
+            }
+        };
     }
 
     @Tag("core")

@@ -72,7 +72,7 @@ class SurvivorsTest {
                 prod(), List.of(), KnownMembership.of(3), Optional.of("etcd1"), NO_SNAPSHOTS, Optional.empty());
         var saved = new SurvivingData(home.resolve("snapshots/survivor.db"), Optional.empty());
         Survivors found = Survivors.of(List.of(new Survivor(small.node(), data)), KnownMembership.of(1));
-        return new CheckSurvivors(choice, saved, home.resolve("recovery"), Optional.of(found), _ -> {}).inspect();
+        return new CheckSurvivors(choice, saved, Optional.of(found), _ -> {}).inspect();
     }
 
     @Test

@@ -13,6 +13,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +29,7 @@ public final class DeletedDatabases {
 
     private final List<Node> members;
     private final ReentrantLock copying = new ReentrantLock();
+    private final Set<String> found = ConcurrentHashMap.newKeySet();
     private boolean kept;
     private @Nullable OperatorException failure;
 
@@ -39,6 +42,11 @@ public final class DeletedDatabases {
 
     public DeletedDatabases(List<Node> members) {
         this.members = List.copyOf(members);
+    }
+
+    /** Whether a stop has found the database of {@code node} among them. */
+    public boolean include(Node node) {
+        return found.contains(node.name());
     }
 
     /** Copies them into their data directories, once. Later steps move them aside like any other data. */
@@ -65,6 +73,7 @@ public final class DeletedDatabases {
         List<Deleted> all = ParallelWork.onHosts(members, node -> find(node, node.status())).stream()
                 .flatMap(Optional::stream)
                 .toList();
+        all.forEach(each -> found.add(each.node().name()));
         ParallelWork.onHosts(all, DeletedDatabases::copy);
         for (Deleted each : all) {
             Node node = each.node();

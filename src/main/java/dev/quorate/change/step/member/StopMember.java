@@ -9,7 +9,6 @@ import dev.quorate.cluster.node.JoiningMember;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.cluster.node.UnitHook;
-import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
@@ -65,12 +64,6 @@ public final class StopMember implements Step {
     /** For an outage that the operator has agreed to. Refuses if the cluster could not be started again. */
     public static StopMember forOutage(Node node, DeletedDatabases ofAll) {
         return new StopMember(node, Optional.empty(), Purpose.OUTAGE, ofAll);
-    }
-
-    /** {@link #forOutage} for each of {@code members}. */
-    public static Stage allForOutage(List<Node> members) {
-        var deleted = new DeletedDatabases(members);
-        return Stage.parallel(members, node -> forOutage(node, deleted));
     }
 
     @Override

@@ -37,7 +37,9 @@ class DeletedDatabasesIT {
             unwritable.files().delete(unwritable.data());
             Files.createSymbolicLink(unwritable.data(), Path.of("nowhere"));
 
-            for (Step stop : StopMember.allForOutage(nodes).steps()) {
+            var deleted = new DeletedDatabases(nodes);
+            for (Node node : nodes) {
+                Step stop = StopMember.forOutage(node, deleted);
                 assertThatThrownBy(stop::apply).hasMessageContaining("the database of etcd3 was deleted");
             }
             assertThat(nodes.getFirst().database()).doesNotExist();
