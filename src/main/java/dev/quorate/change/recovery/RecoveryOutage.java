@@ -41,18 +41,16 @@ final class RecoveryOutage {
 
     /** For a stage that moves or changes the data of members. */
     Stage touchingData(Stage stage) {
-        return stage.map(step -> new ForwardingStep() {
-            @Override
-            public Step wrapped() {
-                return step;
-            }
+        return stage.map(step -> new DataChange(step, this));
+    }
 
-            @Override
-            public void apply() throws InterruptedException {
-                untouched = false;
-                step.apply();
-            }
-        });
+    private record DataChange(Step wrapped, RecoveryOutage outage) implements ForwardingStep {
+
+        @Override
+        public void apply() throws InterruptedException {
+            outage.untouched = false;
+            wrapped.apply();
+        }
     }
 
     private final class GuardedStop implements ForwardingStep {

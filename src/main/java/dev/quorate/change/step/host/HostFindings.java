@@ -50,34 +50,9 @@ final class HostFindings {
 
     /** Compares {@code inspection} with {@code needs}. If systemd or a program is missing, nothing else is checked. */
     void judge(HostInspection inspection, HostNeeds needs, String member) {
-        Optional<String> missing = inspection.find("missing", ".");
-        if (needs.systemd() && missing.isPresent()) {
-            unfit = true;
-            fault(
-                    "the host lacks programs that Quorate needs: "
-                            + missing.get().replace(" ", ", "),
-                    "install them on the host");
+        if (needs.systemd() && !judgeSystem(inspection)) {
             return;
         }
-        if (needs.systemd() && inspection.find("init", ".").isEmpty()) {
-            unfit = true;
-            fault(
-                    "the host does not run systemd",
-                    "use a host that runs systemd, not a container without an init system");
-            return;
-        }
-        if (needs.systemd() && systemdVersion(inspection) < OLDEST_SYSTEMD) {
-            unfit = true;
-            fault(
-                    "systemd %d is too old; Quorate requires systemd %d or newer"
-                            .formatted(systemdVersion(inspection), OLDEST_SYSTEMD),
-                    "upgrade the host to a newer release of its distribution");
-        }
-        if (needs.systemd() && !inspection.find("uid", ".").equals(Optional.of("0"))) {
-            unfit = true;
-            fault("commands do not run as root on this host", "connect as root, or set sudo in the cluster file");
-        }
-
         needs.account().ifPresent(account -> judge(inspection, account));
         needs.room().forEach(room -> judge(inspection, room));
         for (Neighbour neighbour : needs.neighbours()) {
@@ -93,6 +68,39 @@ final class HostFindings {
                     .ifPresent(noexec -> warnings.add(
                             "/tmp is mounted noexec, which is harmless because no etcd binary is run from there"));
         }
+    }
+
+    /** Returns whether the rest of the inspection can be used. */
+    private boolean judgeSystem(HostInspection inspection) {
+        Optional<String> missing = inspection.find("missing", ".");
+        if (missing.isPresent()) {
+            unfit = true;
+            fault(
+                    "the host lacks programs that Quorate needs: "
+                            + missing.get().replace(" ", ", "),
+                    "install them on the host");
+            return false;
+        }
+        if (inspection.find("init", ".").isEmpty()) {
+            unfit = true;
+            fault(
+                    "the host does not run systemd",
+                    "use a host that runs systemd, not a container without an init system");
+            return false;
+        }
+        if (systemdVersion(inspection) < OLDEST_SYSTEMD) {
+            unfit = true;
+            fault(
+                    "systemd %d is too old; Quorate requires systemd %d or newer"
+                            .formatted(systemdVersion(inspection), OLDEST_SYSTEMD),
+                    "upgrade the host to a newer release of its distribution");
+        }
+        if (!inspection.find("uid", ".").equals(Optional.of("0"))) {
+            unfit = true;
+            fault("commands do not run as root on this host", "connect as root, or set sudo in the cluster file");
+        }
+
+        return true;
     }
 
     /** The version of systemd; an unknown one counts as new enough. */
