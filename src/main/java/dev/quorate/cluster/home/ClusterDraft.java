@@ -40,7 +40,7 @@ public record ClusterDraft(KnownCluster cluster) {
         AppliedSettings applied = AppliedSettings.read(directory);
         Optional<ClusterDocument> running = running(applied, directory)
                 .filter(file -> isDraftOf(file, draft, directory))
-                .map(file -> withAccessOf(draft, file))
+                .map(file -> withAccessOf(draft, file, directory))
                 .filter(file -> !file.text().equals(draft.text()));
         ClusterDocument used = running.orElse(draft);
         return new KnownCluster(used, applied.inPhase(used), directory, applied, running.map(ClusterDocument::text));
@@ -71,9 +71,15 @@ public record ClusterDraft(KnownCluster cluster) {
     }
 
     /** A mistyped key looks like a deleted one, so a draft with errors only adds and changes. */
-    private static ClusterDocument withAccessOf(ClusterDocument draft, ClusterDocument running) {
+    private static ClusterDocument withAccessOf(
+            ClusterDocument draft, ClusterDocument running, ClusterDirectory directory) {
+        // The directory may have been renamed together with the cluster.
+        Predicate<SettingPath> ownName =
+                path -> path.isIn("name") && draft.faulty().name().equals(directory.name());
         var edits = new FileEdits(running.text(), draft.text());
-        return valid(draft.file(), () -> edits.withAccessOnly(draft.faults().isEmpty()))
+        return valid(
+                        draft.file(),
+                        () -> edits.madeIn(edits.withAccessOnly(draft.faults().isEmpty()), ownName))
                 .orElseGet(() -> ClusterDocument.parse(draft.file(), running.text()));
     }
 

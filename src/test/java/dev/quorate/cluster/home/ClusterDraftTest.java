@@ -73,6 +73,14 @@ class ClusterDraftTest {
     }
 
     @Test
+    void aClusterThatWasRenamedWithItsDirectoryHasTheNewName() throws IOException {
+        directory = new ClusterDirectory(
+                Files.move(directory.directory(), directory.directory().resolveSibling("other")));
+
+        assertThat(beside(APPLIED.replace("prod", "other") + LIMIT).name()).isEqualTo("other");
+    }
+
+    @Test
     void aFileOfAnotherClusterWithTheSameNameIsNoDraft() throws IOException {
         Path other = Files.writeString(home.resolve("other.yaml"), APPLIED.replace("10.0.0.", "10.9.9."));
 
