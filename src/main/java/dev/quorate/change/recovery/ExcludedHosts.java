@@ -31,7 +31,7 @@ record ExcludedHosts(OperationContext context, Set<String> without) {
             }
         }
         return Optional.of(("if the hosts of %s come back, they can form the old cluster again and accept writes; keep"
-                                + " them powered off. 'recover %s' says how to bring them back safely")
+                                + " them powered off. 'recover %s' says how to reconnect them safely")
                         .formatted(String.join(", ", names), context.name()))
                 .filter(_ -> names.size() >= Quorum.majorityOf(context.all().size()));
     }
