@@ -218,7 +218,9 @@ class OldMajorityIT {
         Program.Result informed = program().runScript("cluster up lab --dry-run");
         assertThat(informed.status()).isNotZero();
         assertThat(informed.error()).anyMatch(line -> line.contains("ran recover force-new-cluster"));
-        assertThat(JoinedMembers.of(cluster.known().clusterDirectory()).names()).containsExactly("etcd1");
+        assertThat(JoinedMembers.of(cluster.known().clusterDirectory()).names())
+                .as("a dry run writes nothing")
+                .containsExactly("etcd1", "etcd2", "etcd3");
 
         // A recovery by an earlier release leaves no shared record.
         Shell.run(home, List.of("sh", "-c", putBack + " && find clusters/lab -type f -name 'shared*' -delete"));
