@@ -17,6 +17,11 @@ import dev.quorate.kernel.plan.Stage;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.file.ClusterText;
 import dev.quorate.model.spec.file.SettingPath;
+import dev.quorate.cluster.node.MemberMove;
+import dev.quorate.cluster.node.OpenFiles;
+import dev.quorate.model.nodeconfig.Setting;
+import dev.quorate.adapter.remote.HostQueries;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -61,17 +66,48 @@ final class UpdateFromHosts implements ClusterOperation {
         edit = _ -> result;
     }
 
-    /** An edit of directories is a correction if every member that it concerns has its files there. */
-    private static OperationContext withConfirmedDirectories(OperationContext cluster) throws InterruptedException {
-        OperationContext edited = taking(cluster, SettingPath::isDirectory);
+    /** The directories of each member are judged separately, and then those of the whole cluster. */
+    private static OperationContext withConfirmedDirectories(OperationContext given) throws InterruptedException {
+        OperationContext cluster = given;
+        for (NodeLayout member : given.current()) {
+            cluster = ifInUse(cluster, path -> path.isIn("members", member.name()));
+        }
+        return ifInUse(cluster, path -> path.member().isEmpty());
+    }
+
+    /** An edit of directories is a correction if it concerns members that can be reached, and all of those use them. */
+    private static OperationContext ifInUse(OperationContext cluster, Predicate<SettingPath> section)
+            throws InterruptedException {
+        OperationContext edited = taking(cluster, section.and(SettingPath::isDirectory));
+        boolean confirmed = false;
         for (NodeLayout member : edited.current()) {
-            Node node = member.node();
-            if (member.move().isPresent()
-                    && !(node.files().exists(node.data()) && node.files().exists(node.logDirectory()))) {
-                return cluster;
+            if (cluster.current().stream().allMatch(old -> new MemberMove(old.node(), member.node()).isNeeded())) {
+                if (!usesItsDirectories(member)) {
+                    return cluster;
+                }
+                confirmed = true;
             }
         }
-        return edited;
+        return confirmed ? edited : cluster;
+    }
+
+    /** The files alone may be an outdated copy. */
+    private static boolean usesItsDirectories(NodeLayout member) throws InterruptedException {
+        Node node = member.node();
+        if (!node.files().exists(node.data()) || !node.files().exists(node.logDirectory())) {
+            return false;
+        }
+        if (node.status().alive()) {
+            OpenFiles open = OpenFiles.of(node);
+            return !open.areUnknown() && open.difference().isEmpty();
+        }
+        Optional<Path> other = new MemberOnHost(member)
+                .configured()
+                .flatMap(settings -> settings.path(Setting.DATA_DIR))
+                .filter(path -> path.isAbsolute() && !path.equals(node.dataDirectory()));
+        return other.isEmpty()
+                || !node.files().exists(other.get().resolve("member"))
+                || new HostQueries(node.host()).isSameFile(other.get(), node.dataDirectory());
     }
 
     /** An edit of the version is a correction if a host already has that version. */
