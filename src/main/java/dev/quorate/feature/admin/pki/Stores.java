@@ -5,7 +5,9 @@ import dev.quorate.adapter.x509.CertificateProfile;
 import dev.quorate.adapter.x509.CertificateRequest;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.cluster.home.AppliedSettings;
 import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.kernel.command.Values;
@@ -49,7 +51,7 @@ record Stores(Sessions sessions, StateDirectory stateDirectory, Clock clock) {
         }
         if (!Files.exists(store.directory())) {
             keptFile(values)
-                    .map(ClusterFile::read)
+                    .map(Stores::read)
                     .filter(file -> file.faults().isEmpty())
                     .ifPresent(file -> new ClusterCertificates(file.spec()).requireUsed());
         }
@@ -64,7 +66,7 @@ record Stores(Sessions sessions, StateDirectory stateDirectory, Clock clock) {
                         .filter(ClusterDirectory::hasCertificatesFromElsewhere)
                         .isPresent()
                 && !store.hasAuthority()) {
-            keptFile(values).map(ClusterFile::load).ifPresent(spec -> {
+            keptFile(values).map(Stores::load).ifPresent(spec -> {
                 throw ClusterAuthority.ofClients(spec).notImported();
             });
         }
@@ -80,7 +82,7 @@ record Stores(Sessions sessions, StateDirectory stateDirectory, Clock clock) {
     /** Whether the line means a cluster whose members are kubeadm's static pods. */
     boolean isOfKubeadm(Values values) {
         return keptFile(values)
-                .map(ClusterFile::read)
+                .map(Stores::read)
                 .filter(file ->
                         file.faults().isEmpty() && MemberOwner.of(file.spec()).issuer() == MemberOwner.Issuer.KUBEADM)
                 .isPresent();
@@ -91,7 +93,7 @@ record Stores(Sessions sessions, StateDirectory stateDirectory, Clock clock) {
         PkiStore store = of(values);
         keptFile(values)
                 .filter(file ->
-                        ClusterFile.load(file).certificates().peerAuthority().isEmpty())
+                        load(file).certificates().peerAuthority().isEmpty())
                 .ifPresent(file -> {
                     throw OperatorException.of(
                             ExitCode.BAD_ARGUMENTS,
@@ -151,13 +153,13 @@ record Stores(Sessions sessions, StateDirectory stateDirectory, Clock clock) {
 
     /** The cluster file in {@code --file}, else that of the current cluster, if there is one. */
     Optional<ClusterSpec> clusterSpec(Values values) {
-        return values.get(PkiFlags.CLUSTER_FILE).or(() -> keptFile(values)).map(ClusterFile::load);
+        return values.get(PkiFlags.CLUSTER_FILE).map(ClusterFile::load).or(() -> keptFile(values).map(Stores::load));
     }
 
     /** The file of the current cluster, if it has one without errors. */
     Optional<ClusterSpec> validSpec(Values values) {
         return keptFile(values)
-                .map(ClusterFile::read)
+                .map(Stores::read)
                 .filter(file -> file.faults().isEmpty())
                 .map(ClusterDocument::spec);
     }
@@ -165,7 +167,7 @@ record Stores(Sessions sessions, StateDirectory stateDirectory, Clock clock) {
     /** The current cluster, if it has members, and a file without errors. */
     Optional<KnownCluster> builtCluster(Values values) {
         return keptFile(values)
-                .map(ClusterFile::read)
+                .map(Stores::read)
                 .filter(file -> file.faults().isEmpty())
                 .map(file -> KnownCluster.of(file, stateDirectory))
                 .filter(cluster -> !cluster.isNew());
@@ -181,6 +183,22 @@ record Stores(Sessions sessions, StateDirectory stateDirectory, Clock clock) {
                         .map(CertificateRequest::name)
                         .filter(name -> authority.store(pki).find(name).isEmpty()))
                 .collect(Collectors.toSet());
+    }
+
+    /** Certificates are issued for a draft before it is applied. If it has errors, the applied settings take its place. */
+    private static ClusterDocument read(Path keptFile) {
+        ClusterDocument draft = ClusterFile.read(keptFile);
+        var directory = new ClusterDirectory(keptFile.resolveSibling(""));
+        return draft.faults().isEmpty() || JoinedMembers.of(directory).names().isEmpty()
+                ? draft
+                : AppliedSettings.read(directory)
+                        .inForce()
+                        .map(applied -> ClusterDocument.parse(keptFile, applied.text()))
+                        .orElse(draft);
+    }
+
+    private static ClusterSpec load(Path keptFile) {
+        return read(keptFile).spec();
     }
 
     private Optional<Path> keptFile(Values values) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.JoinedMembers;
+import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.model.pki.Installation;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.spec.ClusterSpec;
@@ -57,6 +58,18 @@ class PendingInstallationsTest {
     @ValueSource(strings = {"pki issue", "pki issue app --profile client", "pki renew client", "pki list"})
     void nothingIsSaidIfTheHostsAreNotAffected(String command) {
         assertThat(run(command).notes()).noneMatch(note -> note.contains("hosts"));
+    }
+
+    @Test
+    void aDraftWithErrorsHidesNeitherTheMembersNorWhatTheyNeed() {
+        var directory = new ClusterDirectory(console.pki().getParent());
+        KnownCluster.of(ClusterFile.read(directory.file()), directory).recordApplied();
+        ClusterFile.write(directory.file(), "members: [", true);
+
+        assertThat(run("pki issue etcd1-server --profile server --san etcd.example").notes())
+                .last()
+                .asString()
+                .contains("pki renew --install");
     }
 
     @Test
