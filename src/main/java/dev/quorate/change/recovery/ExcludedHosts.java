@@ -3,15 +3,18 @@ package dev.quorate.change.recovery;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.Quorum;
 import dev.quorate.change.operation.OperationContext;
+import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.cluster.identity.ExcludedMember;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.plan.Stage;
+import dev.quorate.model.spec.MemberSettings.State;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The hosts of the old cluster that take no part in a recovery: those of excluded members, and those that members move away from.
@@ -23,7 +26,7 @@ record ExcludedHosts(OperationContext context, Set<String> without) {
     /** Present if these hosts are enough for a quorum of their own. */
     Optional<String> splitWarning() throws InterruptedException {
         List<String> names = new ArrayList<>();
-        for (NodeLayout member : layouts()) {
+        for (NodeLayout member : withDropped()) {
             // A member that has data at its new address is still on its old host.
             if (context.reached().stream().noneMatch(member::equals)
                     || !member.host().files().exists(member.node().data())) {
@@ -33,19 +36,40 @@ record ExcludedHosts(OperationContext context, Set<String> without) {
         return Optional.of(("if the hosts of %s come back, they can form the old cluster again and accept writes; keep"
                                 + " them powered off. 'recover %s' says how to reconnect them safely")
                         .formatted(String.join(", ", names), context.name()))
-                .filter(_ -> names.size() >= Quorum.majorityOf(context.all().size()));
+                .filter(_ -> names.size() >= quorum());
     }
 
     /** Checks that members do not still serve on these hosts. Without a client certificate, all would seem down. */
     Stage check() {
         context.requireClientCertificate();
-        List<NodeLayout> excluded = layouts();
+        List<NodeLayout> excluded = withDropped();
         Set<String> names = excluded.stream().map(NodeLayout::name).collect(Collectors.toSet());
-        return Stage.of(new CheckExcludedMembers(
-                        atOldHosts(excluded),
-                        names,
-                        Quorum.majorityOf(context.all().size())))
+        return Stage.of(new CheckExcludedMembers(atOldHosts(excluded), names, quorum()))
                 .onlyIf(!excluded.isEmpty());
+    }
+
+    private int quorum() {
+        return Quorum.majorityOf(dropped()
+                .findAny()
+                .map(NodeLayout::spec)
+                .orElse(context.spec())
+                .members()
+                .size());
+    }
+
+    private List<NodeLayout> withDropped() {
+        return Stream.concat(layouts().stream(), dropped()).toList();
+    }
+
+    /** The members that were deleted from the cluster file, but never removed from the cluster. */
+    private Stream<NodeLayout> dropped() {
+        JoinedMembers joined = JoinedMembers.of(context.clusterDirectory());
+        return context.cluster().lastComplete().stream()
+                .flatMap(applied -> applied.members().stream()
+                        .filter(old -> joined.has(old.name())
+                                && context.all().stream()
+                                        .noneMatch(now -> now.node().isCalled(old.name())))
+                        .map(old -> new NodeLayout(applied, old, context.hosts().apply(old), State.NEW, true)));
     }
 
     private List<NodeLayout> layouts() {

@@ -92,8 +92,7 @@ record Stores(Sessions sessions, StateDirectory stateDirectory, Clock clock) {
     PkiStore ofPeers(Values values) {
         PkiStore store = of(values);
         keptFile(values)
-                .filter(file ->
-                        load(file).certificates().peerAuthority().isEmpty())
+                .filter(file -> load(file).certificates().peerAuthority().isEmpty())
                 .ifPresent(file -> {
                     throw OperatorException.of(
                             ExitCode.BAD_ARGUMENTS,
@@ -153,7 +152,9 @@ record Stores(Sessions sessions, StateDirectory stateDirectory, Clock clock) {
 
     /** The cluster file in {@code --file}, else that of the current cluster, if there is one. */
     Optional<ClusterSpec> clusterSpec(Values values) {
-        return values.get(PkiFlags.CLUSTER_FILE).map(ClusterFile::load).or(() -> keptFile(values).map(Stores::load));
+        return values.get(PkiFlags.CLUSTER_FILE)
+                .map(ClusterFile::load)
+                .or(() -> keptFile(values).map(Stores::load));
     }
 
     /** The file of the current cluster, if it has one without errors. */

@@ -125,7 +125,8 @@ class UpdateFromHostsTest {
         List<NodeLayout> all = cluster.layouts(_ -> host);
         FakeHost here = new FakeHost("here").withFile(directory.applied(), APPLIED, FileAccess.PRIVATE);
         var tools = new OperationTools(here, null, null, null, null);
-        var context = new OperationContext(cluster, all, all.subList(0, 1), _ -> host, tools, _ -> Optional.empty(), "");
+        var context =
+                new OperationContext(cluster, all, all.subList(0, 1), _ -> host, tools, _ -> Optional.empty(), "");
         var update = new UpdateFromHosts();
         update.survey(context);
         for (Step step : update.plan(context).getFirst().steps()) {

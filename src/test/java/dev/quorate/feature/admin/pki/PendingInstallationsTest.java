@@ -66,7 +66,8 @@ class PendingInstallationsTest {
         KnownCluster.of(ClusterFile.read(directory.file()), directory).recordApplied();
         ClusterFile.write(directory.file(), "members: [", true);
 
-        assertThat(run("pki issue etcd1-server --profile server --san etcd.example").notes())
+        assertThat(run("pki issue etcd1-server --profile server --san etcd.example")
+                        .notes())
                 .last()
                 .asString()
                 .contains("pki renew --install");
