@@ -147,9 +147,14 @@ public record CopyComparison(LocalCopy copy, Optional<SharedRecord> base, HostRe
 
     /** One host must not be able to change unnoticed what this machine does on the others. */
     private boolean isConfirmed(SharedRecord record) {
-        return hosts.holders(record).size() * 2 > hosts.records().size()
+        return sources(record).stream().allMatch(each -> hosts.holders(each).size() * 2 > hosts.records().size())
                 || !copy.differsFrom(record)
                 || SharedFiles.areOnlyOfRecoveries(cluster().spec());
+    }
+
+    /** The versions on the hosts that {@code record} comes from. No host has a version that a merge has just made. */
+    private List<SharedRecord> sources(SharedRecord record) {
+        return hosts.holders(record).isEmpty() && unseen().contains(record) ? unmerged() : List.of(record);
     }
 
     /** Whether a repair may update a stale copy without asking. Only a majority of all members can send it to other hosts, or with other keys. */
@@ -216,7 +221,8 @@ public record CopyComparison(LocalCopy copy, Optional<SharedRecord> base, HostRe
         lines.add(summary());
         removal().ifPresent(end -> lines.addAll(listed(end.changes())));
         for (SharedRecord record : forked ? hosts.latest() : unseen()) {
-            lines.add("  Recorded on %s:".formatted(String.join(", ", hosts.holders(record))));
+            List<String> holders = sources(record).stream().flatMap(each -> hosts.holders(each).stream()).toList();
+            lines.add("  Recorded on %s:".formatted(String.join(", ", holders)));
             lines.addAll(
                     listed(record.changesSince(unseen().contains(record) ? base : Optional.of(unseen().getFirst()))));
             if (forked && base.filter(own -> !own.isRelatedTo(record)).isPresent()) {
@@ -260,7 +266,12 @@ public record CopyComparison(LocalCopy copy, Optional<SharedRecord> base, HostRe
 
     /** The command that updates the copy. */
     public String updateCommand() {
-        return "cluster adopt %s --update%s"
+        return "cluster adopt " + updateArguments();
+    }
+
+    /** The arguments of {@link #updateCommand}. */
+    public String updateArguments() {
+        return "%s --update%s"
                 .formatted(
                         cluster().name(),
                         copy.externalFile().isEmpty()

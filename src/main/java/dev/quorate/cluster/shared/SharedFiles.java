@@ -99,6 +99,24 @@ public record SharedFiles(Map<String, String> texts) {
         return text(StateFile.ADOPTED).isPresent();
     }
 
+    SharedFiles backups() {
+        return only((name, _) -> isAboutBackups(name));
+    }
+
+    SharedFiles withoutBackups() {
+        return only((name, _) -> !isAboutBackups(name));
+    }
+
+    SharedFiles withBackupsOf(SharedFiles other) {
+        Map<String, String> both = new TreeMap<>(withoutBackups().texts);
+        both.putAll(other.backups().texts);
+        return new SharedFiles(both);
+    }
+
+    private static boolean isAboutBackups(String name) {
+        return kindOf(name).filter(kind -> kind == StateFile.BACKUPS || kind == StateFile.BACKUP_SERVICES).isPresent();
+    }
+
     /** Whether both say the same. The comments and the layout of cluster files differ between machines. */
     public boolean isSameAs(SharedFiles other) {
         return texts.keySet().equals(other.texts.keySet())

@@ -1,5 +1,8 @@
 package dev.quorate.cluster.shared;
 
+import java.util.function.UnaryOperator;
+import java.util.function.Function;
+import java.util.function.BiPredicate;
 import dev.quorate.base.files.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
@@ -13,9 +16,10 @@ import java.util.stream.Stream;
 /**
  * One version of the record on the hosts.
  *
- * @param id random, and new with every version
+ * @param id new with every version
  * @param ancestors the versions that this one replaces, the latest first
- * @param filesSince the version in which the files last changed; empty in an {@link EarlierRecord}
+ * @param filesSince the version in which the files last changed, except those about backups; empty in an {@link EarlierRecord}
+ * @param backupsSince the same for the files about backups
  * @param name of the cluster, as its first author called it
  * @param changes in the order in which they were made
  */
@@ -23,6 +27,7 @@ public record SharedRecord(
         String id,
         List<String> ancestors,
         Optional<String> filesSince,
+        Optional<String> backupsSince,
         String name,
         List<RecordedChange> changes,
         ReplacedSettings replaced,
@@ -41,7 +46,7 @@ public record SharedRecord(
     /** What the first version of a cluster's record follows. It is never stored. */
     public static SharedRecord origin(String name, SharedFiles files) {
         String id = randomId();
-        return new SharedRecord(id, List.of(), Optional.of(id), name, List.of(), ReplacedSettings.NONE, files);
+        return new SharedRecord(id, List.of(), Optional.of(id), Optional.of(id), name, List.of(), ReplacedSettings.NONE, files);
     }
 
     private static String randomId() {
@@ -67,21 +72,46 @@ public record SharedRecord(
     }
 
     /**
-     * Joins histories that have diverged, if one of them lacks nothing that the others have done to the files. That side is returned, with
-     * the ancestors and the changes of all; of several such sides, the first. Empty if the operator must choose.
+     * Joins histories that have diverged. The result has the ancestors and the changes of all. It is the first side that lacks nothing, or
+     * else a new version with the backups of one side and the other files of another. Those other files describe one state of the members, so
+     * they are never mixed. Empty if the operator must choose.
      */
     static Optional<SharedRecord> merged(List<SharedRecord> sides) {
-        List<SharedRecord> complete = sides.stream()
-                .filter(side -> sides.stream().allMatch(side::covers))
-                .toList();
-        if (complete.isEmpty() || !complete.stream().allMatch(side -> side.files.isSameAs(complete.getFirst().files))) {
+        List<SharedRecord> main = complete(sides, SharedFiles::withoutBackups, SharedRecord::filesSince);
+        List<SharedRecord> backups = complete(sides, SharedFiles::backups, SharedRecord::backupsSince);
+        if (main.isEmpty() || backups.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(complete.getFirst().replacing(sides).withChangesOf(sides));
+        return main.stream()
+                .filter(backups::contains)
+                .findFirst()
+                .or(() -> main.getFirst().withBackupsOf(backups.getFirst()))
+                .map(record -> record.replacing(sides).withChangesOf(sides));
     }
 
-    private boolean covers(SharedRecord other) {
-        return includes(other.filesSince.orElse(other.id)) || (isRelatedTo(other) && files.isSameAs(other.files));
+    /** The sides that lack nothing that the others have done to {@code part}; none if these disagree. */
+    private static List<SharedRecord> complete(
+            List<SharedRecord> sides, UnaryOperator<SharedFiles> part, Function<SharedRecord, Optional<String>> since) {
+        BiPredicate<SharedRecord, SharedRecord> agree = (one, other) -> part.apply(one.files).isSameAs(part.apply(other.files));
+        List<SharedRecord> complete = sides.stream()
+                .filter(side -> sides.stream()
+                        .allMatch(other -> side.includes(since.apply(other).orElse(other.id))
+                                || (side.isRelatedTo(other) && agree.test(side, other))))
+                .toList();
+        return complete.stream().allMatch(side -> agree.test(side, complete.getFirst())) ? complete : List.of();
+    }
+
+    /** Empty if the settings differ, because backups refer to members. The ID is the same on every machine that merges these two. */
+    private Optional<SharedRecord> withBackupsOf(SharedRecord other) {
+        if (!files.settings().equals(other.files.settings())) {
+            return Optional.empty();
+        }
+        return Optional.of(new SharedRecord(
+                digest(id + other.id),
+                history().toList(),
+                Optional.of(filesSince.orElse(id)),
+                Optional.of(other.backupsSince.orElse(other.id)),
+                name, changes, replaced, files.withBackupsOf(other.files)));
     }
 
     private SharedRecord withChangesOf(List<SharedRecord> sides) {
@@ -96,6 +126,7 @@ public record SharedRecord(
                 id,
                 ancestors,
                 filesSince,
+                backupsSince,
                 name,
                 Stream.concat(changes.stream(), more).toList(),
                 replaced,
@@ -109,8 +140,12 @@ public record SharedRecord(
 
     public SharedRecord next(List<RecordedChange> allChanges, ReplacedSettings allReplaced, SharedFiles newFiles) {
         String next = randomId();
-        String since = newFiles.isSameAs(files) ? filesSince.orElse(id) : next;
-        return new SharedRecord(next, history().toList(), Optional.of(since), name, allChanges, allReplaced, newFiles);
+        return new SharedRecord(
+                next,
+                history().toList(),
+                Optional.of(newFiles.withoutBackups().isSameAs(files.withoutBackups()) ? filesSince.orElse(id) : next),
+                Optional.of(newFiles.backups().isSameAs(files.backups()) ? backupsSince.orElse(id) : next),
+                name, allChanges, allReplaced, newFiles);
     }
 
     /** This version as the one that was chosen over {@code others}, so that its successor replaces them too. */
@@ -124,6 +159,7 @@ public record SharedRecord(
                 id,
                 Stream.of(latest, ancestors.stream(), more).flatMap(ids -> ids).toList(),
                 filesSince,
+                backupsSince,
                 name,
                 changes,
                 replaced,
@@ -135,7 +171,7 @@ public record SharedRecord(
     }
 
     SharedRecord with(SharedFiles other) {
-        return new SharedRecord(id, ancestors, filesSince, name, changes, replaced, other);
+        return new SharedRecord(id, ancestors, filesSince, backupsSince, name, changes, replaced, other);
     }
 
     /** The changes that {@code earlier} does not have. */

@@ -37,6 +37,7 @@ final class SharedRecordText {
                 "ancestors " + String.join(" ", record.ancestors()),
                 "name " + record.name()));
         record.filesSince().ifPresent(version -> lines.add("files-since " + version));
+        record.backupsSince().ifPresent(version -> lines.add("backups-since " + version));
         record.changes()
                 .forEach(change -> lines.add("change "
                         + String.join(
@@ -100,6 +101,7 @@ final class SharedRecordText {
                         .map(SharedRecordText::id)
                         .toList(),
                 values(lines, "files-since").findFirst().map(SharedRecordText::id),
+                values(lines, "backups-since").findFirst().map(SharedRecordText::id),
                 name,
                 values(lines, "change").map(SharedRecordText::change).toList(),
                 new ReplacedSettings(values(lines, "replaced")
