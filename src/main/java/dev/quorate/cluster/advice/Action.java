@@ -141,6 +141,7 @@ public enum Action {
     REPLACE_HOST(onCluster("member replace {member}").and(" --host ADDRESS"), "moves {members} to a new host; {loss}"),
     REBUILD_MEMBER(
             onCluster("recover member {member}").and("{0}"), "rebuilds {members} with data from the majority; {loss}"),
+    UPDATE_COPY(plain("cluster adopt {0}").onHosts(), "updates this machine's copy; does not change the hosts"),
     ADOPT_NODES(
             plain("cluster adopt {0} --force").onHosts(),
             "rewrites the cluster file to include {members}; does not change the nodes"),

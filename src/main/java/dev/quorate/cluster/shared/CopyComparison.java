@@ -147,7 +147,9 @@ public record CopyComparison(LocalCopy copy, Optional<SharedRecord> base, HostRe
 
     /** One host must not be able to change unnoticed what this machine does on the others. */
     private boolean isConfirmed(SharedRecord record) {
-        return sources(record).stream().allMatch(each -> hosts.holders(each).size() * 2 > hosts.records().size())
+        return sources(record).stream()
+                        .allMatch(each ->
+                                hosts.holders(each).size() * 2 > hosts.records().size())
                 || !copy.differsFrom(record)
                 || SharedFiles.areOnlyOfRecoveries(cluster().spec());
     }
@@ -221,7 +223,9 @@ public record CopyComparison(LocalCopy copy, Optional<SharedRecord> base, HostRe
         lines.add(summary());
         removal().ifPresent(end -> lines.addAll(listed(end.changes())));
         for (SharedRecord record : forked ? hosts.latest() : unseen()) {
-            List<String> holders = sources(record).stream().flatMap(each -> hosts.holders(each).stream()).toList();
+            List<String> holders = sources(record).stream()
+                    .flatMap(each -> hosts.holders(each).stream())
+                    .toList();
             lines.add("  Recorded on %s:".formatted(String.join(", ", holders)));
             lines.addAll(
                     listed(record.changesSince(unseen().contains(record) ? base : Optional.of(unseen().getFirst()))));

@@ -114,7 +114,9 @@ public record SharedFiles(Map<String, String> texts) {
     }
 
     private static boolean isAboutBackups(String name) {
-        return kindOf(name).filter(kind -> kind == StateFile.BACKUPS || kind == StateFile.BACKUP_SERVICES).isPresent();
+        return kindOf(name)
+                .filter(kind -> kind == StateFile.BACKUPS || kind == StateFile.BACKUP_SERVICES)
+                .isPresent();
     }
 
     /** Whether both say the same. The comments and the layout of cluster files differ between machines. */

@@ -1,8 +1,5 @@
 package dev.quorate.cluster.shared;
 
-import java.util.function.UnaryOperator;
-import java.util.function.Function;
-import java.util.function.BiPredicate;
 import dev.quorate.base.files.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
@@ -10,6 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -46,7 +46,8 @@ public record SharedRecord(
     /** What the first version of a cluster's record follows. It is never stored. */
     public static SharedRecord origin(String name, SharedFiles files) {
         String id = randomId();
-        return new SharedRecord(id, List.of(), Optional.of(id), Optional.of(id), name, List.of(), ReplacedSettings.NONE, files);
+        return new SharedRecord(
+                id, List.of(), Optional.of(id), Optional.of(id), name, List.of(), ReplacedSettings.NONE, files);
     }
 
     private static String randomId() {
@@ -92,7 +93,8 @@ public record SharedRecord(
     /** The sides that lack nothing that the others have done to {@code part}; none if these disagree. */
     private static List<SharedRecord> complete(
             List<SharedRecord> sides, UnaryOperator<SharedFiles> part, Function<SharedRecord, Optional<String>> since) {
-        BiPredicate<SharedRecord, SharedRecord> agree = (one, other) -> part.apply(one.files).isSameAs(part.apply(other.files));
+        BiPredicate<SharedRecord, SharedRecord> agree =
+                (one, other) -> part.apply(one.files).isSameAs(part.apply(other.files));
         List<SharedRecord> complete = sides.stream()
                 .filter(side -> sides.stream()
                         .allMatch(other -> side.includes(since.apply(other).orElse(other.id))
@@ -111,7 +113,10 @@ public record SharedRecord(
                 history().toList(),
                 Optional.of(filesSince.orElse(id)),
                 Optional.of(other.backupsSince.orElse(other.id)),
-                name, changes, replaced, files.withBackupsOf(other.files)));
+                name,
+                changes,
+                replaced,
+                files.withBackupsOf(other.files)));
     }
 
     private SharedRecord withChangesOf(List<SharedRecord> sides) {
@@ -145,7 +150,10 @@ public record SharedRecord(
                 history().toList(),
                 Optional.of(newFiles.withoutBackups().isSameAs(files.withoutBackups()) ? filesSince.orElse(id) : next),
                 Optional.of(newFiles.backups().isSameAs(files.backups()) ? backupsSince.orElse(id) : next),
-                name, allChanges, allReplaced, newFiles);
+                name,
+                allChanges,
+                allReplaced,
+                newFiles);
     }
 
     /** This version as the one that was chosen over {@code others}, so that its successor replaces them too. */

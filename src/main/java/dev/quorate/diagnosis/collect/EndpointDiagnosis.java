@@ -95,7 +95,8 @@ public record EndpointDiagnosis(RecordWarnings records) {
                 ConnectionFlags.of(records.sessions()),
                 EvidenceSubject.Known.ENDPOINTS,
                 Optional.empty(),
-                ConnectionFlags.ofLine(records.sessions()));
+                ConnectionFlags.ofLine(records.sessions()),
+                Optional.empty());
     }
 
     private LocalRecords local(Optional<ClusterState> state) {

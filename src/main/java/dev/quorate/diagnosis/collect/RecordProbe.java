@@ -8,6 +8,7 @@ import dev.quorate.cluster.shared.HostRecords;
 import dev.quorate.cluster.shared.RecordedChange;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.Depth;
+import dev.quorate.diagnosis.evidence.EndedCluster;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
 import dev.quorate.diagnosis.evidence.OutdatedCopy;
 import dev.quorate.diagnosis.evidence.UnknownCluster;
@@ -41,11 +42,8 @@ record RecordProbe(EvidenceCollector collector, StateDirectory stateDirectory) {
             Optional<AssessedCluster> recorded = cluster.unknown().isPresent()
                     ? withRecovery(cluster, records, temporary)
                     : updated(cluster, CopyComparison.of(cluster.known().get(), records), temporary);
-            ClusterEvidence evidence = recorded.isPresent()
-                    ? collector.of(recorded.get(), depth)
-                    : outdated(cluster, records)
-                            .map(copy -> copy.removeFrom(first))
-                            .orElse(first);
+            ClusterEvidence evidence =
+                    recorded.isPresent() ? collector.of(recorded.get(), depth) : corrected(first, cluster, records);
             List<RecordedChange> changes = records.changes();
             return evidence.with(evidence.records()
                     .withChanges(changes.stream()
@@ -54,17 +52,22 @@ record RecordProbe(EvidenceCollector collector, StateDirectory stateDirectory) {
         }
     }
 
-    /** Present if the hosts know more, but their record cannot be used without the operator's consent. */
-    private static Optional<OutdatedCopy> outdated(AssessedCluster cluster, HostRecords records) {
+    /** For evidence that was collected with this machine's copy, whatever the hosts know. */
+    private static ClusterEvidence corrected(ClusterEvidence evidence, AssessedCluster cluster, HostRecords records) {
         if (cluster.unknown().isPresent()) {
-            return Optional.empty();
+            return evidence;
         }
         CopyComparison found = CopyComparison.of(cluster.known().orElseThrow(), records);
-        if (found.standing() == CopyComparison.Standing.REMOVED
-                || found.standing() == CopyComparison.Standing.REPLACED) {
-            return Optional.of(
-                    new OutdatedCopy(true, true, found.copy().externalFile().isEmpty()));
+        Optional<EndedCluster> ended = EndedCluster.of(found);
+        if (ended.isPresent()) {
+            var copy = new OutdatedCopy(true, true, found.copy().externalFile().isEmpty());
+            return ended.get().addTo(copy.removeFrom(evidence));
         }
+        return outdated(found).map(copy -> copy.removeFrom(evidence)).orElse(evidence);
+    }
+
+    /** Present if the hosts know more, but their record cannot be used without the operator's consent. */
+    private static Optional<OutdatedCopy> outdated(CopyComparison found) {
         boolean stale = found.standing() == CopyComparison.Standing.STALE;
         if (!stale && found.standing() != CopyComparison.Standing.FORKED) {
             return Optional.empty();
@@ -100,7 +103,7 @@ record RecordProbe(EvidenceCollector collector, StateDirectory stateDirectory) {
         }
         KnownCluster known = found.copy().cluster();
         String warning = "warning: %s; %s".formatted(found.summary(), found.remedy());
-        if (standing == CopyComparison.Standing.FORKED || standing == CopyComparison.Standing.REMOVED) {
+        if (standing != CopyComparison.Standing.BEHIND && standing != CopyComparison.Standing.STALE) {
             CommandNotes.say(warning);
             return Optional.empty();
         }

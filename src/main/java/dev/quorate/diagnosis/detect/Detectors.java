@@ -232,6 +232,11 @@ public final class Detectors {
     private Detectors() {}
 
     public static Result run(ClusterEvidence evidence) {
+        Optional<Problem> ended = RecordDetectors.ended(evidence);
+        if (ended.isPresent()) {
+            // Every row would compare the hosts with a cluster that no longer exists.
+            return new Result(List.of(ended.get()), List.of());
+        }
         List<Result> results = ALL.stream().map(row -> row.apply(evidence)).toList();
         return new Result(
                 results.stream().flatMap(each -> each.problems().stream()).toList(),

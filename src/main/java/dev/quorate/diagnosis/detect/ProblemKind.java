@@ -78,6 +78,7 @@ public enum ProblemKind {
     NEVER_FORMED(DO_NOT_START, ClusterCondition.NEVER_FORMED, precedes(QUORUM_DISPLACED_BY_COPY)),
     NOT_CREATED(DO_NOT_START, ClusterCondition.NOT_CREATED, precedes(NEVER_FORMED)),
     HOSTS_UNKNOWN(DO_NOT_START, ClusterCondition.NO_QUORUM, precedes(NOT_CREATED)),
+    ENDED(DO_NOT_START, ClusterCondition.REMOVED),
 
     NOT_PERMITTED(DO_NOT_START, ClusterCondition.NOT_PERMITTED, precedes(HOSTS_UNKNOWN)),
 

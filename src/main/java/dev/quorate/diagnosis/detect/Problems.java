@@ -124,6 +124,9 @@ public final class Problems {
 
     /** In the order of the repairs, so that the cause of the first step comes first. */
     public List<Cause> causes(ClusterEvidence evidence) {
+        if (leading.kind() == ProblemKind.ENDED) {
+            return leading.causes();
+        }
         List<Cause> causes = new ArrayList<>(MemberCauses.of(evidence));
         for (Problem problem : shown()) {
             causes.addAll(canWait(problem) ? causes.size() : 0, problem.causes());

@@ -7,6 +7,7 @@ import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.AdviceText;
 import dev.quorate.cluster.records.Replacement;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
+import dev.quorate.diagnosis.evidence.EndedCluster;
 import dev.quorate.diagnosis.evidence.EvidenceObservations;
 import dev.quorate.diagnosis.evidence.MemberCondition;
 import dev.quorate.diagnosis.evidence.RestorableSnapshot;
@@ -52,6 +53,17 @@ final class RecordDetectors {
                                     .named(seen.condition())
                                     .rated(seen.severity());
                         });
+    }
+
+    static Optional<Problem> ended(ClusterEvidence evidence) {
+        return evidence.subject().ended().map(end -> {
+            List<Cause> causes = EndedCluster.running(evidence).stream()
+                    .map(member ->
+                            Cause.fact(Cause.Kind.ACTIVITY, member, "etcd is running, and may be serving clients"))
+                    .toList();
+            return Problem.of(ProblemKind.ENDED, causes, Repair.of(Action.UPDATE_COPY, List.of(), end.update()))
+                    .named(end.replaced() ? ClusterCondition.NEW_CLUSTER : ClusterCondition.REMOVED);
+        });
     }
 
     /** Without the hosts, it is only known that a recovery is on record. */

@@ -11,12 +11,18 @@ import java.util.stream.Stream;
  * @param scope what commands need to mean this cluster, with a space before it; empty if they mean it anyway
  * @param unknown empty if it has a cluster file
  * @param options see {@link dev.quorate.session.ConnectionFlags#ofLine}
+ * @param ended present if it no longer exists
  */
 public record EvidenceSubject(
-        String name, String scope, Known known, Optional<UnknownCluster> unknown, List<String> options) {
+        String name,
+        String scope,
+        Known known,
+        Optional<UnknownCluster> unknown,
+        List<String> options,
+        Optional<EndedCluster> ended) {
 
     public EvidenceSubject(String name, String scope, Known known, Optional<UnknownCluster> unknown) {
-        this(name, scope, known, unknown, List.of());
+        this(name, scope, known, unknown, List.of(), Optional.empty());
     }
 
     /** With more options. */
@@ -26,12 +32,17 @@ public record EvidenceSubject(
                 scope,
                 known,
                 unknown,
-                Stream.concat(options.stream(), more.stream()).toList());
+                Stream.concat(options.stream(), more.stream()).toList(),
+                ended);
+    }
+
+    EvidenceSubject with(EndedCluster end) {
+        return new EvidenceSubject(name, scope, known, Optional.empty(), options, Optional.of(end));
     }
 
     /** The same cluster, if its cluster file must be updated before a change. */
     EvidenceSubject outdated() {
-        return new EvidenceSubject(name, scope, known, Optional.of(UnknownCluster.outdated(name)), options);
+        return new EvidenceSubject(name, scope, known, Optional.of(UnknownCluster.outdated(name)), options, ended);
     }
 
     /** How much this machine knows of a cluster. */

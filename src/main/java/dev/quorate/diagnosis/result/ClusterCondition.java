@@ -47,6 +47,8 @@ public enum ClusterCondition {
     NOT_CREATED,
     NEVER_FORMED,
     NOT_ADOPTED,
+    REMOVED,
+    NEW_CLUSTER,
     UNREADABLE,
     NOT_PERMITTED,
     UNANSWERED,

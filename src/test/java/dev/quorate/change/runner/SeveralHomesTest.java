@@ -42,6 +42,8 @@ import dev.quorate.cluster.shared.CopyComparison;
 import dev.quorate.cluster.shared.CopyUpdate;
 import dev.quorate.cluster.shared.HostRecords;
 import dev.quorate.cluster.shared.RecordedChange;
+import dev.quorate.cluster.state.StateFile;
+import dev.quorate.diagnosis.evidence.EndedCluster;
 import dev.quorate.diagnosis.result.SeenDiagnosis;
 import dev.quorate.kernel.command.CommandRestart;
 import dev.quorate.kernel.command.CommandSpec;
@@ -513,6 +515,31 @@ class SeveralHomesTest {
     }
 
     @Test
+    void aBackupDestinationMergesWithARecovery() throws Exception {
+        bob.apply();
+        reachable = List.of("etcd1");
+        Files.writeString(alice.directory.path(StateFile.BACKUPS), "etcd1:/backups\n");
+        alice.touch(RecordUse.REPAIR);
+        reachable = List.of("etcd2", "etcd3");
+        bob.recover();
+        reachable = ALL;
+
+        assertThat(bob.compare().standing()).isEqualTo(CopyComparison.Standing.STALE);
+        assertThat(bob.compare().statement()).contains("Recorded on etcd1:");
+        assertThat(alice.compare().standing()).isEqualTo(CopyComparison.Standing.BEHIND);
+        bob.update();
+        Files.delete(node("etcd1").host().root().resolve("flag"));
+        alice.touch(RecordUse.FENCE);
+
+        assertThat(bob.directory.path(StateFile.BACKUPS)).hasContent("etcd1:/backups");
+        assertThat(bob.compare().standing()).isEqualTo(CopyComparison.Standing.BEHIND);
+        assertThat(record("etcd1"))
+                .hasSameTextualContentAs(record("etcd2"))
+                .content()
+                .contains("file joined\n| etcd2\n", "etcd1:/backups");
+    }
+
+    @Test
     void twoRecoveriesStayAForkThatDoesNotStopFencing() throws Exception {
         reachable = List.of("etcd1");
         alice.recover();
@@ -535,8 +562,10 @@ class SeveralHomesTest {
 
         alice.remove();
         assertThatThrownBy(bob::repair).hasMessageContainingAll("prod was removed", " ran touch");
+        assertThat(EndedCluster.of(bob.compare())).contains(new EndedCluster(false, "prod --update"));
         alice.withCopy().apply();
         assertThatThrownBy(bob::repair).hasMessageContaining("have a new cluster");
+        assertThat(EndedCluster.of(bob.compare())).contains(new EndedCluster(true, "prod --update"));
         bob.update();
 
         assertThat(bob.directory.schedule()).doesNotExist();

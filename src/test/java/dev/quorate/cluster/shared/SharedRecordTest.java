@@ -10,19 +10,22 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SharedRecordTest {
-    private final SharedRecord base = SharedRecord.origin("prod", new SharedFiles(Map.of("cluster.yaml", SharedFilesTest.FILE)));
+    private final SharedRecord base =
+            SharedRecord.origin("prod", new SharedFiles(Map.of("cluster.yaml", SharedFilesTest.FILE)));
 
     @ParameterizedTest
     @CsvSource({"recovery, recovery", "recovery, operations", "backups, backups", "backups, backup-services"})
     void changesOfFilesThatBelongTogetherStayAFork(String one, String other) {
-        assertThat(SharedRecord.merged(List.of(changed(one, "a"), changed(other, "b")))).isEmpty();
+        assertThat(SharedRecord.merged(List.of(changed(one, "a"), changed(other, "b"))))
+                .isEmpty();
     }
 
     @Test
     void backupsDoNotMergeWithOtherSettings() {
         SharedRecord settings = changed("cluster.yaml", SharedFilesTest.FILE + "etcd: {version: 3.5.16}\n");
 
-        assertThat(SharedRecord.merged(List.of(settings, changed("backups", "a")))).isEmpty();
+        assertThat(SharedRecord.merged(List.of(settings, changed("backups", "a"))))
+                .isEmpty();
     }
 
     private SharedRecord changed(String name, String text) {

@@ -8,6 +8,7 @@ import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.diagnosis.evidence.CertificateFindings;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
+import dev.quorate.diagnosis.evidence.EndedCluster;
 import dev.quorate.diagnosis.evidence.MemberFindings;
 import dev.quorate.diagnosis.evidence.OutdatedCopy;
 import dev.quorate.diagnosis.result.ClusterCondition;
@@ -46,6 +47,40 @@ class OutdatedCopyAdviceTest {
                 .diagnosis();
 
         assertThat(found.advice()).extracting(Advice::action).isNotEmpty().doesNotContain(Action.REMOVE_OBSTACLE);
+    }
+
+    @Test
+    void aRemovalIsNotALossOfData() {
+        Diagnosis found =
+                ended(false, new BrokenCluster().withoutData().withoutData().off());
+
+        assertThat(found.conditions()).containsExactly(ClusterCondition.REMOVED);
+        assertThat(found.advice()).extracting(Advice::command).containsExactly("cluster adopt prod --update");
+    }
+
+    @Test
+    void aNewClusterIsNotComparedWithThePreviousOne() {
+        Diagnosis found = ended(
+                true, new BrokenCluster().serving().serving().unanswering().had(1_000_000, true));
+
+        assertThat(found.conditions()).containsExactly(ClusterCondition.NEW_CLUSTER);
+        assertThat(found.reasons()).hasSize(3).allMatch(reason -> reason.contains("etcd is running"));
+        assertThat(found.advice()).extracting(Advice::command).containsExactly("cluster adopt prod --update");
+    }
+
+    @Test
+    void aRemovalDoesNotHideMembersThatRun() {
+        assertThat(ended(false, new BrokenCluster().serving().serving().off()).condition())
+                .isEqualTo(ClusterCondition.DEGRADED);
+        assertThat(ended(false, new BrokenCluster().unanswering().withoutData().withoutData())
+                        .conditions())
+                .doesNotContain(ClusterCondition.REMOVED);
+    }
+
+    private static Diagnosis ended(boolean replaced, BrokenCluster cluster) {
+        ClusterEvidence evidence = new OutdatedCopy(true, true, true).removeFrom(cluster.evidence());
+        return DiagnosisRules.assess(new EndedCluster(replaced, "prod --update").addTo(evidence))
+                .diagnosis();
     }
 
     private static Diagnosis diagnose(OutdatedCopy copy) {

@@ -87,7 +87,9 @@ record ConditionRows(Assessment assessment) {
             MemberCondition state = assessment.conditionOf(member);
             List<Finding> rows = found.get(
                     explaining(state).filter(found::containsKey).findFirst().orElse(assessment.condition()));
-            if (state != MemberCondition.SERVES && rows != null) {
+            if (state != MemberCondition.SERVES
+                    && rows != null
+                    && assessment.evidence().subject().ended().isEmpty()) {
                 String what = state == MemberCondition.NO_LEADER
                         ? "the member has no leader, so it cannot serve requests"
                         : state.text();

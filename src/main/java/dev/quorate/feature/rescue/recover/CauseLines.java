@@ -140,6 +140,9 @@ record CauseLines(Assessment assessment) {
 
     /** The members that do not serve. If others are down and the quorum is lost, those that run are only waiting for them. */
     private Stream<MemberEvidence> absent() {
+        if (assessment.evidence().subject().ended().isPresent()) {
+            return Stream.empty();
+        }
         Set<MemberCondition> running = Set.of(MemberCondition.NO_LEADER, MemberCondition.RUNS);
         List<MemberEvidence> all = assessment.evidence().members().stream()
                 .filter(member -> assessment.conditionOf(member) != MemberCondition.SERVES)
