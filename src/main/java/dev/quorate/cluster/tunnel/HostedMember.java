@@ -1,5 +1,7 @@
 package dev.quorate.cluster.tunnel;
 
+import dev.quorate.model.nodeconfig.NodeSettings;
+
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.LoopbackRule;
 import dev.quorate.adapter.remote.ssh.SshSettings;
@@ -75,10 +77,16 @@ record HostedMember(ClusterSpec cluster, NodeSpec spec) {
 
     private List<Endpoint> listening(Endpoint samePort, Setting... options) {
         return MemberRuntime.of(cluster).isolation().settingsAtAddress(cluster, spec).stream()
-                .flatMap(settings -> Stream.of(options).flatMap(option -> settings.list(option).stream()))
+                .flatMap(settings -> Stream.of(options).flatMap(option -> urls(settings, option)))
                 .map(Endpoint::new)
                 .filter(url -> isTcp(url) && url.port() == samePort.port())
                 .toList();
+    }
+
+    /** Debian's package leaves the client URLs at etcd's default. */
+    private static Stream<String> urls(NodeSettings settings, Setting option) {
+        List<String> urls = settings.list(option);
+        return urls.isEmpty() && option.equals(Setting.LISTEN_CLIENT_URLS) ? Stream.of("http://localhost:2379") : urls.stream();
     }
 
     private static boolean isLoopback(Endpoint url) {

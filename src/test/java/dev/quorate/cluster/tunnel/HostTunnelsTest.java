@@ -1,5 +1,7 @@
 package dev.quorate.cluster.tunnel;
 
+import dev.quorate.model.spec.ClusterSpec;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.etcd.Endpoint;
@@ -235,6 +237,15 @@ class HostTunnelsTest {
         assertThat(afterFailure(client(TunnelMode.AUTO), first).orElseThrow().serverName(first))
                 .isEqualTo("localhost");
         assertThat(host.targets).containsOnly("127.0.0.1");
+    }
+
+    @Test
+    void knowsThatEtcdListensOnLoopbackByDefault() throws Exception {
+        describe("unset-options: [listen-client-urls, advertise-client-urls]");
+        ClusterSpec cluster = ClusterFile.load(home.resolve("clusters/prod/cluster.yaml"));
+        var member = new HostedMember(cluster, cluster.members().getFirst());
+
+        assertThat(member.target(new Endpoint(member.address() + ":2379"))).isEqualTo("localhost");
     }
 
     @Test
