@@ -80,7 +80,7 @@ record ExcludedHosts(OperationContext context, Set<String> without) {
 
     /** The members of the old cluster whose hosts take no part. */
     List<ExcludedMember> members() {
-        return layouts().stream()
+        return withDropped().stream()
                 .flatMap(layout -> atOldHosts(List.of(layout)).settings().endpoints().stream()
                         .limit(1)
                         .map(endpoint -> ExcludedMember.of(

@@ -1,5 +1,7 @@
 package dev.quorate.change.recovery;
 
+import dev.quorate.cluster.identity.ExcludedMember;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.etcd.Endpoint;
@@ -40,6 +42,7 @@ class ExcludedHostsTest {
         ExcludedHosts hosts = recoveringWith(FIRST);
 
         assertThat(hosts.splitWarning().orElse("")).contains("etcd2, etcd3");
+        assertThat(hosts.members()).map(ExcludedMember::address).containsOnly("10.0.0.2", "10.0.0.3");
         var check = (CheckExcludedMembers) hosts.check().steps().getFirst();
         assertThat(check.names()).containsOnly("etcd2", "etcd3");
         assertThat(check.quorum()).isEqualTo(2);
