@@ -152,6 +152,13 @@ public record ClusterDraft(KnownCluster cluster) {
         if (!leftOut.isEmpty()) {
             notes.add(
                     "ignoring the edits of the cluster file that 'cluster up' has not applied yet: " + listed(leftOut));
+            if (cluster.clusterDirectory().isAdopted()) {
+                notes.add(
+                        "if the hosts already have those settings, read them again: cluster adopt %s --hosts %s --force"
+                                .formatted(
+                                        cluster.name(),
+                                        cluster.spec().members().getFirst().sshHost()));
+            }
         } else if (cluster.unedited().isPresent() && onDisk().isEmpty()) {
             notes.add("using the applied settings, because %s has errors; to see them, run 'cluster lint'"
                     .formatted(file()));

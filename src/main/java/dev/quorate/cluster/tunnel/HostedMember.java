@@ -1,12 +1,11 @@
 package dev.quorate.cluster.tunnel;
 
-import dev.quorate.model.nodeconfig.NodeSettings;
-
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.LoopbackRule;
 import dev.quorate.adapter.remote.ssh.SshSettings;
 import dev.quorate.cluster.node.HostSettings;
 import dev.quorate.cluster.node.MemberRuntime;
+import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.MemberUrls;
@@ -86,7 +85,9 @@ record HostedMember(ClusterSpec cluster, NodeSpec spec) {
     /** Debian's package leaves the client URLs at etcd's default. */
     private static Stream<String> urls(NodeSettings settings, Setting option) {
         List<String> urls = settings.list(option);
-        return urls.isEmpty() && option.equals(Setting.LISTEN_CLIENT_URLS) ? Stream.of("http://localhost:2379") : urls.stream();
+        return urls.isEmpty() && option.equals(Setting.LISTEN_CLIENT_URLS)
+                ? Stream.of("http://localhost:2379")
+                : urls.stream();
     }
 
     private static boolean isLoopback(Endpoint url) {

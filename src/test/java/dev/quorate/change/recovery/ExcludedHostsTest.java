@@ -1,7 +1,5 @@
 package dev.quorate.change.recovery;
 
-import dev.quorate.cluster.identity.ExcludedMember;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.etcd.Endpoint;
@@ -11,6 +9,7 @@ import dev.quorate.change.operation.OperationTools;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.identity.ExcludedMember;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.model.spec.file.ClusterFile;
 import dev.quorate.testing.FakeHost;

@@ -1,7 +1,5 @@
 package dev.quorate.cluster.tunnel;
 
-import dev.quorate.model.spec.ClusterSpec;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.etcd.Endpoint;
@@ -19,6 +17,7 @@ import dev.quorate.adapter.remote.ssh.HostPorts;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.AtomicFile;
+import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.file.ClusterFile;
 import dev.quorate.session.CommandScope;
 import dev.quorate.session.Session;
