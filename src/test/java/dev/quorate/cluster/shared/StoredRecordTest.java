@@ -87,7 +87,7 @@ class StoredRecordTest {
         assertThat(copy.applied()).hasSameTextualContentAs(copy.file());
     }
 
-    /** The first operator's journal and a copy that is made from a host's record say the same. */
+    /** The first operator's journal and a copy that is made from a host's record say the same. Only a published draft is left out. */
     @ParameterizedTest
     @CsvSource({
         "drafted,",
@@ -107,7 +107,14 @@ class StoredRecordTest {
         ClusterDirectory copy =
                 join(HostRecords.parse(Files.readString(onHost), spec).orElseThrow(), home);
 
-        assertThat(copy.sharedBase()).hasSameTextualContentAs(onHost);
+        if (kind == null) {
+            assertThat(copy.file())
+                    .content()
+                    .contains("3.5.30", "snapshot-count: 50000")
+                    .doesNotContain("max-request-bytes");
+        } else {
+            assertThat(copy.sharedBase()).hasSameTextualContentAs(onHost);
+        }
         for (ClusterDirectory each : List.of(stored, copy)) {
             assertThat(JoinedMembers.of(each).names()).containsExactly("etcd1", "etcd2", "etcd3");
             assertThat(UnfinishedOperations.of(each))

@@ -29,6 +29,7 @@ class ClusterHistoriesIT {
     private final Seeds onHosts =
             seeds((_, home) -> new AliasSite(TestHosts.fresh(AliasSite.HOSTS, set.get()), home), 1);
 
+    /** More seeds at a time starve the members of a machine with two cores, which {@code recover} then reports. */
     private static Seeds seeds(Seeds.Sites sites, int together) {
         return new Seeds(
                 "history-", seed -> History.of(seed).scenario(), Integer.getInteger("together", together), sites);
