@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -97,6 +98,8 @@ class StoredChangesIT {
         List<LoggedProcess> members = new ArrayList<>();
         for (String member : MEMBERS) {
             install(member, EtcdBinaries.V3_5);
+            Files.setPosixFilePermissions(
+                    root(member).resolve("etc/etcd"), PosixFilePermissions.fromString("rwxr-xr-x"));
             Path first = Files.writeString(
                     root(member).resolve("first-start.yaml"),
                     Files.readString(root(member).resolve(CONFIGURATION))
