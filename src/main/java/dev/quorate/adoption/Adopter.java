@@ -7,7 +7,7 @@ import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.cluster.node.Firewall;
+import dev.quorate.cluster.firewall.Firewall;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.ConfigurationSpec;
 import dev.quorate.model.spec.FirewallSpec;

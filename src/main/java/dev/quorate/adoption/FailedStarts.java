@@ -5,7 +5,7 @@ import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.cluster.node.LogReason;
+import dev.quorate.cluster.log.LogReason;
 import dev.quorate.model.spec.ServiceSpec;
 import java.util.List;
 import java.util.Optional;

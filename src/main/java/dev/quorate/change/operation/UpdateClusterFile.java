@@ -2,7 +2,7 @@ package dev.quorate.change.operation;
 
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.Host;
-import dev.quorate.cluster.node.TextDifference;
+import dev.quorate.cluster.files.TextDifference;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;

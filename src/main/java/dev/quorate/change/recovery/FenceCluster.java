@@ -1,11 +1,11 @@
 package dev.quorate.change.recovery;
 
 import dev.quorate.backup.snapshot.HostRestoreTools;
+import dev.quorate.change.membership.FenceMember;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.RecordUse;
-import dev.quorate.change.stages.FenceMember;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.identity.ClusterRecord;
 import dev.quorate.cluster.records.LearnedRecord;

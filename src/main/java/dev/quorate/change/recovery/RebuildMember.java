@@ -1,12 +1,12 @@
 package dev.quorate.change.recovery;
 
 import dev.quorate.change.kubernetes.ApiServers;
+import dev.quorate.change.membership.RemovalStages;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.OperationKind;
-import dev.quorate.change.stages.RemovalStages;
-import dev.quorate.change.stages.ReplaceMember;
+import dev.quorate.change.replacement.ReplaceMember;
 import dev.quorate.change.step.member.MoveLeader;
 import dev.quorate.change.step.member.OwnWrites;
 import dev.quorate.change.step.member.PromoteMember;

@@ -2,14 +2,14 @@ package dev.quorate.change.recovery;
 
 import dev.quorate.base.time.Polling;
 import dev.quorate.change.kubernetes.ApiServers;
+import dev.quorate.change.membership.FenceMember;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.operation.OperationContext;
-import dev.quorate.change.stages.ClusterUp;
-import dev.quorate.change.stages.FenceMember;
-import dev.quorate.change.stages.RecordCluster;
+import dev.quorate.change.records.RecordCluster;
 import dev.quorate.change.step.host.KeepRecord;
 import dev.quorate.change.step.member.StartMember;
+import dev.quorate.change.up.ClusterUp;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.cluster.home.KnownCluster;

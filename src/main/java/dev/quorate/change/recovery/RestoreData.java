@@ -4,7 +4,7 @@ import dev.quorate.backup.snapshot.HostRestoreTools;
 import dev.quorate.backup.snapshot.RestoreInput;
 import dev.quorate.backup.snapshot.RestoreRequest;
 import dev.quorate.base.job.ByteProgress;
-import dev.quorate.cluster.node.JoiningMember;
+import dev.quorate.cluster.membership.JoiningMember;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;

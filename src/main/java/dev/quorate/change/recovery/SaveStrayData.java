@@ -1,7 +1,7 @@
 package dev.quorate.change.recovery;
 
 import dev.quorate.backup.snapshot.HostRestoreTools;
-import dev.quorate.change.stages.FenceMember;
+import dev.quorate.change.membership.FenceMember;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.kernel.plan.InformedStep;
 import dev.quorate.kernel.plan.StepLabel;

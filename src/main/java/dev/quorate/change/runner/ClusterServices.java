@@ -11,7 +11,7 @@ import dev.quorate.change.journal.ChangeRecords;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.OperationTools;
 import dev.quorate.change.operation.RecordUse;
-import dev.quorate.change.stages.TlsProgress;
+import dev.quorate.change.tls.TlsProgress;
 import dev.quorate.cluster.home.ClientSettings;
 import dev.quorate.cluster.home.ClusterLock;
 import dev.quorate.cluster.home.KnownCluster;

@@ -8,7 +8,7 @@ import dev.quorate.base.job.Tolerated;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.UpdateClusterFile;
-import dev.quorate.change.stages.RecordOperation;
+import dev.quorate.change.records.RecordOperation;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.records.OperationJournal;
 import dev.quorate.cluster.records.UnfinishedOperation;

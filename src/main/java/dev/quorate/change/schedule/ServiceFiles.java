@@ -4,7 +4,7 @@ import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.HostFiles;
 import dev.quorate.adapter.remote.NewFile;
 import dev.quorate.adapter.remote.PresentFile;
-import dev.quorate.cluster.node.TextDifference;
+import dev.quorate.cluster.files.TextDifference;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.RenderedFile;

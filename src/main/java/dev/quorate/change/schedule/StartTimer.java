@@ -3,7 +3,7 @@ package dev.quorate.change.schedule;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.backup.schedule.ScheduleLayout;
 import dev.quorate.backup.schedule.ScheduleStatus;
-import dev.quorate.cluster.node.SystemdReload;
+import dev.quorate.cluster.restart.SystemdReload;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;

@@ -4,8 +4,16 @@ import static dev.quorate.change.operation.OperationContext.nodes;
 
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.remote.Host;
+import dev.quorate.change.membership.JoinStages;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.PlanOptions;
+import dev.quorate.change.program.EtcdSource;
+import dev.quorate.change.records.CheckRecord;
+import dev.quorate.change.records.RecordCluster;
+import dev.quorate.change.rolling.CheckDataDirectory;
+import dev.quorate.change.rolling.CheckDowngrade;
+import dev.quorate.change.rolling.MemberSteps;
+import dev.quorate.change.rolling.RollingStages;
 import dev.quorate.change.step.host.AdmitUsers;
 import dev.quorate.change.step.host.CheckAccounts;
 import dev.quorate.change.step.host.ConfigureFirewall;
@@ -19,10 +27,10 @@ import dev.quorate.change.step.member.PreventEmptyStart;
 import dev.quorate.change.step.member.RestartRules;
 import dev.quorate.change.step.member.StartMember;
 import dev.quorate.change.step.member.WriteReadCheck;
+import dev.quorate.cluster.firewall.FirewallRule;
 import dev.quorate.cluster.home.JoinedMembers;
+import dev.quorate.cluster.membership.JoiningMember;
 import dev.quorate.cluster.node.EditScope;
-import dev.quorate.cluster.node.FirewallRule;
-import dev.quorate.cluster.node.JoiningMember;
 import dev.quorate.cluster.node.MemberMove;
 import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.node.MemberRuntime;
@@ -279,7 +287,7 @@ public final class ClusterStages {
     }
 
     /** The addresses at which members are reached until they have moved, by the name of the member. */
-    static Map<String, Set<String>> formerAddresses(OperationContext cluster) {
+    public static Map<String, Set<String>> formerAddresses(OperationContext cluster) {
         Map<String, Set<String>> addresses = new LinkedHashMap<>();
         for (NodeLayout layout : cluster.reached()) {
             layout.move()
@@ -358,7 +366,7 @@ public final class ClusterStages {
     }
 
     /** See {@link MemberSteps#restartIfSilent}. */
-    Stage restartSilent() {
+    public Stage restartSilent() {
         return Stage.parallel(
                 staying().stream().filter(member -> !rolling.waits(member)).toList(),
                 member -> member.restartIfSilent(cluster));
@@ -381,7 +389,7 @@ public final class ClusterStages {
     }
 
     /** The steps of members that are already in the cluster or that start a new one. */
-    List<MemberSteps> current() {
+    public List<MemberSteps> current() {
         return members.stream().filter(member -> !member.layout().joins()).toList();
     }
 

@@ -2,6 +2,7 @@ package dev.quorate.change.stages;
 
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.PlanOptions;
+import dev.quorate.change.rolling.RollingStages;
 import dev.quorate.change.step.host.PrepareLogDirectory;
 import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.node.MemberRuntime;
@@ -25,7 +26,7 @@ public record HostPreparation(OperationContext cluster, ClusterStages stages) {
     }
 
     /** The stages that import the CA of the cluster file, and refuse hosts that do not work with the CA of this machine. */
-    List<Stage> importAuthority(PlanOptions options) {
+    public List<Stage> importAuthority(PlanOptions options) {
         return List.of(
                 stages.importAuthority(),
                 checkAuthority().onlyIf(cluster.cluster().isNew() || mayCreateAuthority()),
@@ -100,7 +101,7 @@ public record HostPreparation(OperationContext cluster, ClusterStages stages) {
     }
 
     /** The stages that need something which only the operator can provide on a host. Inspect them before the first change. */
-    List<Stage> prerequisites() {
+    public List<Stage> prerequisites() {
         return List.of(stages.checkAccounts(), stages.configureFirewalls(), prepareLogs());
     }
 

@@ -2,7 +2,7 @@ package dev.quorate.change.stages;
 
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.step.host.RemoveFirewallRules;
-import dev.quorate.cluster.node.FirewallRule;
+import dev.quorate.cluster.firewall.FirewallRule;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.model.spec.ClusterSpec;
@@ -20,7 +20,7 @@ public final class ObsoleteRules {
      * For a changed cluster file. A member that was only deleted from the file keeps its rules, as it still votes. So do all if a
      * host is left out, as its member may not have moved.
      */
-    static Stage afterEdit(OperationContext cluster) {
+    public static Stage afterEdit(OperationContext cluster) {
         Set<String> names =
                 cluster.all().stream().map(layout -> layout.node().formerName()).collect(Collectors.toSet());
         return cluster.cluster()

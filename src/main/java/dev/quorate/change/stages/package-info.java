@@ -1,5 +1,6 @@
 /**
- * The stages that operations are made of, and the operations that several commands use.
+ * The stages that make hosts match the cluster file. Operations combine them with those of {@code change.rolling} and
+ * {@code change.membership}.
  */
 @NullMarked
 package dev.quorate.change.stages;

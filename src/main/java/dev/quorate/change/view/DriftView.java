@@ -1,6 +1,6 @@
 package dev.quorate.change.view;
 
-import dev.quorate.change.stages.RecordCluster;
+import dev.quorate.change.records.RecordCluster;
 import dev.quorate.change.step.member.PreventEmptyStart;
 import dev.quorate.change.step.member.RestartMember;
 import dev.quorate.kernel.output.LineSink;

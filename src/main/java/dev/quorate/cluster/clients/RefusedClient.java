@@ -2,7 +2,7 @@ package dev.quorate.cluster.clients;
 
 import dev.quorate.base.environment.OwnSockets;
 import dev.quorate.base.failure.Excerpt;
-import dev.quorate.cluster.node.LogLine;
+import dev.quorate.cluster.log.LogLine;
 import dev.quorate.kernel.output.Visible;
 import java.time.Duration;
 import java.time.Instant;

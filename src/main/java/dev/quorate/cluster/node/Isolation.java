@@ -26,7 +26,7 @@ public interface Isolation {
         return Optional.empty();
     }
 
-    /** What the script of {@link StartRequirements} can test from the host, besides the data and the certificates. */
+    /** What the script of {@code StartRequirements} can test from the host, besides the data and the certificates. */
     default List<Object> startQueries(Node node, boolean installed) {
         return List.of();
     }

@@ -60,7 +60,7 @@ public interface LifeCycle {
         return false;
     }
 
-    /** Whether what starts a member takes the drop-in of a {@link StartGuard}. */
+    /** Whether what starts a member takes the drop-in of a {@code StartGuard}. */
     default boolean takesDropIns() {
         return false;
     }

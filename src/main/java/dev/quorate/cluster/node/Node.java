@@ -38,7 +38,7 @@ import java.util.stream.Stream;
  * @param owner the owner of its files; empty for the user who runs the console
  * @param joined whether the cluster already relies on the data of this member, so that it must not start without it
  * @param formerName its name until it is restarted; the same as {@code name} unless it is being renamed
- * @param adopted whether somebody else installed it, so that each of its existing files is an {@link AdoptedFile}
+ * @param adopted whether somebody else installed it, so that each of its existing files is an {@code AdoptedFile}
  */
 public record Node(
         String name,

@@ -4,6 +4,8 @@ import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.FileAccess.Owner;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.cluster.binary.InstalledEtcd;
+import dev.quorate.cluster.firewall.Firewall;
+import dev.quorate.cluster.firewall.FirewallRule;
 import dev.quorate.model.nodeconfig.ConfigurationForm;
 import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.nodeconfig.RenderedFile;
@@ -43,7 +45,7 @@ import java.util.stream.Collectors;
  *     file
  * @param former where the member was when its host matched the cluster file last; empty if that is not known
  * @param unverified the cluster as adoption described it, if that was never compared with all hosts
- * @param adopted whether somebody else installed it, so that each of its existing files is an {@link AdoptedFile}
+ * @param adopted whether somebody else installed it, so that each of its existing files is an {@code AdoptedFile}
  * @param workingDirectory of its etcd; only known if the cluster file has a relative path
  */
 public record NodeLayout(

@@ -5,7 +5,7 @@ import dev.quorate.adapter.kubernetes.Kubectl;
 import dev.quorate.adapter.kubernetes.KubectlProblem;
 import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.cluster.node.ContainerExit;
+import dev.quorate.cluster.log.ContainerExit;
 import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.HostFact.Kind;
 import java.util.ArrayList;

@@ -1,15 +1,15 @@
 package dev.quorate.diagnosis.collect;
 
+import dev.quorate.change.membership.CheckRepairable;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.PlanOptions;
+import dev.quorate.change.rolling.ManifestGuards;
 import dev.quorate.change.runner.OperationRunner;
-import dev.quorate.change.stages.CheckRepairable;
 import dev.quorate.change.stages.ClusterStages;
-import dev.quorate.change.stages.ClusterUp;
-import dev.quorate.change.stages.ManifestGuards;
 import dev.quorate.change.step.member.PreventEmptyStart;
+import dev.quorate.change.up.ClusterUp;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.SettingsEdits;

@@ -1,7 +1,7 @@
 package dev.quorate.diagnosis.collect;
 
 import dev.quorate.cluster.hosts.HostReply;
-import dev.quorate.cluster.node.JoiningMember;
+import dev.quorate.cluster.membership.JoiningMember;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.diagnosis.evidence.HostEvidence;
 import dev.quorate.diagnosis.evidence.MemberEvidence;

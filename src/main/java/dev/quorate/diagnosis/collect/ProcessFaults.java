@@ -1,9 +1,9 @@
 package dev.quorate.diagnosis.collect;
 
-import dev.quorate.cluster.node.CertificatesInUse;
 import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.NodeLayout;
-import dev.quorate.cluster.node.StartRequirements;
+import dev.quorate.cluster.start.CertificatesInUse;
+import dev.quorate.cluster.start.StartRequirements;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -10,7 +10,7 @@ import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.Refusal;
-import dev.quorate.cluster.node.JoiningMember;
+import dev.quorate.cluster.membership.JoiningMember;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.diagnosis.evidence.EndpointEvidence;
 import dev.quorate.model.spec.ClusterCertificates;

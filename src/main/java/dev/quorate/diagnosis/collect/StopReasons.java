@@ -2,8 +2,8 @@ package dev.quorate.diagnosis.collect;
 
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.cluster.log.LogReason;
 import dev.quorate.cluster.node.HostFact;
-import dev.quorate.cluster.node.LogReason;
 import dev.quorate.cluster.node.Node;
 import java.util.List;
 import java.util.Map;

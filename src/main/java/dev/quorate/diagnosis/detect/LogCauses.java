@@ -2,9 +2,9 @@ package dev.quorate.diagnosis.detect;
 
 import dev.quorate.adapter.etcd.Alarm;
 import dev.quorate.adapter.etcd.KnownLogLine;
-import dev.quorate.cluster.node.LogReason;
-import dev.quorate.cluster.node.RecentErrors;
-import dev.quorate.cluster.node.RecentErrors.Repeated;
+import dev.quorate.cluster.log.LogReason;
+import dev.quorate.cluster.log.RecentErrors;
+import dev.quorate.cluster.log.RecentErrors.Repeated;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.MemberCondition;
 import dev.quorate.diagnosis.evidence.MemberEvidence;

@@ -7,7 +7,7 @@ import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
 import dev.quorate.cluster.advice.RepairOptions;
 import dev.quorate.cluster.node.HostFact;
-import dev.quorate.cluster.node.StartRequirements;
+import dev.quorate.cluster.start.StartRequirements;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.MemberCondition;
 import dev.quorate.diagnosis.evidence.MemberEvidence;

@@ -4,7 +4,7 @@ import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.LoopbackRule;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.cluster.advice.Action;
-import dev.quorate.cluster.node.RecentErrors;
+import dev.quorate.cluster.log.RecentErrors;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.EndpointEvidence;
 import dev.quorate.diagnosis.evidence.MemberCondition;

@@ -1,8 +1,8 @@
 package dev.quorate.diagnosis.evidence;
 
 import dev.quorate.cluster.data.MemberData;
+import dev.quorate.cluster.definition.MemberManifest;
 import dev.quorate.cluster.node.MemberDefinition;
-import dev.quorate.cluster.node.MemberManifest;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.SeparateRestore;
 import dev.quorate.format.datadir.DataDirectory;

@@ -2,10 +2,10 @@ package dev.quorate.diagnosis.evidence;
 
 import dev.quorate.base.failure.Refusal;
 import dev.quorate.cluster.advice.AdviceTarget;
+import dev.quorate.cluster.log.RecentErrors;
 import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.MachineAdvice;
 import dev.quorate.cluster.node.MemberRuntime;
-import dev.quorate.cluster.node.RecentErrors;
 import dev.quorate.cluster.node.RunReports;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.EtcdSpec;

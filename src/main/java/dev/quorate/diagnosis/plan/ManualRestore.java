@@ -12,7 +12,7 @@ import dev.quorate.cluster.advice.Advice;
 import dev.quorate.cluster.advice.Loss;
 import dev.quorate.cluster.advice.Precondition;
 import dev.quorate.cluster.advice.RepairOptions;
-import dev.quorate.cluster.node.UnmanagedMember;
+import dev.quorate.cluster.membership.UnmanagedMember;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.EndpointEvidence;
 import dev.quorate.diagnosis.evidence.EndpointEvidence.Identity;

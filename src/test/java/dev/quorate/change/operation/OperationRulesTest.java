@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.change.recovery.FenceCluster;
 import dev.quorate.change.recovery.Recovery;
-import dev.quorate.change.stages.ClusterUp;
-import dev.quorate.change.stages.ReplaceMember;
+import dev.quorate.change.replacement.ReplaceMember;
+import dev.quorate.change.up.ClusterUp;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.cluster.home.KnownCluster;

@@ -3,7 +3,7 @@ package dev.quorate.change.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.change.operation.PlanOptions;
-import dev.quorate.change.stages.ClusterUp;
+import dev.quorate.change.up.ClusterUp;
 import dev.quorate.cluster.home.AppliedJournal;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.JoinedMembers;

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.change.operation.PlanOptions;
+import dev.quorate.change.up.ClusterUp;
 import dev.quorate.change.view.DriftView;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.kernel.plan.PlanReport;

@@ -9,6 +9,7 @@ import dev.quorate.adapter.remote.local.Supervisor;
 import dev.quorate.base.time.Sleeper;
 import dev.quorate.change.step.member.MoveDataAside;
 import dev.quorate.change.step.member.PurgeData;
+import dev.quorate.cluster.start.StorageProblem;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.NodeSettings;
 import dev.quorate.model.nodeconfig.Setting;

@@ -2,6 +2,8 @@ package dev.quorate.cluster.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.cluster.log.LogLine;
+import dev.quorate.cluster.log.LogReason;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

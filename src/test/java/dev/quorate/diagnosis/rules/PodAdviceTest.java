@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.adapter.remote.ExpiredKubelet;
 import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
-import dev.quorate.cluster.node.MemberManifest;
+import dev.quorate.cluster.definition.MemberManifest;
 import dev.quorate.cluster.node.SeparateRestore;
 import dev.quorate.diagnosis.evidence.ExternalManagement;
 import dev.quorate.diagnosis.evidence.KubernetesEvidence;

@@ -3,7 +3,7 @@ package dev.quorate.model.nodeconfig;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
-import dev.quorate.cluster.node.LogReason;
+import dev.quorate.cluster.log.LogReason;
 import dev.quorate.model.nodeconfig.Recommendations.Recommendation;
 import dev.quorate.testing.TestPorts;
 import dev.quorate.testing.Waits;

@@ -3,7 +3,7 @@ package dev.quorate.testing.hosts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.Program;
-import dev.quorate.cluster.node.TextDifference;
+import dev.quorate.cluster.files.TextDifference;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -5,7 +5,7 @@ import dev.quorate.adapter.remote.Containers;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.adapter.remote.ShellScript;
-import dev.quorate.cluster.node.ContainerExit;
+import dev.quorate.cluster.log.ContainerExit;
 import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.HostFact.Kind;
 import dev.quorate.cluster.node.Node;

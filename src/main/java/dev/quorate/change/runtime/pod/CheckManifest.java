@@ -2,7 +2,7 @@ package dev.quorate.change.runtime.pod;
 
 import dev.quorate.adapter.remote.ExpiredKubelet;
 import dev.quorate.adapter.remote.StaticPods;
-import dev.quorate.cluster.node.MemberManifest;
+import dev.quorate.cluster.definition.MemberManifest;
 import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.SeparateRestore;

@@ -1,10 +1,10 @@
 package dev.quorate.change.runtime.pod;
 
-import dev.quorate.cluster.node.MemberManifest;
+import dev.quorate.cluster.definition.MemberManifest;
+import dev.quorate.cluster.files.TextDifference;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.RestartCause;
 import dev.quorate.cluster.node.SettingsEdits;
-import dev.quorate.cluster.node.TextDifference;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.FlagLines;

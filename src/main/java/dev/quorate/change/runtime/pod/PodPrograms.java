@@ -5,7 +5,7 @@ import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.adapter.remote.StaticPods;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.cluster.node.MemberManifest;
+import dev.quorate.cluster.definition.MemberManifest;
 import dev.quorate.cluster.node.MemberPrograms;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.kernel.plan.StepState;

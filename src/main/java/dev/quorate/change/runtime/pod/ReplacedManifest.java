@@ -1,7 +1,7 @@
 package dev.quorate.change.runtime.pod;
 
 import dev.quorate.adapter.remote.StaticPods;
-import dev.quorate.cluster.node.MemberManifest;
+import dev.quorate.cluster.definition.MemberManifest;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.TemporaryFlags;
 import dev.quorate.model.nodeconfig.FlagLines;

@@ -1,10 +1,10 @@
 package dev.quorate.change.runtime.pod;
 
 import dev.quorate.change.step.member.StopMember;
-import dev.quorate.cluster.node.MemberManifest;
+import dev.quorate.cluster.definition.MemberManifest;
+import dev.quorate.cluster.files.TextDifference;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.SeparateRestore;
-import dev.quorate.cluster.node.TextDifference;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;

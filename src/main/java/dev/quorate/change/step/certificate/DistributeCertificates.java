@@ -12,7 +12,7 @@ import dev.quorate.base.files.Sha256;
 import dev.quorate.change.step.host.AccessDifference;
 import dev.quorate.change.step.host.OperatorFiles;
 import dev.quorate.change.step.host.PresentFiles;
-import dev.quorate.cluster.node.AdoptedFile;
+import dev.quorate.cluster.files.AdoptedFile;
 import dev.quorate.cluster.node.NodeFile;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.OtherUsers;

@@ -1,11 +1,11 @@
 package dev.quorate.change.step.host;
 
 import dev.quorate.cluster.node.HostNeeds;
-import dev.quorate.cluster.node.Listeners;
-import dev.quorate.cluster.node.Listeners.Holder;
 import dev.quorate.cluster.node.MemberMove;
 import dev.quorate.cluster.node.Node;
-import dev.quorate.cluster.node.StorageProblem;
+import dev.quorate.cluster.start.Listeners;
+import dev.quorate.cluster.start.Listeners.Holder;
+import dev.quorate.cluster.start.StorageProblem;
 import dev.quorate.kernel.plan.CheckStep;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;

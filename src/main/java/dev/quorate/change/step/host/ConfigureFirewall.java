@@ -1,8 +1,8 @@
 package dev.quorate.change.step.host;
 
 import dev.quorate.adapter.remote.ShellCommand;
-import dev.quorate.cluster.node.Firewall;
-import dev.quorate.cluster.node.FirewallRule;
+import dev.quorate.cluster.firewall.Firewall;
+import dev.quorate.cluster.firewall.FirewallRule;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;

@@ -8,7 +8,7 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.binary.EtcdProgram;
 import dev.quorate.cluster.binary.PackedProgram;
-import dev.quorate.cluster.node.AdoptedFile;
+import dev.quorate.cluster.files.AdoptedFile;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeProgram;
 import dev.quorate.cluster.node.OtherUsers;

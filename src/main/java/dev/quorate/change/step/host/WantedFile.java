@@ -2,7 +2,7 @@ package dev.quorate.change.step.host;
 
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.PresentFile;
-import dev.quorate.cluster.node.TextDifference;
+import dev.quorate.cluster.files.TextDifference;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.RenderedFile;
 import java.nio.charset.StandardCharsets;

@@ -4,7 +4,7 @@ import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.etcd.PeerUrls;
 import dev.quorate.adapter.etcd.Quorum;
-import dev.quorate.cluster.node.MemberIdentity;
+import dev.quorate.cluster.membership.MemberIdentity;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.plan.Step;

@@ -2,7 +2,7 @@ package dev.quorate.change.step.member;
 
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.cluster.node.JoiningMember;
+import dev.quorate.cluster.membership.JoiningMember;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.cluster.node.UsableHints;
 import dev.quorate.kernel.plan.CheckStep;

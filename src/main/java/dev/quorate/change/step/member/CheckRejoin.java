@@ -1,6 +1,6 @@
 package dev.quorate.change.step.member;
 
-import dev.quorate.cluster.node.MemberIdentity;
+import dev.quorate.cluster.membership.MemberIdentity;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.plan.CheckStep;
 import dev.quorate.kernel.plan.StepLabel;

@@ -1,7 +1,7 @@
 package dev.quorate.change.step.member;
 
 import dev.quorate.adapter.etcd.Member;
-import dev.quorate.cluster.node.JoiningMember;
+import dev.quorate.cluster.membership.JoiningMember;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberState;

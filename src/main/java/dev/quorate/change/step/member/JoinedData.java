@@ -8,7 +8,7 @@ import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.base.time.DataTime;
 import dev.quorate.base.time.Polling;
-import dev.quorate.cluster.node.DatabaseWait;
+import dev.quorate.cluster.data.DatabaseWait;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.session.EndpointQuery;

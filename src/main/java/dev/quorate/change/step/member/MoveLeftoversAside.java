@@ -2,7 +2,7 @@ package dev.quorate.change.step.member;
 
 import dev.quorate.change.step.host.Leftovers;
 import dev.quorate.cluster.node.Node;
-import dev.quorate.cluster.node.StorageProblem;
+import dev.quorate.cluster.start.StorageProblem;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.ForwardingStep;
 import dev.quorate.kernel.plan.StepLabel;

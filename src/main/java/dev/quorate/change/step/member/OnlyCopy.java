@@ -7,7 +7,7 @@ import dev.quorate.backup.salvage.LogReplay;
 import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.data.MemberData;
-import dev.quorate.cluster.node.LogReason;
+import dev.quorate.cluster.log.LogReason;
 import dev.quorate.cluster.node.MemberStorage;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;

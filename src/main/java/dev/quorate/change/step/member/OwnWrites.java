@@ -7,7 +7,7 @@ import dev.quorate.adapter.etcd.RangeRequest;
 import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.adapter.remote.ShellCommand;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.cluster.node.MemberIdentity;
+import dev.quorate.cluster.membership.MemberIdentity;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.format.datadir.DataDirectory;

@@ -2,10 +2,10 @@ package dev.quorate.change.step.member;
 
 import dev.quorate.adapter.remote.HostQueries;
 import dev.quorate.adapter.remote.OnDemandHost;
+import dev.quorate.cluster.definition.StartGuard;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.OwnerTask;
-import dev.quorate.cluster.node.StartGuard;
 import dev.quorate.kernel.plan.InformedStep;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;

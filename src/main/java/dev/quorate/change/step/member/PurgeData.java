@@ -1,10 +1,10 @@
 package dev.quorate.change.step.member;
 
 import dev.quorate.adapter.remote.ServiceStatus;
+import dev.quorate.cluster.data.OpenFiles;
 import dev.quorate.cluster.node.MemberStorage;
 import dev.quorate.cluster.node.Node;
-import dev.quorate.cluster.node.OpenFiles;
-import dev.quorate.cluster.node.StorageProblem;
+import dev.quorate.cluster.start.StorageProblem;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;

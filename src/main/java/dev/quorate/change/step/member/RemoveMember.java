@@ -2,8 +2,8 @@ package dev.quorate.change.step.member;
 
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.Member;
-import dev.quorate.cluster.node.JoiningMember;
-import dev.quorate.cluster.node.MemberIdentity;
+import dev.quorate.cluster.membership.JoiningMember;
+import dev.quorate.cluster.membership.MemberIdentity;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.Step;

@@ -1,7 +1,7 @@
 package dev.quorate.change.step.member;
 
+import dev.quorate.cluster.definition.StartGuard;
 import dev.quorate.cluster.node.Node;
-import dev.quorate.cluster.node.StartGuard;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;

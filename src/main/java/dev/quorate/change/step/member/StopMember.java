@@ -5,7 +5,7 @@ import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.adapter.remote.ServiceStatus.State;
 import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.cluster.node.JoiningMember;
+import dev.quorate.cluster.membership.JoiningMember;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.cluster.node.UnitHook;

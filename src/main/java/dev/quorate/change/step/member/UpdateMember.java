@@ -3,7 +3,7 @@ package dev.quorate.change.step.member;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.etcd.PeerUrls;
-import dev.quorate.cluster.node.JoiningMember;
+import dev.quorate.cluster.membership.JoiningMember;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;

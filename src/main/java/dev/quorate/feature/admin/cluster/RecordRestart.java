@@ -7,7 +7,7 @@ import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.step.host.KeepRecord;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.RestartCause;
-import dev.quorate.cluster.node.RestartOrder;
+import dev.quorate.cluster.restart.RestartOrder;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;

@@ -1,11 +1,11 @@
 package dev.quorate.feature.admin.cluster;
 
+import dev.quorate.change.membership.CheckRepairable;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.runner.OperationRunner;
-import dev.quorate.change.stages.CheckRepairable;
-import dev.quorate.change.stages.ClusterUp;
+import dev.quorate.change.up.ClusterUp;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;

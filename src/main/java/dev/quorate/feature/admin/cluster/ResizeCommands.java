@@ -2,7 +2,7 @@ package dev.quorate.feature.admin.cluster;
 
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.runner.MemberChanges;
-import dev.quorate.change.stages.ClusterUp;
+import dev.quorate.change.up.ClusterUp;
 import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.MemberOwner;

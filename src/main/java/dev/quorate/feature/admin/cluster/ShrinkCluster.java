@@ -1,14 +1,14 @@
 package dev.quorate.feature.admin.cluster;
 
+import dev.quorate.change.membership.LeaveStages;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.OperationKind;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.operation.SnapshotTaker;
+import dev.quorate.change.rolling.ReplaceCertificates;
 import dev.quorate.change.stages.ClusterStages;
-import dev.quorate.change.stages.LeaveStages;
 import dev.quorate.change.stages.ObsoleteRules;
-import dev.quorate.change.stages.ReplaceCertificates;
 import dev.quorate.cluster.clients.AddressChange;
 import dev.quorate.cluster.clients.ClientChange;
 import dev.quorate.cluster.home.KnownCluster;

@@ -1,8 +1,8 @@
 package dev.quorate.feature.admin.hosts;
 
 import dev.quorate.adapter.etcd.KnownLogLine;
-import dev.quorate.cluster.node.LogLine;
-import dev.quorate.cluster.node.LogLine.Level;
+import dev.quorate.cluster.log.LogLine;
+import dev.quorate.cluster.log.LogLine.Level;
 import dev.quorate.kernel.output.GoText;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.RowLayout;

@@ -1,6 +1,6 @@
 package dev.quorate.feature.admin.hosts;
 
-import dev.quorate.cluster.node.LogLine;
+import dev.quorate.cluster.log.LogLine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.quorate.feature.admin.member;
 
+import dev.quorate.change.replacement.ReplaceMember;
 import dev.quorate.change.runner.MemberChanges;
-import dev.quorate.change.stages.ReplaceMember;
 import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.MemberOwner;

@@ -1,7 +1,7 @@
 package dev.quorate.feature.data.kv;
 
 import dev.quorate.base.failure.Excerpt;
-import dev.quorate.cluster.node.TextDifference;
+import dev.quorate.cluster.files.TextDifference;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

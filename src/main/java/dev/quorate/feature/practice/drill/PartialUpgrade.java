@@ -5,7 +5,7 @@ import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.OperationContext;
-import dev.quorate.change.stages.VersionStages;
+import dev.quorate.change.rolling.VersionStages;
 import dev.quorate.change.step.member.RestartRules;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.NodeLayout;

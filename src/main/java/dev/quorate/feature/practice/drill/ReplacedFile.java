@@ -1,7 +1,7 @@
 package dev.quorate.feature.practice.drill;
 
 import dev.quorate.adapter.remote.HostFiles;
-import dev.quorate.cluster.node.AdoptedFile;
+import dev.quorate.cluster.files.AdoptedFile;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.TemporaryFlags;

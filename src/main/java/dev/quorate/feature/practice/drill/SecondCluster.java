@@ -2,9 +2,9 @@ package dev.quorate.feature.practice.drill;
 
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.change.step.member.PreventEmptyStart;
+import dev.quorate.cluster.definition.StartGuard;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
-import dev.quorate.cluster.node.StartGuard;
 import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.model.nodeconfig.Setting;

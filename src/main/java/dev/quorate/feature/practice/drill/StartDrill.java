@@ -1,9 +1,9 @@
 package dev.quorate.feature.practice.drill;
 
 import dev.quorate.base.failure.FailureException;
+import dev.quorate.change.membership.SaveSnapshot;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
-import dev.quorate.change.stages.SaveSnapshot;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;

@@ -5,7 +5,7 @@ import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.OperationKind;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.stages.ClusterStages;
-import dev.quorate.change.stages.ClusterUp;
+import dev.quorate.change.up.ClusterUp;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanDetail;
 import dev.quorate.kernel.plan.PlanReport;

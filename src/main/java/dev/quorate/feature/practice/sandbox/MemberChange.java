@@ -3,7 +3,7 @@ package dev.quorate.feature.practice.sandbox;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.OperationKind;
-import dev.quorate.change.stages.ClusterUp;
+import dev.quorate.change.up.ClusterUp;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.guard.Risk;

@@ -13,7 +13,7 @@ import dev.quorate.adapter.x509.KeyEncoding;
 import dev.quorate.adapter.x509.KeyedCertificate;
 import dev.quorate.adapter.x509.Subject;
 import dev.quorate.backup.snapshot.RestoreRequest;
-import dev.quorate.cluster.node.LogReason;
+import dev.quorate.cluster.log.LogReason;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -9,7 +9,7 @@ import dev.quorate.change.step.member.MoveLeftoversAside;
 import dev.quorate.cluster.node.HostNeeds;
 import dev.quorate.cluster.node.MemberStorage;
 import dev.quorate.cluster.node.NodeLayout;
-import dev.quorate.cluster.node.StorageProblem;
+import dev.quorate.cluster.start.StorageProblem;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.ClusterSpec;

@@ -3,8 +3,8 @@ package dev.quorate.change.step.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.remote.ShellScript;
-import dev.quorate.cluster.node.Firewall;
-import dev.quorate.cluster.node.FirewallRule;
+import dev.quorate.cluster.firewall.Firewall;
+import dev.quorate.cluster.firewall.FirewallRule;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.FirewallSpec.Kind;

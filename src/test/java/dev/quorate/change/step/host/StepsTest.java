@@ -23,7 +23,7 @@ import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeDirectory;
 import dev.quorate.cluster.node.NodeFile;
 import dev.quorate.cluster.node.OtherForms;
-import dev.quorate.cluster.node.StorageProblem;
+import dev.quorate.cluster.start.StorageProblem;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.ResponseHeader;
-import dev.quorate.cluster.node.JoiningMember;
+import dev.quorate.cluster.membership.JoiningMember;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.testing.FakeCluster;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.quorate.change.step.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
-import dev.quorate.cluster.node.JoiningMember;
+import dev.quorate.cluster.membership.JoiningMember;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.NodeSettings;

@@ -5,7 +5,7 @@ import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.base.time.Polling;
 import dev.quorate.cluster.binary.InstalledEtcd;
-import dev.quorate.cluster.node.JoiningMember;
+import dev.quorate.cluster.membership.JoiningMember;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.model.nodeconfig.ConfigurationForm;

@@ -7,7 +7,7 @@ import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.ssh.SshQuestions;
 import dev.quorate.change.operation.PlanOptions;
-import dev.quorate.change.stages.ClusterUp;
+import dev.quorate.change.up.ClusterUp;
 import dev.quorate.kernel.plan.PlanListener;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.spec.ClusterSpec;

@@ -7,7 +7,7 @@ import dev.quorate.adapter.remote.ssh.SshLimits;
 import dev.quorate.adapter.remote.ssh.SshQuestions;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.operation.PlanOptions;
-import dev.quorate.change.stages.ClusterUp;
+import dev.quorate.change.up.ClusterUp;
 import dev.quorate.kernel.plan.PlanListener;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.StepOutcome;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.adapter.remote.ssh.SshQuestions;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.runner.OperationRunner;
-import dev.quorate.change.stages.ClusterUp;
+import dev.quorate.change.up.ClusterUp;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.kernel.plan.PlanListener;
 import dev.quorate.model.spec.ClusterSpec;

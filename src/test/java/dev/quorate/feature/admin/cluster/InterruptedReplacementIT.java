@@ -9,7 +9,7 @@ import dev.quorate.adapter.etcd.Membership;
 import dev.quorate.adapter.etcd.PeerUrls;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.PlanOptions;
-import dev.quorate.change.stages.ReplaceMember;
+import dev.quorate.change.replacement.ReplaceMember;
 import dev.quorate.change.step.member.MoveLeader;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.KnownCluster;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.change.operation.PlanOptions;
-import dev.quorate.change.stages.ClusterUp;
+import dev.quorate.change.up.ClusterUp;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.ConfigurationSpec;
 import dev.quorate.model.spec.ConfigurationSpec.Form;

@@ -8,7 +8,7 @@ import dev.quorate.adapter.etcd.grpc.GrpcClients;
 import dev.quorate.adapter.remote.ssh.SshQuestions;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.runner.OperationRunner;
-import dev.quorate.change.stages.ClusterUp;
+import dev.quorate.change.up.ClusterUp;
 import dev.quorate.kernel.plan.Obstacles;
 import dev.quorate.kernel.plan.PlanListener;
 import dev.quorate.kernel.plan.PlanReport;

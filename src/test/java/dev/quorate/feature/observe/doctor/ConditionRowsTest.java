@@ -2,8 +2,8 @@ package dev.quorate.feature.observe.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.cluster.node.LogLine;
-import dev.quorate.cluster.node.RecentErrors;
+import dev.quorate.cluster.log.LogLine;
+import dev.quorate.cluster.log.RecentErrors;
 import dev.quorate.cluster.node.RunReports;
 import dev.quorate.diagnosis.check.CheckOutcome;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;

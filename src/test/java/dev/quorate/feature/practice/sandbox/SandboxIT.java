@@ -12,7 +12,7 @@ import dev.quorate.adapter.etcd.grpc.GrpcClients;
 import dev.quorate.adapter.remote.ServiceStatus.State;
 import dev.quorate.base.environment.UserHome;
 import dev.quorate.change.operation.PlanOptions;
-import dev.quorate.change.stages.ClusterUp;
+import dev.quorate.change.up.ClusterUp;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.records.RevisionRecord;

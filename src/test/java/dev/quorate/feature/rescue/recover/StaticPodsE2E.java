@@ -2,7 +2,7 @@ package dev.quorate.feature.rescue.recover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorate.cluster.node.MemberManifest;
+import dev.quorate.cluster.definition.MemberManifest;
 import dev.quorate.testing.hosts.AdoptedNodes;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;

@@ -2,11 +2,11 @@ package dev.quorate.feature.admin.cluster.upgrade;
 
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdVersion;
+import dev.quorate.change.membership.SaveSnapshot;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.SnapshotTaker;
-import dev.quorate.change.stages.SaveSnapshot;
-import dev.quorate.change.stages.VersionStages;
+import dev.quorate.change.rolling.VersionStages;
 import dev.quorate.change.step.member.RestartRules;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.RunningCluster;

@@ -2,8 +2,8 @@ package dev.quorate.feature.rescue.recover.plan;
 
 import dev.quorate.change.kubernetes.ApiServers;
 import dev.quorate.change.recovery.RebuildMember;
+import dev.quorate.change.replacement.ReplaceMember;
 import dev.quorate.change.runner.MemberChanges;
-import dev.quorate.change.stages.ReplaceMember;
 import dev.quorate.change.step.member.OwnWrites;
 import dev.quorate.change.view.PlanHash;
 import dev.quorate.cluster.home.ClusterChoice;
