@@ -12,10 +12,12 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.Timeout;
 
 /** One cluster goes through a {@link History}. A seed that is divisible by three runs on hosts with SSH aliases, the others on processes. */
 @Tag("hosts")
 @Tag("long")
+@Timeout(40 * 60)
 class ClusterHistoriesIT {
 
     private final AtomicInteger sets = new AtomicInteger();
