@@ -187,6 +187,12 @@ public record ClusterDraft(KnownCluster cluster) {
         return take(_ -> true);
     }
 
+    /** For a restore: all edits. An unfinished recovery keeps its version and options, with which members may already run. */
+    public KnownCluster takeForRestore() {
+        boolean unfinished = Files.exists(cluster.clusterDirectory().recovery());
+        return take(path -> !unfinished || !(path.isIn("etcd") || path.isTuning()));
+    }
+
     /** For a command that names {@code member}, which only the draft may have. */
     public KnownCluster takeIfNew(String member) {
         return cluster.spec().member(member).isPresent() ? cluster : take(path -> path.isIn("members", member));

@@ -106,6 +106,16 @@ class ClusterDraftTest {
     }
 
     @Test
+    void anUnfinishedRestoreKeepsItsOptions() throws IOException {
+        KnownCluster cluster = beside(moved() + LIMIT);
+        assertThat(cluster.draft().takeForRestore().document().text()).isEqualTo(moved() + LIMIT);
+
+        Files.writeString(cluster.clusterDirectory().recovery(), "");
+
+        assertThat(cluster.draft().takeForRestore().document().text()).isEqualTo(moved());
+    }
+
+    @Test
     void anUnattendedRepairTakesNothing() throws IOException {
         ClusterDraft draft = beside(moved()).draft();
 

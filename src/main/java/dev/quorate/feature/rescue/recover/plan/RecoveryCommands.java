@@ -158,7 +158,7 @@ record RecoveryCommands(SharedServices shared, ClusterChoice choice) implements 
     }
 
     private void restore(Invocation invocation) throws Exception {
-        KnownCluster cluster = onNewHosts(invocation, ClusterDraft::takeAll);
+        KnownCluster cluster = onNewHosts(invocation, ClusterDraft::takeForRestore);
         Recovery recovery = recovery(invocation, cluster);
         var readers = new RestoreSource.Readers(cluster, recovery.members(cluster.spec()));
         try (var restore = new RestoreCluster(
