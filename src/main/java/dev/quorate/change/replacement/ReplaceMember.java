@@ -164,11 +164,7 @@ public record ReplaceMember(
         HostPreparation preparation = new HostPreparation(joining, stages);
         List<Stage> install = cluster.inspectedTogether(
                 Stage.sequence(preparation.onHostsForRepair(), List.of(stages.installTools()), update(staying)));
-        Step rejoin = new CheckRejoin(
-                new JoiningMember(cluster.layout(old, State.NEW).node()),
-                cluster.etcd(cluster.currentBut(member.name())),
-                !isolation.isEmpty(),
-                ownWrites);
+        Step rejoin = checkRejoin(cluster, !isolation.isEmpty(), ownWrites);
         return Stage.sequence(
                 cluster.inspectedTogether(Stage.sequence(
                         List.of(
@@ -189,6 +185,14 @@ public record ReplaceMember(
                         stages.parkFormerData()),
                 install,
                 afterLeaving(cluster, stages.joinMembers()));
+    }
+
+    private Step checkRejoin(OperationContext cluster, boolean isolated, OwnWrites ownWrites) {
+        return new CheckRejoin(
+                new JoiningMember(cluster.layout(old, State.NEW).node()),
+                cluster.etcd(cluster.currentBut(member.name())),
+                isolated,
+                ownWrites);
     }
 
     /** From here on, the cluster file has the member where it is to be, so {@code cluster up} can complete the replacement. */

@@ -60,9 +60,9 @@ class OperationRulesTest {
             feature.practice.drill.StartDrill
             change.certificate.AddAuthority
             change.runner.ShareJournal
-            change.stages.StartStoppedMembers
-            change.stages.ReplaceMember
-            change.stages.TurnOnTls
+            change.up.StartStoppedMembers
+            change.replacement.ReplaceMember
+            change.tls.TurnOnTls
             change.kubernetes.KubeadmRenewal
             change.recovery.AbortRecovery
             change.recovery.ForceInPlace

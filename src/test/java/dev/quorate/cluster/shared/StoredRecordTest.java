@@ -27,7 +27,8 @@ class StoredRecordTest {
 
     static final Path FORMAT_1 = Path.of("src/test/resources/dev/quorate/releases/shared-record/format-1");
 
-    private static final Path CLUSTERS = Path.of("src/test/resources/dev/quorate/releases/8ad4b232/home/clusters");
+    private static final Path CLUSTERS =
+            Path.of("src/test/resources/dev/quorate/releases/8ad4b232", "home", "clusters");
 
     @TempDir
     private Path home;

@@ -125,8 +125,8 @@ class FindingCommandsTest {
 
     @Test
     void theHelpAndTheManualPageListEveryVariableOfQuorate() throws IOException {
-        Set<String> internal =
-                Set.of("QUORATE_CLASSES", "QUORATE_MAIN", "QUORATE_ETCD_ARCHITECTURE", "QUORATE_ETCD_FROM");
+        Set<String> internal = Set.of(
+                "QUORATE_CLASSES", "QUORATE_MAIN", "QUORATE_MARK", "QUORATE_ETCD_ARCHITECTURE", "QUORATE_ETCD_FROM");
         Set<String> variables = new TreeSet<>();
         try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
             for (Path file : Stream.concat(files.filter(Files::isRegularFile), Stream.of(Path.of("scripts/quorate")))
