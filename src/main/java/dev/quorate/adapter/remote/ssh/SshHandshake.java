@@ -84,6 +84,9 @@ final class SshHandshake {
         private final Duration limit;
         private volatile boolean reached;
 
+        /** sshj's reading thread may end the connection first. The connecting thread is then not told why. */
+        private volatile @Nullable String reason;
+
         private HandshakeLimit(Duration limit) {
             this.limit = limit;
         }
@@ -91,6 +94,7 @@ final class SshHandshake {
         /** Watches {@code client} until this limit is closed. */
         static HandshakeLimit over(SSHClient client, Duration limit) {
             var watch = new HandshakeLimit(limit);
+            client.getTransport().setDisconnectListener((_, message) -> watch.reason = message);
             Daemons.start("ssh handshake limit", () -> watch.await(client));
             return watch;
         }
@@ -110,6 +114,10 @@ final class SshHandshake {
         IOException explain(Exception thrown) {
             if (reached) {
                 return new HandshakeTimeoutException(limit, thrown);
+            }
+            var ofReader = new IOException(reason, thrown);
+            if (ConnectFailure.lacksAlgorithm(ofReader)) {
+                return ofReader;
             }
             return thrown instanceof IOException broken
                     ? broken
