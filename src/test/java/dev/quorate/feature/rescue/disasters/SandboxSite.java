@@ -87,7 +87,8 @@ final class SandboxSite implements Site {
     }
 
     @Override
-    public void readdress(String member) {
+    public void readdress(String member) throws IOException {
+        setReachable(member, false); // no host answers at the old address
         hosts.merge(member, 10, Integer::sum);
     }
 
