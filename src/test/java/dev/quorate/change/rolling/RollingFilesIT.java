@@ -191,6 +191,8 @@ class RollingFilesIT {
         assertThat(file).content().contains("max-txn-ops: 321");
         assertThat(configurations()).allMatch(text -> text.contains("max-txn-ops: 321"));
         set(Setting.ofFlag("max-txn-ops").orElseThrow(), "321");
+        // The earlier runs have written this file, which would now undo the option.
+        Files.delete(cluster.known().document().file());
         remember();
         assertThat(cluster.up().changes()).isZero();
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.change.operation.PlanOptions;
 import dev.quorate.change.up.ClusterUp;
@@ -85,7 +86,12 @@ class EmptyStartIT {
                 defaults.options());
     }
 
-    private void forget() throws IOException {
+    private void forget() throws IOException, InterruptedException {
+        // With the shared record, this home would join the cluster again.
+        for (String member : List.of("etcd1", "etcd2", "etcd3")) {
+            Host host = node(member).host();
+            host.files().delete(host.root().resolve("var/lib/quorate-etcd/shared"));
+        }
         Files.delete(cluster.known().clusterDirectory().joined());
         Files.delete(cluster.known().clusterDirectory().identity());
     }

@@ -153,6 +153,10 @@ public final class EtcdServer {
     /** As {@code kill -STOP}: the kernel still accepts connections, nobody answers. */
     public void freeze() {
         signal("STOP");
+        // On a busy machine, its threads run on until one of them has received the signal.
+        Waits.await("etcd " + name + " is frozen")
+                .until(() -> Files.readString(Path.of("/proc", String.valueOf(pid()), "status"))
+                        .contains("State:\tT"));
     }
 
     public void thaw() {

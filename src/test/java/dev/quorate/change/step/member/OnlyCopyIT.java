@@ -23,6 +23,7 @@ import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -41,13 +42,14 @@ class OnlyCopyIT {
         cluster = LocalCluster.of(directory, 1);
         cluster.up();
         node = cluster.layout("etcd1").node();
+        var written = new AtomicLong();
         try (var client = new IndependentClient(cluster.settings())) {
             for (int i = 0; i < 10; i++) {
-                client.put("key" + i, "v".repeat(2000) + "end" + i);
+                written.set(client.put("key" + i, "v".repeat(2000) + "end" + i).getRevision());
             }
         }
         Waits.await("the keys are in the database")
-                .until(() -> node.readData().orElseThrow().revision() > 10);
+                .until(() -> node.readData().orElseThrow().revision() >= written.get());
         node.services().kill(node.service());
         Waits.await("the member is dead").until(() -> node.state() == State.DEAD);
     }

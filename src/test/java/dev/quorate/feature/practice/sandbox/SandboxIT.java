@@ -124,7 +124,9 @@ class SandboxIT {
     }
 
     private PlanReport preview() {
-        return console.operations().preview().of(console.sandbox().required(), new ClusterUp(PlanOptions.NONE));
+        return console.operations()
+                .preview()
+                .of(console.sandbox().required().draft().takeAll(), new ClusterUp(PlanOptions.NONE));
     }
 
     @Test

@@ -6,6 +6,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.Timeout;
 
 /** {@code recover} is followed literally after generated faults of processes on this machine. */
 class GeneratedDisastersIT {
@@ -16,6 +17,7 @@ class GeneratedDisastersIT {
             Integer.getInteger("together", 8),
             (scenario, home) -> new SandboxSite(Lab.clusterIn(home), scenario.members()));
 
+    @Timeout(15 * 60) // the seeds run at the same time, so the first test waits for several
     @TestFactory
     Stream<DynamicTest> fixedSeeds() {
         return seeds.tests(SeedList.chosen("37,44,47,48,50,54,57,59"));

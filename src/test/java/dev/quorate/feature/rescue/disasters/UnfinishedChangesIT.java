@@ -7,6 +7,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.Timeout;
 
 /** An operation stops halfway, something else happens, {@code recover} is followed literally, and then the operation is ended. */
 class UnfinishedChangesIT {
@@ -18,6 +19,7 @@ class UnfinishedChangesIT {
             Integer.getInteger("together", 3),
             (_, home) -> new SandboxSite(Lab.clusterIn(home), List.of("etcd1", "etcd2", "etcd3", Halfway.FOURTH)));
 
+    @Timeout(15 * 60) // the seeds run at the same time, so the first test waits for several
     @TestFactory
     Stream<DynamicTest> fixedSeeds() {
         return seeds.tests(SeedList.chosen("16,5,6,10,24,26"));
