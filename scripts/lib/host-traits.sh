@@ -1,7 +1,7 @@
 # Makes the ordinary test hosts differ, as production hosts do. To be sourced by testhosts, whose functions it uses.
 #
 #   etcd2  has uutils and sudo-rs, as Ubuntu 26.04
-#   etcd3  is hardened: the login shell is tcsh and prints a greeting, and sshd forbids forwarding
+#   etcd3  is hardened: sshd forbids forwarding, and all users but root have tcsh, which prints a greeting
 # shellcheck shell=bash
 
 # Raised when what is made here changes, so that older layers are not used.
@@ -67,7 +67,8 @@ make_hardened_layer() {
     unpack_packages "$lists" "$work/tcsh" tcsh
     mkdir -p "$layer"/{usr/bin,etc/ssh/sshd_config.d}
     cp "$(find "$work/tcsh" -type f -path '*/bin/tcsh')" "$layer/usr/bin"
-    sed 's,:/bin/bash$,:/usr/bin/tcsh,' "$base/etc/passwd" >"$layer/etc/passwd"
+    # Tests build clusters by hand as root, with scp and with lines for sh.
+    sed '/^root:/!s,:/bin/bash$,:/usr/bin/tcsh,' "$base/etc/passwd" >"$layer/etc/passwd"
     { cat "$base/etc/shells" && echo /usr/bin/tcsh; } >"$layer/etc/shells"
     echo 'echo "Authorized use only."' >"$layer/etc/csh.cshrc"
     echo 'DisableForwarding yes' >"$layer/etc/ssh/sshd_config.d/hardened.conf"
