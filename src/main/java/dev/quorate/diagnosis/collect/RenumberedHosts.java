@@ -16,7 +16,7 @@ record RenumberedHosts(EvidenceCollector collector) {
     ClusterEvidence collect(AssessedCluster cluster, Depth depth) throws InterruptedException {
         ClusterEvidence applied = collector.of(cluster, depth);
         List<String> drafted = applied.members().stream()
-                .filter(member -> member.unread().isPresent())
+                .filter(member -> member.host().isEmpty())
                 .map(MemberEvidence::name)
                 .filter(name ->
                         cluster.known().filter(known -> hasNewHost(known, name)).isPresent())
