@@ -112,6 +112,30 @@ class UnusualHostScriptsTest {
                 .containsExactly("closed " + real);
     }
 
+    /** A member that fails at every start listens for a moment each time. */
+    @Test
+    void aListenerThatHasEndedIsNotListed() throws Exception {
+        install("find", "echo /proc/%d/fd/3".formatted(Integer.MAX_VALUE));
+
+        assertThat(run("listening-processes", 1)).isEmpty();
+    }
+
+    /** Linux gives the same local port to connections with different destinations. */
+    @Test
+    void aClientIsNotMistakenForAnotherUserOfItsPort() throws Exception {
+        install("etcd_writing", "echo 7");
+        install("sockets_beside", """
+            echo '0 0 127.0.0.1:2379 127.0.0.1:40000 users:(("etcd",pid=7,fd=9))'
+            echo '0 0 127.0.0.1:40000 127.0.0.1:2379 users:(("patroni",pid=8,fd=9))'
+            echo '0 0 127.0.0.1:40000 127.0.0.1:5432 users:(("psql",pid=9,fd=9))'
+            echo '0 0 127.0.0.1:40000 127.0.0.2:2380 users:(("etcd",pid=7,fd=10))'
+            echo '0 0 [::ffff:127.0.0.1]:2379 [::ffff:127.0.0.1]:40002 users:(("etcd",pid=7,fd=11))'
+            echo '0 0 127.0.0.1:40002 127.0.0.1:2379 users:(("etcd",pid=7,fd=12))'
+            """);
+
+        assertThat(run("list-clients", 7, real, 2379)).containsExactly("client 127.0.0.1 40000 patroni");
+    }
+
     private void install(String tool, String text) throws IOException {
         Path file = Files.writeString(directory.resolve(tool), "#!/bin/sh\n" + text + "\n");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));

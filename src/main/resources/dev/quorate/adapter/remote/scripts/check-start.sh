@@ -260,7 +260,7 @@ if [ "$isolated" = false ] && [ -n "$data" ] && inode=$(stat -L -c %i -- "$db" 2
     [ -r /proc/locks ] || echo "unchecked the lock on its database, because /proc/locks cannot be read"
     awk -v end=":$inode\$" '$2 == "FLOCK" && $4 == "WRITE" && $6 ~ end { print $5 }' /proc/locks | while read -r holder; do
         if ! is_own "$holder" && [ -n "$(find -L "/proc/$holder/fd" -maxdepth 1 -samefile "$db" 2>/dev/null)" ]; then
-            echo "locked $holder ($(cat "/proc/$holder/comm"))"
+            if name=$(cat "/proc/$holder/comm" 2>/dev/null); then echo "locked $holder ($name)"; fi
         fi
     done
 fi

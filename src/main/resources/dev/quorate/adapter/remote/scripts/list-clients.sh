@@ -20,18 +20,19 @@ is_tunnel() {
     esac
 }
 
-# etcd's JSON gateway connects to etcd itself.
+# etcd's JSON gateway connects to etcd itself. Only both ends identify a connection, because others may have the same local port.
 printf '%s\n' "$sockets" | awk -v own="pid=$etcd," -v ports=" $3 " '
     {
         users = $0; gsub(/\[::ffff:|\[|\]/, ""); port = $3; sub(/.*:/, "", port)
-        if (index(users, own) && index(ports, " " port " ")) accepted[$4] = 1
-        else if (index(users, own)) gateway[$3] = 1
-        else if (split(users, quoted, "\"") > 2 && match(users, /pid=[0-9]+/)) owner[$3] = substr(users, RSTART + 4, RLENGTH - 4) " " quoted[2]
+        if (index(users, own) && index(ports, " " port " ")) accepted[$4, $3] = $4
+        else if (index(users, own)) gateway[$3, $4] = 1
+        else if (split(users, quoted, "\"") > 2 && match(users, /pid=[0-9]+/)) owner[$3, $4] = substr(users, RSTART + 4, RLENGTH - 4) " " quoted[2]
     }
     END {
-        for (peer in accepted) if (!(peer in gateway)) {
+        for (ends in accepted) if (!(ends in gateway)) {
+            peer = accepted[ends]
             match(peer, /:[0-9]+$/)
-            print substr(peer, 1, RSTART - 1), substr(peer, RSTART + 1), owner[peer]
+            print substr(peer, 1, RSTART - 1), substr(peer, RSTART + 1), owner[ends]
         }
     }' |
     while read -r address port process program; do

@@ -5,6 +5,8 @@ for inode; do
     [ -n "$held" ] || continue
     pid=${held#/proc/}
     pid=${pid%%/*}
-    unit=$(grep -o '[^/]*\.service$' "/proc/$pid/cgroup" | tail -n 1)
-    echo "$pid ${unit:-.} $(cat "/proc/$pid/comm")"
+    unit=$(grep -os '[^/]*\.service$' "/proc/$pid/cgroup" | tail -n 1)
+    name=$(cat "/proc/$pid/comm" 2>/dev/null)
+    # A process that has ended meanwhile may already have lost its unit and its name.
+    if [ -L "$held" ]; then echo "$pid ${unit:-.} $name"; fi
 done
