@@ -217,12 +217,12 @@ public record ClusterCertificates(ClusterSpec spec) {
 
     /** The certificate and key that {@code member} uses for clients. */
     public Pair server(NodeSpec member) {
-        return pair(member, SERVER, PortSettings.CLIENTS);
+        return pair(plan().requests(), member, SERVER, PortSettings.CLIENTS);
     }
 
     /** The certificate and key that {@code member} uses for its peers. */
     public Pair peer(NodeSpec member) {
-        return pair(member, PEER, PortSettings.PEERS);
+        return pair(plan().requests(), member, PEER, PortSettings.PEERS);
     }
 
     /** The certificate of the client called {@code name} on the host of {@code member}. */
@@ -235,8 +235,9 @@ public record ClusterCertificates(ClusterSpec spec) {
                 .orElseThrow(() -> new IllegalStateException("no client certificate " + name));
     }
 
-    private Pair pair(NodeSpec member, Set<CertificateProfile> profiles, PortSettings port) {
-        Pair standard = plan().requests().stream()
+    private Pair pair(
+            List<CertificateRequest> requests, NodeSpec member, Set<CertificateProfile> profiles, PortSettings port) {
+        Pair standard = requests.stream()
                 .filter(request -> profiles.contains(request.profile()) && belongsTo(request, member))
                 .map(request -> target(request, member))
                 .findFirst()
@@ -265,8 +266,11 @@ public record ClusterCertificates(ClusterSpec spec) {
 
     /** {@code settings} with the certificates of {@code member}. */
     NodeSettings applyTo(NodeSettings settings, NodeSpec member) {
+        List<CertificateRequest> requests = plan().requests();
+        Pair server = pair(requests, member, SERVER, PortSettings.CLIENTS);
+        Pair peer = pair(requests, member, PEER, PortSettings.PEERS);
         NodeSettings forClients =
-                PortSettings.CLIENTS.applyTo(settings, spec.tls().clients(), server(member), authority());
-        return PortSettings.PEERS.applyTo(forClients, spec.tls().peers(), peer(member), peerAuthority());
+                PortSettings.CLIENTS.applyTo(settings, spec.tls().clients(), server, authority());
+        return PortSettings.PEERS.applyTo(forClients, spec.tls().peers(), peer, peerAuthority());
     }
 }
