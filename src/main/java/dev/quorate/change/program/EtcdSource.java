@@ -39,7 +39,7 @@ public final class EtcdSource {
     private static final String MEMBER = "etcd";
 
     /** The architectures that etcd is released for, as its file names spell them. */
-    private static final List<String> ARCHITECTURES = List.of("amd64", "arm64", "ppc64le", "s390x");
+    public static final List<String> ARCHITECTURES = List.of("amd64", "arm64", "ppc64le", "s390x");
 
     private final EtcdSpec spec;
     private final EtcdBinaries binaries;

@@ -62,4 +62,9 @@ public interface ForwardingStep extends Step {
     default boolean isPausePoint() {
         return wrapped().isPausePoint();
     }
+
+    @Override
+    default Optional<StepState.Blocked> missingInput() throws InterruptedException {
+        return wrapped().missingInput();
+    }
 }

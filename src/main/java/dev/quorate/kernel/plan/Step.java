@@ -40,6 +40,11 @@ public interface Step {
         return Optional.empty();
     }
 
+    /** What is missing, if the state is still {@link StepState.UnknownUntil} although the earlier steps have run. */
+    default Optional<StepState.Blocked> missingInput() throws InterruptedException {
+        return Optional.empty();
+    }
+
     /** Whether {@code apply} changes anything. False for a step that only waits. */
     default boolean changes() {
         return true;

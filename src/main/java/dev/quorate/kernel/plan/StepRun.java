@@ -116,7 +116,11 @@ final class StepRun {
 
     private StepOutcome applied(StepState open, StepGate gate) throws InterruptedException {
         if (open instanceof StepState.UnknownUntil later) {
-            return failed(open, OperatorException.of(ExitCode.ERROR, stillOpen(later)));
+            return failed(
+                    open,
+                    step.missingInput()
+                            .map(StepState.Blocked::failure)
+                            .orElseGet(() -> OperatorException.of(ExitCode.ERROR, stillOpen(later))));
         }
         if (checkpoint.heldUp()) {
             return takeTo(state -> applied(state, gate));

@@ -128,6 +128,17 @@ public final class DistributeCertificates extends InformedStep<PresentFiles> {
         return refusal.isPresent() ? refusal.get() : replacing(different, present, issued);
     }
 
+    @Override
+    public Optional<StepState.Blocked> missingInput() {
+        return files.stream()
+                .map(NodeFile::source)
+                .filter(file -> !Files.exists(file))
+                .findFirst()
+                .map(file -> new StepState.Blocked(
+                        file + " does not exist on this machine",
+                        "copy that file from the machine that has issued the certificates"));
+    }
+
     /** Why the files of this machine would lock out clients, or bring back what was retired. */
     private Optional<StepState.Blocked> harm(PresentFiles present) throws InterruptedException {
         Optional<StepState.Blocked> outdated = newer.flatMap(NewerFiles::refusal);

@@ -81,6 +81,11 @@ public final class InstallBinaries extends InformedStep<List<NodeProgram>> {
     }
 
     @Override
+    public Optional<StepState.Blocked> missingInput() throws InterruptedException {
+        return missingSource(node, programs);
+    }
+
+    @Override
     public StepLabel label() {
         return new StepLabel(title, node.host().name());
     }
@@ -139,6 +144,18 @@ public final class InstallBinaries extends InformedStep<List<NodeProgram>> {
             }
         }
         return Optional.empty();
+    }
+
+    static Optional<StepState.Blocked> missingSource(Node node, List<NodeProgram> programs)
+            throws InterruptedException {
+        String architecture = node.host().facts().releaseArchitecture();
+        return programs.stream()
+                .map(program -> program.source().of(architecture).file())
+                .filter(file -> !Files.exists(file))
+                .findFirst()
+                .map(file -> new StepState.Blocked(
+                        file + " does not exist on this machine",
+                        "put that binary there, or correct etcd.source or etcd.programs in the cluster file"));
     }
 
     /** Whether the member's etcd, if it is one of {@code programs}, is the version it should be. None of them may be missing. */

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Gives a member that is a process of this machine its own etcd program, as a hard link if the file system allows it, else as
@@ -22,6 +23,11 @@ record LinkBinaries(String title, Node node, List<NodeProgram> programs, Version
 
     LinkBinaries {
         programs = List.copyOf(programs);
+    }
+
+    @Override
+    public Optional<StepState.Blocked> missingInput() throws InterruptedException {
+        return InstallBinaries.missingSource(node, programs);
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.HostFacts;
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.program.PrepareProgram;
 import dev.quorate.change.runtime.systemd.RemoveService;
 import dev.quorate.change.runtime.systemd.WriteUnit;
 import dev.quorate.change.step.member.WriteNodeConfig;
@@ -16,6 +17,10 @@ import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.cluster.node.NodeProgram;
 import dev.quorate.cluster.node.OtherForms;
 import dev.quorate.kernel.plan.Change;
+import dev.quorate.kernel.plan.Plan;
+import dev.quorate.kernel.plan.PlanListener;
+import dev.quorate.kernel.plan.PlanRunner;
+import dev.quorate.kernel.plan.Stage;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.ClusterSpec;
@@ -29,6 +34,7 @@ import dev.quorate.model.spec.file.ClusterDocument;
 import dev.quorate.testing.FakeHost;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -232,6 +238,17 @@ class HostStepsTest {
 
         assertThat(InstallBinaries.of(layout.node(), List.of(missing)).inspect())
                 .isEqualTo(StepState.unknownUntil("fetch binaries"));
+    }
+
+    @Test
+    void aRunNamesTheProgramThatNoStepHasFetched(@TempDir Path here) {
+        NodeProgram missing = new NodeProgram(
+                new ProgramChoice(_ -> here.resolve("none"), here), Path.of("/usr/local/bin/etcd"), FileAccess.PROGRAM);
+        Step install = InstallBinaries.of(layout.node(), List.of(missing));
+        Plan plan = Plan.ofCommand("cluster upgrade", List.of(Stage.of(new PrepareProgram(install, install))));
+
+        assertThatThrownBy(() -> new PlanRunner(Clock.systemUTC(), 1).run(plan, PlanListener.NONE))
+                .hasMessageContaining(here.resolve("none") + " does not exist on this machine");
     }
 
     @Test

@@ -94,7 +94,7 @@ public record UpgradeCommands(
             requireDirection(from, target, direction);
             List<EtcdVersion> ladder = running.accepts(target) ? List.of(target) : UpgradePath.between(from, target);
             new VersionRunner(new RollingChange(operations.get(), order), order.rules(invocation), direction, snapshots)
-                    .run(invocation, cluster, from, ladder);
+                    .run(invocation, cluster, from, new VersionedFile(cluster).available(ladder));
         }
     }
 

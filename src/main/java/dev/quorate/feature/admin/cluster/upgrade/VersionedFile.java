@@ -4,9 +4,14 @@ import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.program.EtcdSource;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.model.spec.EtcdSpec.Source;
 import dev.quorate.model.spec.file.ClusterText;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Sets another version of etcd in a cluster file. */
@@ -32,7 +37,8 @@ record VersionedFile(KnownCluster cluster) {
         if (!(cluster.spec().etcd().source() instanceof Source.File(var path))) {
             return cluster.with(text -> withVersion(text, version));
         }
-        if (!path.toString().contains(old)) {
+        Optional<Source.File> source = sourceOf(version);
+        if (source.isEmpty()) {
             throw OperatorException.of(
                     ExitCode.INVALID_INPUT,
                     "the cluster file installs etcd from %s, so the location of version %s is unknown"
@@ -41,8 +47,48 @@ record VersionedFile(KnownCluster cluster) {
                                     .formatted(version))
                             .thenRepeat());
         }
-        String source = path.toString().replace(old, version.toString());
-        return cluster.with(text -> withVersion(text, version).with("etcd", "source", source));
+        return cluster.with(text -> withVersion(text, version)
+                .with("etcd", "source", source.get().path().toString()));
+    }
+
+    /**
+     * {@code versions} as this machine can install them. Nothing is downloaded if the programs come from a path, so each version on the way
+     * becomes the newest patch release that is there.
+     *
+     * @throws OperatorException if one is missing, so that the cluster is not left at a version in between
+     */
+    List<EtcdVersion> available(List<EtcdVersion> versions) {
+        return versions.stream()
+                .map(version -> newestPresent(version, version.equals(versions.getLast()) ? version.patch() : 0))
+                .toList();
+    }
+
+    private EtcdVersion newestPresent(EtcdVersion wanted, int oldestPatch) {
+        for (int patch = wanted.patch(); patch >= oldestPatch; patch--) {
+            var version = new EtcdVersion(wanted.major(), wanted.minor(), patch);
+            if (sourceOf(version).map(VersionedFile::exists).orElse(true)) {
+                return version;
+            }
+        }
+        throw OperatorException.of(
+                ExitCode.ERROR,
+                "etcd %s would be installed from %s, which does not exist on this machine"
+                        .formatted(wanted, sourceOf(wanted).orElseThrow().path()),
+                Hint.fix("put that version there, or set etcd.source to release in the cluster file")
+                        .thenRepeat());
+    }
+
+    /** Empty unless the programs come from a path that contains their version. */
+    private Optional<Source.File> sourceOf(EtcdVersion version) {
+        String old = cluster.spec().etcd().version().toString();
+        return cluster.spec().etcd().source() instanceof Source.File(Path path)
+                        && path.toString().contains(old)
+                ? Optional.of(new Source.File(Path.of(path.toString().replace(old, version.toString()))))
+                : Optional.empty();
+    }
+
+    private static boolean exists(Source.File source) {
+        return EtcdSource.ARCHITECTURES.stream().map(source::of).anyMatch(Files::exists);
     }
 
     /** The cluster with the edits of the files that a change of version writes, because the new version may need other options. */

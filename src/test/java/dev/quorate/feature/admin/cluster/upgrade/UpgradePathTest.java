@@ -5,7 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.model.spec.file.ClusterDocument;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class UpgradePathTest {
 
@@ -37,5 +45,22 @@ class UpgradePathTest {
         assertThat(UpgradePath.version("3.6")).isEqualTo(V3_6_18);
         assertThat(UpgradePath.version("v3.6.2")).isEqualTo(new EtcdVersion(3, 6, 2));
         assertThatThrownBy(() -> UpgradePath.version("latest")).hasMessage("\"latest\" is not a valid etcd version");
+    }
+
+    @Test
+    void takesThePatchOnTheWayThatThisMachineHasButNeverAnotherTarget(@TempDir Path here) throws IOException {
+        Files.createDirectories(here.resolve("3.6.16-arm64"));
+        Files.createDirectories(here.resolve("3.5.30-arm64"));
+        ClusterDocument document = ClusterDocument.parse(here.resolve("prod.yaml"), """
+                name: prod
+                members: [{name: etcd1, address: 192.0.2.1}]
+                etcd: {version: 3.7.3, source: "%s/3.7.3-{arch}"}
+                """.formatted(here));
+        var file = new VersionedFile(
+                new KnownCluster(document, document.spec(), new ClusterDirectory(here.resolve("prod"))));
+
+        assertThat(file.available(List.of(V3_6_18, V3_5_30))).containsExactly(new EtcdVersion(3, 6, 16), V3_5_30);
+        assertThatThrownBy(() -> file.available(List.of(V3_6_18)))
+                .hasMessageContaining("3.6.18-{arch}, which does not exist");
     }
 }
