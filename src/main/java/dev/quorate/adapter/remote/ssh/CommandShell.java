@@ -17,6 +17,9 @@ import java.util.concurrent.TimeoutException;
  * <p>A request is one line of shell text that contains the command's input. It is in braces, so a request that arrives
  * incomplete is a syntax error and runs nothing. After any failure the shell must be closed, because the rest of a reply
  * may still arrive.
+ *
+ * <p>A reply counts only if both streams reach their mark, so one that is cut off is a failure. It has no length, which would cost
+ * another process for each command.
  */
 final class CommandShell implements AutoCloseable {
 

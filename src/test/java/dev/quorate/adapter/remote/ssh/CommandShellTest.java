@@ -138,6 +138,19 @@ class CommandShellTest {
         assertThat(runs).hasContent("run");
     }
 
+    /** The exit status still arrives, because it is on standard error. */
+    @Test
+    void outputThatIsCutOffIsNeverAResult() {
+        program = new ProgramHost("etcd1", line -> {
+            sessions.incrementAndGet();
+            return new ProcessBuilder("bash", "-c", "exec sh -c \"$0\" > >(sed -u /second/Q; exec cat >/dev/null)", line);
+        });
+
+        assertThatThrownBy(() -> program.host().run(ShellCommand.changes("printf", "first\\nsecond\\n")))
+                .hasMessageContaining("closed before the command finished");
+        assertThat(sessions).hasValue(1);
+    }
+
     @Test
     void closingEndsTheShell() throws Exception {
         long group = shellGroup(hostWith("dash"));

@@ -1,5 +1,6 @@
 package dev.quorate.adapter.remote.ssh;
 
+import org.junit.jupiter.api.Test;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -25,5 +26,18 @@ class MarkedStreamTest {
         assertThat(stream.status()).isEqualTo(42);
         assertThat(stream.until("@end")).isEmpty();
         assertThatThrownBy(() -> stream.until("@end").readAllBytes()).isInstanceOf(EOFException.class);
+    }
+
+    @Test
+    void noticesACutAtAnyByte() {
+        byte[] reply = "text@end042".getBytes(US_ASCII);
+        for (int length = 0; length < reply.length; length++) {
+            var stream = new MarkedStream(new ByteArrayInputStream(reply, 0, length));
+
+            assertThatThrownBy(() -> {
+                stream.until("@end").readAllBytes();
+                stream.status();
+            }).isInstanceOf(EOFException.class);
+        }
     }
 }
