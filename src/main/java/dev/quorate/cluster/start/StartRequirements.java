@@ -38,7 +38,12 @@ public record StartRequirements(Node node) {
             Set.of(Kind.MISSING_DISK, Kind.STORAGE, Kind.LOCK, Kind.PORT, Kind.ADDRESS);
 
     /** @param unchecked what could not be tested, each with the reason */
-    public record Result(List<HostFact> obstacles, List<String> unchecked) {}
+    public record Result(List<HostFact> obstacles, List<String> unchecked) {
+
+        public Optional<StepState.Blocked> refusal() {
+            return refusalFor(obstacles);
+        }
+    }
 
     /** @param installed whether its configuration and its certificates are supposed to be on its host */
     public Result check(boolean installed) throws InterruptedException {
@@ -68,9 +73,12 @@ public record StartRequirements(Node node) {
 
     /** The refusal to start a member that is down. Empty if the check fails, because a start that fails does no harm. */
     public Optional<StepState.Blocked> refusal() throws InterruptedException {
-        List<HostFact> found = obstaclesIfKnown(false).stream()
+        return refusalFor(obstaclesIfKnown(false).stream()
                 .filter(each -> LASTING.contains(each.kind()))
-                .toList();
+                .toList());
+    }
+
+    private static Optional<StepState.Blocked> refusalFor(List<HostFact> found) {
         return found.isEmpty() ? Optional.empty() : Optional.of(new StepState.Blocked(whats(found), remedies(found)));
     }
 
@@ -115,6 +123,11 @@ public record StartRequirements(Node node) {
     /** Only the part of {@link #check} about the files with its certificates and keys. */
     public Result ofCertificates() throws InterruptedException {
         return test(0, "", "", certificates());
+    }
+
+    /** Only the part of {@link #check} about its program. */
+    public Result ofProgram() throws InterruptedException {
+        return test(0, "", "", List.of("program", node.program().etcd()));
     }
 
     /** @param data empty if the data is not to be tested */

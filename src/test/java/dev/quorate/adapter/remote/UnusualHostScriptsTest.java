@@ -136,6 +136,17 @@ class UnusualHostScriptsTest {
         assertThat(run("list-clients", 7, real, 2379)).containsExactly("client 127.0.0.1 40000 patroni");
     }
 
+    @Test
+    void tellsAForbiddenProgramFromOneThatCannotBeTried() throws Exception {
+        Object[] query = {"daemon", false, 0, "", "", "program", "/bin/true"};
+
+        install("chroot", "case $* in *--version) exit 126 ;; esac");
+        assertThat(run("check-start", query)).containsExactly("forbidden /bin/true");
+
+        install("chroot", "exit 125");
+        assertThat(run("check-start", query)).singleElement().asString().startsWith("unchecked ");
+    }
+
     private void install(String tool, String text) throws IOException {
         Path file = Files.writeString(directory.resolve(tool), "#!/bin/sh\n" + text + "\n");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));

@@ -1,11 +1,12 @@
 package dev.quorate.change.step.host;
 
-import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.start.StartRequirements;
 import dev.quorate.kernel.plan.ForwardingStep;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepState;
-import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Tries the etcd of a new member as its user, as soon as both exist. fapolicyd lets root run a program that no package has installed, but no other
@@ -13,24 +14,20 @@ import java.nio.file.Path;
  *
  * @param wrapped creates the user
  */
-record TryProgramAsUser(Step wrapped, Node node, String user) implements ForwardingStep {
-
-    private static final ShellScript RUN = ShellScript.file("run-as-user", "run etcd as its user");
+record TryProgramAsUser(Step wrapped, Node node) implements ForwardingStep {
 
     @Override
     public StepState inspect() throws InterruptedException {
         StepState state = wrapped.inspect();
-        if (node.joined() || node.adopted() || !(state instanceof StepState.Done)) {
+        if (node.joined() || node.adopted() || !(state instanceof StepState.Done done)) {
             return state;
         }
-        Path etcd = node.program().etcd();
-        String error = node.output(RUN.reads(user, etcd)).strip();
-        if (error.isEmpty()) {
-            return state;
+        StartRequirements.Result result = new StartRequirements(node).ofProgram();
+        if (result.refusal().isPresent()) {
+            return result.refusal().get();
         }
-        return StepState.blocked(
-                "the user %s cannot run %s: %s".formatted(user, etcd, error),
-                "check the permissions of that file; if the host runs fapolicyd, run there: fapolicyd-cli --file add %s && fapolicyd-cli --update"
-                        .formatted(etcd));
+        List<String> warnings = new ArrayList<>(done.warnings());
+        result.unchecked().forEach(what -> warnings.add("not checked: " + what));
+        return new StepState.Done(done.found(), warnings, done.differs());
     }
 }

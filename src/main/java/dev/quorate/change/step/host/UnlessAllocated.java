@@ -15,7 +15,7 @@ public record UnlessAllocated(Node node, Step wrapped) implements ForwardingStep
     public static Step account(NodeLayout layout) {
         var account = layout.spec().service().account();
         Step create = new CreateUser(layout.host(), account);
-        return new UnlessAllocated(layout.node(), new TryProgramAsUser(create, layout.node(), account.user()));
+        return new UnlessAllocated(layout.node(), new TryProgramAsUser(create, layout.node()));
     }
 
     public static Step directories(NodeLayout layout, List<NodeDirectory> directories) {

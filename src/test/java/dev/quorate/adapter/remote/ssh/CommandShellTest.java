@@ -143,7 +143,8 @@ class CommandShellTest {
     void outputThatIsCutOffIsNeverAResult() {
         program = new ProgramHost("etcd1", line -> {
             sessions.incrementAndGet();
-            return new ProcessBuilder("bash", "-c", "exec sh -c \"$0\" > >(sed -u /second/Q; exec cat >/dev/null)", line);
+            return new ProcessBuilder(
+                    "bash", "-c", "exec sh -c \"$0\" > >(sed -u /second/Q; exec cat >/dev/null)", line);
         });
 
         assertThatThrownBy(() -> program.host().run(ShellCommand.changes("printf", "first\\nsecond\\n")))

@@ -1,12 +1,12 @@
 package dev.quorate.adapter.remote.ssh;
 
-import org.junit.jupiter.api.Test;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -35,9 +35,10 @@ class MarkedStreamTest {
             var stream = new MarkedStream(new ByteArrayInputStream(reply, 0, length));
 
             assertThatThrownBy(() -> {
-                stream.until("@end").readAllBytes();
-                stream.status();
-            }).isInstanceOf(EOFException.class);
+                        stream.until("@end").readAllBytes();
+                        stream.status();
+                    })
+                    .isInstanceOf(EOFException.class);
         }
     }
 }

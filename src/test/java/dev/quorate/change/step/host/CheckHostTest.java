@@ -153,18 +153,28 @@ class CheckHostTest {
 
     @Test
     void aNewMemberWhoseUserCannotRunEtcdIsRefused() throws Exception {
-        var create = new CreateUser(host, layout.spec().service().account());
-        host.answering(create.inspectCommand().line(), "passwd\ngroup\n")
-                .answering(
-                        ShellScript.file("run-as-user", "")
-                                .reads("etcd", "/usr/local/bin/etcd")
-                                .line(),
-                        "Operation not permitted\n");
-
-        assertThat(new TryProgramAsUser(create, layout.node(), "etcd").inspect())
+        assertThat(tryProgram("forbidden /usr/local/bin/etcd\n"))
                 .isInstanceOf(StepState.Blocked.class)
                 .asString()
-                .contains("Operation not permitted", "fapolicyd-cli");
+                .contains("fapolicyd-cli --file add /usr/local/bin/etcd");
+    }
+
+    @Test
+    void aProgramThatCannotBeTriedAsItsUserIsReportedAsNotChecked() throws Exception {
+        assertThat(tryProgram("unchecked the permissions\n"))
+                .isInstanceOfSatisfying(
+                        StepState.Done.class,
+                        done -> assertThat(done.warnings()).containsExactly("not checked: the permissions"));
+    }
+
+    private StepState tryProgram(String report) throws InterruptedException {
+        var create = new CreateUser(host, layout.spec().service().account());
+        String check = ShellScript.file("check-start", "")
+                .withProcessFunctions()
+                .reads("etcd:etcd", false, 0, "", "", "program", "/usr/local/bin/etcd")
+                .line();
+        host.answering(create.inspectCommand().line(), "passwd\ngroup\n").answering(check, report);
+        return new TryProgramAsUser(create, layout.node()).inspect();
     }
 
     @Test
