@@ -157,6 +157,7 @@ final class Operator {
         }
         if (!repairs(step)) {
             type(withHosts(step.command()), step);
+            outdated |= step.action() == Action.UPDATE_COPY;
         }
         return true;
     }

@@ -83,6 +83,7 @@ record Report(JsonNode json) {
                 .toList();
     }
 
+    /** These clusters are known, so an adoption before a step is an update of the copy. */
     private static Step step(JsonNode advice) {
         List<String> gone = new ArrayList<>();
         for (JsonNode precondition : advice.path("preconditions")) {
@@ -91,8 +92,9 @@ record Report(JsonNode json) {
             }
         }
         JsonNode loss = advice.path("loss");
+        JsonNode action = advice.path("action");
         return new Step(
-                constant(Action.class, advice.path("action")),
+                action.asText().equals("adopt") ? Action.UPDATE_COPY : constant(Action.class, action),
                 advice.path("command").asText(),
                 advice.path("further").asBoolean(),
                 loss.path("writes").asBoolean()
