@@ -118,6 +118,7 @@ public record Advice(
     /** Whether the cluster must be adopted before the action can be taken. Fencing does not wait for an update. */
     boolean needsAdoption() {
         return target.adoption().isPresent()
+                && action != Action.UPDATE_COPY
                 && !(action == Action.FENCE && target.isOutdated())
                 && action.command()
                         .filter(command -> command.scope() == AdvisedCommand.Scope.CLUSTER_FILE || !target.connected())

@@ -2,6 +2,7 @@ package dev.quorate.diagnosis.repair;
 
 import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
+import dev.quorate.cluster.advice.AdviceTarget;
 import dev.quorate.cluster.advice.Option;
 import dev.quorate.cluster.advice.Precondition;
 import dev.quorate.cluster.advice.RepairOptions;
@@ -36,8 +37,16 @@ public record Repairs(ClusterEvidence evidence, Repair ofQuorum) {
         return step(action, List.of(), arguments);
     }
 
+    /** A copy that is out of date may have an old CA or old addresses, so its connection is repaired by an update. */
     public Advice step(Action action, List<String> members, String... arguments) {
-        return evidence.target().advise(action, members, arguments);
+        AdviceTarget target = evidence.target();
+        if (action == Action.REPAIR_CONNECTION && target.isOutdated()) {
+            return target.advise(
+                    Action.UPDATE_COPY,
+                    List.of(),
+                    target.adoption().orElseThrow().strip());
+        }
+        return target.advise(action, members, arguments);
     }
 
     public MemberAdvice members() {

@@ -11,6 +11,8 @@ import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.EndedCluster;
 import dev.quorate.diagnosis.evidence.MemberFindings;
 import dev.quorate.diagnosis.evidence.OutdatedCopy;
+import dev.quorate.diagnosis.repair.Repair;
+import dev.quorate.diagnosis.repair.Repairs;
 import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.diagnosis.result.Diagnosis;
 import java.util.List;
@@ -26,6 +28,21 @@ class OutdatedCopyAdviceTest {
         assertThat(found.condition()).isEqualTo(ClusterCondition.QUORUM_LOST);
         assertThat(found.reasons()).noneMatch(reason -> reason.contains("pki renew"));
         assertThat(found.advice()).extracting(Advice::command).containsOnly("", "cluster adopt prod --update");
+    }
+
+    @Test
+    void aConnectionThatFailsIsRepairedByTheUpdate() {
+        ClusterEvidence evidence = new OutdatedCopy(true, true, true)
+                .removeFrom(new BrokenCluster()
+                        .unanswering()
+                        .unanswering()
+                        .unanswering()
+                        .evidence());
+
+        Advice step = new Repairs(evidence, Repair.NONE).step(Action.REPAIR_CONNECTION, "specify the CA");
+
+        assertThat(step.command()).isEqualTo("cluster adopt prod --update");
+        assertThat(step.afterAdoption()).isEmpty();
     }
 
     @Test
