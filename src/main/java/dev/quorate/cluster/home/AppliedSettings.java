@@ -4,7 +4,6 @@ import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.TlsSwitch;
 import dev.quorate.model.spec.file.ClusterDocument;
 import dev.quorate.model.spec.file.FileEdits;
-import dev.quorate.model.spec.file.PortableFile;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -109,17 +108,6 @@ public record AppliedSettings(
             result = result.with(member.getKey(), amend.apply(member.getValue()));
         }
         return target.map(amend).map(result::towards).orElse(result);
-    }
-
-    /**
-     * With the version and the members of {@code file}. If the cluster file had any edit, earlier releases wrote an upgrade or a change of
-     * members only there.
-     */
-    public AppliedSettings caughtUpWith(String file) {
-        String old = complete.map(ClusterDocument::text).orElse(file);
-        String text = new FileEdits(old, file).madeIn(old, path -> path.isIn("etcd") || path.isIn("members"));
-        return amended(
-                new FileEdits(old, new PortableFile(text).document().faults().isEmpty() ? text : file));
     }
 
     private boolean differs(ClusterDocument file) {

@@ -1,5 +1,6 @@
 package dev.quorate.cluster.home;
 
+import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.job.Tolerated;
 import dev.quorate.cluster.node.MemberOwner;
@@ -140,7 +141,7 @@ public record ClusterDraft(KnownCluster cluster) {
         return edits.ofMembers().stream().filter(path -> !others.contains(path)).toList();
     }
 
-    /** What the operator is told before a plan or a diagnosis. */
+    /** What the operator is told before a plan. */
     public List<String> notes() {
         List<String> notes = new ArrayList<>();
         List<SettingPath> taken = taken();
@@ -148,6 +149,13 @@ public record ClusterDraft(KnownCluster cluster) {
             notes.add("this applies your edits of %s:".formatted(file()));
             edits().lines(taken).forEach(line -> notes.add("  " + Visible.line(line)));
         }
+        notes.addAll(notesOnIgnored());
+        return notes;
+    }
+
+    /** What the operator is told before a diagnosis, which applies nothing. */
+    public List<String> notesOnIgnored() {
+        List<String> notes = new ArrayList<>();
         List<SettingPath> leftOut = leftOut();
         if (!leftOut.isEmpty()) {
             notes.add(
@@ -170,16 +178,29 @@ public record ClusterDraft(KnownCluster cluster) {
         return settings.stream().map(SettingPath::toString).map(Visible::line).collect(Collectors.joining(", "));
     }
 
-    /** The cluster with the {@code chosen} edits; with all of them if those make no valid file alone. */
+    /** The cluster with the {@code chosen} edits; with none if they make no valid file without other edits. */
     public KnownCluster take(Predicate<SettingPath> chosen) {
-        if (UnattendedRepair.isRunning() || leftOut().stream().noneMatch(chosen)) {
-            return cluster;
+        return withOnly(chosen).orElse(cluster);
+    }
+
+    /** For a command that would work on the wrong hosts without the {@code chosen} edits. */
+    private KnownCluster require(Predicate<SettingPath> chosen) {
+        return withOnly(chosen).orElseThrow(() -> OperatorException.of(
+                ExitCode.INVALID_INPUT,
+                "these edits of the cluster file are not valid without others, which this command does not apply: "
+                        + listed(leftOut().stream().filter(chosen).toList()),
+                "undo the other edits in %s, and run 'cluster lint' to see what is missing".formatted(file())));
+    }
+
+    private Optional<KnownCluster> withOnly(Predicate<SettingPath> chosen) {
+        List<SettingPath> leftOut = UnattendedRepair.isRunning() ? List.of() : leftOut();
+        if (leftOut.stream().noneMatch(chosen)) {
+            return Optional.of(cluster);
         }
         FileEdits edits = edits();
-        String text = valid(file(), () -> edits.madeIn(cluster.document().text(), chosen))
-                .map(ClusterDocument::text)
-                .orElse(edits.after());
-        return cluster.with(_ -> new ClusterText(text));
+        return valid(file(), () -> edits.madeIn(cluster.document().text(), chosen))
+                .or(() -> leftOut.stream().allMatch(chosen) ? onDisk() : Optional.empty())
+                .map(file -> cluster.with(_ -> new ClusterText(file.text())));
     }
 
     /** The cluster with all edits, unless the file has errors. */
@@ -195,24 +216,41 @@ public record ClusterDraft(KnownCluster cluster) {
 
     /** For a command that names {@code member}, which only the draft may have. */
     public KnownCluster takeIfNew(String member) {
-        return cluster.spec().member(member).isPresent() ? cluster : take(path -> path.isIn("members", member));
+        return cluster.spec().member(member).isPresent() ? cluster : require(path -> path.isIn("members", member));
     }
 
     /** For a replacement: the cluster with {@code member} on another host, if the draft has it there. */
     public KnownCluster takeNewHostOf(String member) {
-        return movesOrDrops(member)
-                        && onDisk().flatMap(file -> file.spec().member(member)).isPresent()
-                ? take(path -> path.isIn("members", member) && !path.isTuning())
-                : cluster;
+        return require(newHostsOf(List.of(member)));
     }
 
-    /** For a recovery from the members' data: the whole draft if it has other hosts or TLS modes, which need a new cluster. */
+    /** The members that the draft has on another host. */
+    public List<String> moved() {
+        List<SettingPath> leftOut = leftOut();
+        return cluster.spec().members().stream()
+                .map(NodeSpec::name)
+                .filter(name -> leftOut.contains(SettingPath.addressOf(name))
+                        && onDisk().flatMap(file -> file.spec().member(name)).isPresent())
+                .toList();
+    }
+
+    /** The edits that describe the new hosts of those {@code members} that are {@link #moved}. */
+    public Predicate<SettingPath> newHostsOf(List<String> members) {
+        List<String> moved = moved().stream().filter(members::contains).toList();
+        return path -> path.member().filter(moved::contains).isPresent() && !path.isTuning();
+    }
+
+    /**
+     * For a recovery from the members' data: the draft if it has other hosts or TLS modes, which need a new cluster. The version stays,
+     * and so do the options unless the other edits depend on them.
+     */
     public KnownCluster takeIfRebuilding() {
         boolean rebuilds = cluster.spec().members().stream().map(NodeSpec::name).anyMatch(this::movesOrDrops)
                 || leftOut().stream()
                         .anyMatch(path -> path.isIn("configuration", "tls", "clients")
                                 || path.isIn("configuration", "tls", "peers"));
-        return take(_ -> rebuilds);
+        Predicate<SettingPath> exceptVersion = path -> rebuilds && !path.isIn("etcd");
+        return withOnly(exceptVersion.and(path -> !path.isTuning())).orElseGet(() -> require(exceptVersion));
     }
 
     private boolean movesOrDrops(String member) {

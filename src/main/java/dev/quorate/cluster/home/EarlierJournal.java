@@ -2,9 +2,11 @@ package dev.quorate.cluster.home;
 
 import dev.quorate.base.job.Tolerated;
 import dev.quorate.model.spec.file.ClusterDocument;
+import dev.quorate.model.spec.file.FileEdits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -14,6 +16,9 @@ record EarlierJournal(ClusterDirectory directory) {
     /** How those releases began the line of an operation that applies the cluster file. */
     private static final Pattern APPLYING = Pattern.compile("(?m)^(SETTINGS|GROW|VERSION|TLS_SWITCH)\\b");
 
+    /** The command, the outcome and the details of a change in their copy of the shared record. */
+    private static final Pattern CHANGE = Pattern.compile("(?m)^change (?:[^\\t]*\\t){3}([^\\t]*)\\t(\\w+)\\t([^\\t]*)\\t");
+
     AppliedSettings completed(AppliedSettings stored) {
         Optional<ClusterDocument> saved = AppliedJournal.valid(directory.file());
         if (saved.isEmpty() || stored.wasCompletedWith(saved.get())) {
@@ -22,7 +27,24 @@ record EarlierJournal(ClusterDirectory directory) {
         if (!stored.switched().isEmpty() || Files.exists(directory.recovery()) || isApplying()) {
             return stored.towards(saved.get());
         }
-        return wasLeftBehind() ? stored.caughtUpWith(saved.get().text()) : stored;
+        var changes = new EarlierChanges(history(), JoinedMembers.of(directory).names());
+        if (stored.complete().isEmpty() || (changes.history().isEmpty() && !wasLeftBehind())) {
+            return stored;
+        }
+        ClusterDocument applied = stored.complete().get();
+        return stored.amended(new FileEdits(applied.text(), changes.madeIn(applied, saved.get())));
+    }
+
+    private List<EarlierChanges.Entry> history() {
+        try {
+            return CHANGE.matcher(Files.exists(directory.sharedBase()) ? Files.readString(directory.sharedBase()) : "")
+                    .results()
+                    .map(line -> new EarlierChanges.Entry(line.group(1), line.group(2).equals("DONE"), line.group(3)))
+                    .toList();
+        } catch (IOException e) {
+            Tolerated.failure("read " + directory.sharedBase(), e);
+            return List.of();
+        }
     }
 
     private boolean isApplying() {

@@ -1,20 +1,12 @@
 package dev.quorate.cluster.shared;
 
-import dev.quorate.cluster.home.AppliedSettings;
+import dev.quorate.cluster.home.EarlierChanges;
 import dev.quorate.cluster.state.StateFile;
 import dev.quorate.model.spec.file.ClusterDocument;
-import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /** Earlier releases shared the saved cluster file, with edits that nobody had applied. Such a record is read without those edits. */
 final class EarlierRecord {
-
-    /** As those releases recorded the commands that left the applied file as it was if the cluster file had any edit. */
-    private static final Pattern EDITING =
-            Pattern.compile("(cluster (upgrade|downgrade|grow|shrink|migrate)|member replace)\\b.*");
-
-    private static final String APPLYING = "cluster up";
 
     private EarlierRecord() {}
 
@@ -28,9 +20,7 @@ final class EarlierRecord {
         if (!draft.faults().isEmpty() || !applied.faults().isEmpty() || !LocalCopy.canHaveDraft(applied.spec())) {
             return record;
         }
-        var stored = new AppliedSettings(Optional.of(applied), Map.of(), Optional.empty(), Optional.empty());
-        AppliedSettings running = wasLeftBehind(record) ? stored.caughtUpWith(draft.text()) : stored;
-        String text = running.complete().orElseThrow().text();
+        String text = record.changes().isEmpty() ? applied.text() : changes(record).madeIn(applied, draft);
         return record.with(files.map((name, own) -> SharedFiles.isClusterFile(name) ? text : own));
     }
 
@@ -39,11 +29,11 @@ final class EarlierRecord {
                 || files.texts().keySet().stream().map(StateFile::named).anyMatch(Optional.of(StateFile.MOVES)::equals);
     }
 
-    private static boolean wasLeftBehind(SharedRecord record) {
-        return record.changes().reversed().stream()
-                .takeWhile(
-                        change -> !change.command().equals(APPLYING) || change.outcome() != RecordedChange.Outcome.DONE)
-                .anyMatch(change -> !change.details().isEmpty()
-                        && EDITING.matcher(change.command()).matches());
+    private static EarlierChanges changes(SharedRecord record) {
+        return new EarlierChanges(
+                record.changes().stream()
+                        .map(change -> new EarlierChanges.Entry(change.command(), change.outcome() == RecordedChange.Outcome.DONE, change.details()))
+                        .toList(),
+                record.files().text(StateFile.JOINED).orElse("").lines().toList());
     }
 }

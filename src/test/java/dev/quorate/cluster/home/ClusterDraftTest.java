@@ -1,6 +1,7 @@
 package dev.quorate.cluster.home;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.file.ClusterFile;
@@ -106,6 +107,21 @@ class ClusterDraftTest {
     }
 
     @Test
+    void aRecoveryOnOtherHostsKeepsTheVersionAndTheOptions() throws IOException {
+        ClusterDraft draft = beside(moved().replace("3.5.30", "3.6.16") + LIMIT).draft();
+
+        assertThat(draft.takeIfRebuilding().document().text()).isEqualTo(moved());
+    }
+
+    @Test
+    void anEditThatIsInvalidAloneDoesNotBringTheOthers() throws IOException {
+        ClusterDraft draft = beside(moved().replace("10.0.0.1", "10.0.0.2").replace("3.5.30", "3.6.16")).draft();
+
+        assertThat(draft.take(path -> path.isIn("members", "etcd1")).document().text()).isEqualTo(APPLIED);
+        assertThatThrownBy(() -> draft.takeNewHostOf("etcd1")).hasMessageContaining("members.etcd1.address");
+    }
+
+    @Test
     void anUnfinishedRestoreKeepsItsOptions() throws IOException {
         KnownCluster cluster = beside(moved() + LIMIT);
         assertThat(cluster.draft().takeForRestore().document().text()).isEqualTo(moved() + LIMIT);
@@ -204,6 +220,48 @@ class ClusterDraftTest {
         new AppliedJournal(directory).abandonTarget();
 
         assertThat(running().document().text()).contains("3.6.16").doesNotContain("2000");
+    }
+
+    @Test
+    void aReplacementByAnEarlierReleaseAppliesNoOtherEdit() throws IOException {
+        String draft = moved().replace("3.5.30", "3.6.16")
+                .replace("10.0.0.1", "10.0.0.8")
+                .replace("configuration:", "  - name: etcd3\n    address: 10.0.0.3\nconfiguration:");
+
+        leftByEarlierRelease(
+                draft,
+                "member replace etcd2",
+                "etcd.version: 3.6.16, members.etcd1.address: 10.0.0.8, members.etcd2.address: 10.0.0.9");
+
+        assertThat(running().document().text()).isEqualTo(moved());
+    }
+
+    @Test
+    void editsAfterTheUpgradeOfAnEarlierReleaseStayADraft() throws IOException {
+        leftByEarlierRelease(withoutSecond().replace("3.5.30", "3.7.0"), "cluster upgrade 3.6.16", "etcd.version: 3.6.16");
+
+        assertThat(running().document().text()).isEqualTo(APPLIED.replace("3.5.30", "3.6.16"));
+    }
+
+    @Test
+    void aShrinkByAnEarlierReleaseAppliesNoVersion() throws IOException {
+        leftByEarlierRelease(withoutSecond().replace("3.5.30", "3.6.16"), "cluster shrink etcd2", "etcd.version: 3.6.16");
+        Files.writeString(directory.joined(), "etcd1\n");
+
+        assertThat(running().document().text()).isEqualTo(withoutSecond());
+    }
+
+    private void leftByEarlierRelease(String file, String command, String details) throws IOException {
+        Files.delete(directory.target());
+        Files.setLastModifiedTime(directory.applied(), FileTime.fromMillis(1000));
+        drafted(APPLIED + LIMIT);
+        drafted(file);
+        Files.writeString(
+                directory.sharedBase(), "change 2026-01-01T00:00:00Z\talice\tc\t%s\tDONE\t%s\t1\n".formatted(command, details));
+    }
+
+    private static String withoutSecond() {
+        return APPLIED.replaceFirst("(?s)  - name: etcd2.*old-alias\n", "");
     }
 
     private static String moved() {

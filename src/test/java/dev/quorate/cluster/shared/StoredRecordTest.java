@@ -64,7 +64,7 @@ class StoredRecordTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"cluster up --start-only, 3.5.16", "cluster upgrade 3.5.30, 3.5.30"})
+    @CsvSource({"cluster up --start-only, 3.5.16", "member replace etcd1, 3.5.16", "cluster upgrade 3.5.30, 3.5.30"})
     void aDraftThatAnEarlierReleaseHasPublishedIsLeftOut(String command, String version) {
         String applied = SharedFilesTest.FILE + "etcd: {version: 3.5.16}\n";
         String draft = applied.replace("3.5.16", "3.5.30") + "configuration: {options: {snapshot-count: 7}}\n";

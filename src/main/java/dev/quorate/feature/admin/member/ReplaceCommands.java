@@ -3,6 +3,7 @@ package dev.quorate.feature.admin.member;
 import dev.quorate.change.replacement.ReplaceMember;
 import dev.quorate.change.runner.MemberChanges;
 import dev.quorate.cluster.home.ClusterChoice;
+import dev.quorate.cluster.home.ClusterDraft;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.MemberOwner;
 import dev.quorate.cluster.node.OwnerTask;
@@ -67,7 +68,8 @@ record ReplaceCommands(MemberChanges changes, EndpointReplacement withoutHosts) 
 
     /** The draft may say more about the new host, such as how SSH reaches it. */
     private static KnownCluster onNewHost(KnownCluster cluster, NodeSpec member, Optional<String> host) {
-        KnownCluster drafted = cluster.draft().takeNewHostOf(member.name());
+        ClusterDraft draft = cluster.draft();
+        KnownCluster drafted = host.isPresent() ? draft.take(draft.newHostsOf(List.of(member.name()))) : draft.takeNewHostOf(member.name());
         String address = drafted.member(member.name()).address();
         if (host.isEmpty() && drafted.equals(cluster)) {
             return cluster;
