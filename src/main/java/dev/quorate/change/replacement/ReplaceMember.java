@@ -247,7 +247,7 @@ public record ReplaceMember(
         ClusterStages others = new ClusterStages(staying, options);
         return Stage.sequence(
                 ReplaceCertificates.inTurn(
-                        staying, others.distributeCertificates().onlyIf(!staying.keepsCertificates())),
+                        staying, others.updateCertificates()),
                 List.of(others.recordInstallations(), others.configureFirewalls(), others.writeProfiles()));
     }
 

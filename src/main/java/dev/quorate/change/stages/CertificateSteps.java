@@ -29,7 +29,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /** The steps that give the members of a cluster their certificates, for each of its CAs. */
-record CertificateSteps(OperationContext cluster, PassphraseSource passphrases, PkiStore pki) {
+record CertificateSteps(OperationContext cluster, PassphraseSource passphrases, PkiStore pki, ColleagueCertificates ofColleague) {
+
+    CertificateSteps(OperationContext cluster, PassphraseSource passphrases, PkiStore pki) {
+        this(cluster, passphrases, pki, ColleagueCertificates.of(cluster, pki));
+    }
 
     Stage importAuthorities() {
         List<ClusterAuthority> imported = authorities().stream()
@@ -56,12 +60,12 @@ record CertificateSteps(OperationContext cluster, PassphraseSource passphrases, 
                 authority.target(),
                 authority.store(pki),
                 new IssueCertificates.Signer(made, passphrases),
-                authority.requests());
+                ofColleague.remaining(authority));
     }
 
     /** Installs the certificates of a member, or compares them with the cluster file if its host keeps its own. */
     Step install(NodeLayout layout, PlanOptions options) {
-        if (areOfColleague()) {
+        if (areOfColleague() || ofColleague.needCheckOn(layout.name())) {
             KeepCertificates.Demand toApply =
                     options.recovering() ? KeepCertificates.Demand.WORKING : KeepCertificates.Demand.MATCHING;
             return keep(layout, options.comparing() ? KeepCertificates.Demand.NONE : toApply);
@@ -110,7 +114,8 @@ record CertificateSteps(OperationContext cluster, PassphraseSource passphrases, 
     }
 
     private HostCertificates files(NodeLayout layout) {
-        return HostCertificates.of(layout, pki, ClientSettings.authority(cluster.spec(), pki));
+        HostCertificates all = HostCertificates.of(layout, pki, ClientSettings.authority(cluster.spec(), pki));
+        return ofColleague.stayOn(layout.name()) ? all.onlyAuthorities() : all;
     }
 
     /** The files of certificates and keys that are still to be issued. */
@@ -118,7 +123,7 @@ record CertificateSteps(OperationContext cluster, PassphraseSource passphrases, 
         Set<Path> awaited = new LinkedHashSet<>();
         for (ClusterAuthority authority : authorities()) {
             PkiStore store = authority.store(pki);
-            for (CertificateRequest request : store.missing(authority.requests())) {
+            for (CertificateRequest request : store.missing(ofColleague.remaining(authority))) {
                 awaited.add(store.directory().resolve(request.files().certificate()));
                 awaited.add(store.directory().resolve(request.files().key()));
             }

@@ -198,6 +198,14 @@ public final class ClusterStages {
                 .onlyIf(spec.tls().needsCertificates());
     }
 
+    /** Like {@link #distributeCertificates}, while another member is rebuilt: certificates that were issued elsewhere stay. */
+    public Stage updateCertificates() {
+        List<MemberSteps> own = members.stream()
+                .filter(member -> !certificates.ofColleague().include(member.layout().name()))
+                .toList();
+        return Stage.parallel(own, MemberSteps::certificates).onlyIf(!cluster.keepsCertificates());
+    }
+
     /** Like {@link #distributeCertificates}, for a repair: certificates that hosts keep need only work, not match the cluster file. */
     public Stage provideCertificates() {
         return cluster.keepsCertificates()
