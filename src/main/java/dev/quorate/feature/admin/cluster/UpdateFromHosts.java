@@ -1,6 +1,8 @@
 package dev.quorate.feature.admin.cluster;
 
+import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.remote.HostQueries;
+import dev.quorate.base.job.CommandNotes;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.operation.OperationContext;
@@ -22,6 +24,8 @@ import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.file.ClusterText;
 import dev.quorate.model.spec.file.SettingPath;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -110,14 +114,24 @@ final class UpdateFromHosts implements ClusterOperation {
                 || new HostQueries(node.host()).isSameFile(other.get(), node.dataDirectory());
     }
 
-    /** An edit of the version is a correction if a host already has that version. */
+    /** An edit of the version is a correction if most hosts whose version can be read already have it. */
     private static OperationContext withConfirmedVersion(OperationContext cluster) throws InterruptedException {
         OperationContext edited = taking(cluster, path -> path.isIn("etcd"));
+        EtcdVersion wanted = edited.spec().etcd().version();
+        if (wanted.equals(cluster.spec().etcd().version())) {
+            return cluster;
+        }
+        List<EtcdVersion> found = new ArrayList<>();
         for (Node node : OperationContext.nodes(edited.current())) {
-            if (!node.version().equals(cluster.spec().etcd().version())
-                    && node.programs().version().equals(Optional.of(node.version()))) {
-                return edited;
-            }
+            node.programs().version().ifPresent(found::add);
+        }
+        int having = Collections.frequency(found, wanted);
+        if (having * 2 > found.size()) {
+            return edited;
+        }
+        if (having > 0) {
+            CommandNotes.say("etcd %s is not recorded, because it is on only %d of %d hosts; upgrade the other members first"
+                    .formatted(wanted, having, found.size()));
         }
         return cluster;
     }

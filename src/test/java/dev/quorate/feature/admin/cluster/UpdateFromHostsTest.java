@@ -3,6 +3,7 @@ package dev.quorate.feature.admin.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.remote.FileAccess;
+import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.OperationTools;
@@ -12,17 +13,21 @@ import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.file.ClusterFile;
 import dev.quorate.session.StateDirectory;
 import dev.quorate.testing.FakeHost;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Only the host of etcd1 can be reached, and its member is stopped unless a test starts it. */
+/** Unless a test says otherwise, only the host of etcd1 can be reached, and its member is stopped. */
 class UpdateFromHostsTest {
 
     private static final String APPLIED = """
@@ -46,6 +51,7 @@ class UpdateFromHostsTest {
     Path home;
 
     private final FakeHost host = new FakeHost("etcd1").answeringBeginning("sh -c 'shown=", "etcd1\n");
+    private final Map<String, Host> reached = new HashMap<>(Map.of("etcd1", host));
     private ClusterDirectory directory;
     private Node node;
 
@@ -77,6 +83,23 @@ class UpdateFromHostsTest {
         assertThat(appliedAfter(upgraded)).isEqualTo(APPLIED);
 
         host.answering(etcd + " --version", "etcd Version: 3.6.5\n");
+
+        assertThat(appliedAfter(upgraded)).isEqualTo(upgraded);
+    }
+
+    @Test
+    void aVersionThatOnlyOneOfTwoHostsHasStaysADraft() throws InterruptedException {
+        String upgraded = APPLIED.replace("3.5.30", "3.6.5");
+        Path etcd = node.program().etcd();
+        FakeHost second = new FakeHost("etcd2")
+                .answeringBeginning("sh -c 'shown=", "etcd2\n")
+                .answeringBeginning("sh -c '[ -f ", "[Service]\nExecStart=/usr/bin/etcd --data-dir /old\n");
+        reached.put("etcd2", second);
+        host.withFile(etcd, "", FileAccess.PUBLIC).answering(etcd + " --version", "etcd Version: 3.6.5\n");
+        second.withFile(etcd, "", FileAccess.PUBLIC).answering(etcd + " --version", "etcd Version: 3.5.30\n");
+        assertThat(appliedAfter(upgraded)).isEqualTo(APPLIED);
+
+        second.answering(etcd + " --version", "etcd Version: 3.6.5\n");
 
         assertThat(appliedAfter(upgraded)).isEqualTo(upgraded);
     }
@@ -122,11 +145,12 @@ class UpdateFromHostsTest {
     private String appliedAfter(String draft) throws InterruptedException {
         ClusterFile.write(directory.file(), draft, true);
         KnownCluster cluster = running();
-        List<NodeLayout> all = cluster.layouts(_ -> host);
+        Function<NodeSpec, Host> hosts = member -> reached.getOrDefault(member.name(), host);
+        List<NodeLayout> all = cluster.layouts(hosts);
         FakeHost here = new FakeHost("here").withFile(directory.applied(), APPLIED, FileAccess.PRIVATE);
         var tools = new OperationTools(here, null, null, null, null);
         var context =
-                new OperationContext(cluster, all, all.subList(0, 1), _ -> host, tools, _ -> Optional.empty(), "");
+                new OperationContext(cluster, all, all.subList(0, reached.size()), hosts, tools, _ -> Optional.empty(), "");
         var update = new UpdateFromHosts();
         update.survey(context);
         for (Step step : update.plan(context).getFirst().steps()) {
