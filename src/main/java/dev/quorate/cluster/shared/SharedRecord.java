@@ -3,6 +3,7 @@ package dev.quorate.cluster.shared;
 import dev.quorate.base.files.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -75,19 +76,36 @@ public record SharedRecord(
     /**
      * Joins histories that have diverged. The result has the ancestors and the changes of all. It is the first side that lacks nothing, or
      * else a new version with the backups of one side and the other files of another. Those other files describe one state of the members, so
-     * they are never mixed. Empty if the operator must choose.
+     * they are mixed only by {@link JournalUnion}. Empty if the operator must choose.
      */
     static Optional<SharedRecord> merged(List<SharedRecord> sides) {
         List<SharedRecord> main = complete(sides, SharedFiles::withoutBackups, SharedRecord::filesSince);
         List<SharedRecord> backups = complete(sides, SharedFiles::backups, SharedRecord::backupsSince);
-        if (main.isEmpty() || backups.isEmpty()) {
+        if (backups.isEmpty()) {
             return Optional.empty();
+        }
+        if (main.isEmpty()) {
+            return united(sides, backups.getFirst());
         }
         return main.stream()
                 .filter(backups::contains)
                 .findFirst()
                 .or(() -> main.getFirst().withBackupsOf(backups.getFirst()))
                 .map(record -> record.replacing(sides).withChangesOf(sides));
+    }
+
+    /** The ID and the files are the same on every machine that merges these sides. */
+    private static Optional<SharedRecord> united(List<SharedRecord> sides, SharedRecord backups) {
+        List<SharedRecord> sorted = sides.stream().sorted(Comparator.comparing(SharedRecord::id)).toList();
+        SharedRecord first = sorted.getFirst();
+        if (!sorted.stream().allMatch(first::isRelatedTo)) {
+            return Optional.empty();
+        }
+        String id = digest(sorted.stream().map(SharedRecord::id).collect(Collectors.joining(" ")));
+        return JournalUnion.of(sorted.stream().map(side -> side.files.withoutBackups()).toList())
+                .map(files -> new SharedRecord(id, List.of(), Optional.of(id), Optional.of(backups.backupsSince.orElse(backups.id)),
+                        first.name, first.changes, first.replaced, files.withBackupsOf(backups.files)))
+                .map(record -> record.replacing(sorted).withChangesOf(sorted));
     }
 
     /** The sides that lack nothing that the others have done to {@code part}; none if these disagree. */
