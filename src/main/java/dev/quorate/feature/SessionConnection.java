@@ -5,6 +5,7 @@ import dev.quorate.cluster.home.ClientSettings;
 import dev.quorate.cluster.home.ContextGuard;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.home.SavedConnection;
+import dev.quorate.kernel.command.Invocation;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.session.ClusterContexts;
 import java.util.Optional;
@@ -31,6 +32,11 @@ record SessionConnection(ClusterContexts contexts) implements SavedConnection {
     @Override
     public void add(String cluster, EtcdSettings settings, Consumer<String> notes) {
         contexts.add(cluster, settings, notes);
+    }
+
+    @Override
+    public void beforeJoining(Invocation invocation, KnownCluster cluster) throws InterruptedException {
+        ContextGuard.of(contexts).beforeJoining(invocation, cluster, contexts);
     }
 
     @Override

@@ -127,6 +127,14 @@ public record ClusterContexts(
         }
     }
 
+    /** Deletes the context {@code name} for another cluster of that name, to which the running command must not send its login. */
+    public void release(String name) {
+        forget(name, _ -> {});
+        if (sessions.current().cluster().equals(Optional.of(name))) {
+            sessions.changeLine(resolver.withoutContext(sessions.current()));
+        }
+    }
+
     /** The note for a session whose context was deleted. */
     public static String left(String name) {
         return "the session is no longer connected to " + name

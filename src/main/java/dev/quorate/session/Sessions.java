@@ -17,7 +17,7 @@ public final class Sessions {
     /** The standing session of a script; unbound outside of one. */
     private static final ScopedValue<StandingSession> SCRIPT = ScopedValue.newInstance();
 
-    private static final ScopedValue<Optional<Session>> OVERLAY = ScopedValue.newInstance();
+    private static final ScopedValue<Optional<AtomicReference<Session>>> OVERLAY = ScopedValue.newInstance();
 
     private final JobLocal<StandingSession> standing;
 
@@ -31,7 +31,7 @@ public final class Sessions {
 
     /** The line's own session if it has one, else the standing one. */
     public Session current() {
-        return OVERLAY.orElse(Optional.empty()).orElseGet(this::standing);
+        return OVERLAY.orElse(Optional.empty()).map(AtomicReference::get).orElseGet(this::standing);
     }
 
     /** The session that lines start with. Each job has its own. */
@@ -41,6 +41,11 @@ public final class Sessions {
 
     public void change(Session next) {
         SCRIPT.orElse(standing.get()).change(next);
+    }
+
+    /** Replaces the line's own session, if it has one. */
+    void changeLine(Session next) {
+        OVERLAY.orElse(Optional.empty()).ifPresent(own -> own.set(next));
     }
 
     /** The standing session before it last switched to another cluster. */
@@ -94,7 +99,7 @@ public final class Sessions {
 
     /** Runs {@code line} with {@code overlay} as its own session. */
     public <T, X extends Exception> T under(Session overlay, ScopedValue.CallableOp<T, X> line) throws X {
-        return ScopedValue.where(OVERLAY, Optional.of(overlay)).call(line);
+        return ScopedValue.where(OVERLAY, Optional.of(new AtomicReference<>(overlay))).call(line);
     }
 
     /**

@@ -201,6 +201,7 @@ final class CopyCheck {
                     copy -> apply(CopyUpdate.of(
                             CopyComparison.of(copy, update.comparison().hosts()))));
         }
+        access.saved().beforeJoining(invocation, cluster);
         apply(update);
         return new CommandRestart();
     }

@@ -5,6 +5,7 @@ import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.job.Tolerated;
 import dev.quorate.kernel.command.Flag;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Confirmation;
@@ -17,6 +18,7 @@ import dev.quorate.session.Context;
 import dev.quorate.session.ContextStore;
 import dev.quorate.session.Protection;
 import dev.quorate.session.Reply;
+import dev.quorate.session.Session;
 import dev.quorate.session.Sessions;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -85,6 +87,35 @@ public record ContextGuard(ContextStore contexts, Sessions sessions, Connections
         requireName(cluster);
         if (takesContextOfAnother(cluster)) {
             ask(invocation, cluster.name(), ClientSettings.endpoints(cluster.spec()));
+        }
+    }
+
+    /**
+     * Before a command with {@code --file} joins {@code cluster}: deletes a context of that name that leads to another one. A context that
+     * reaches the members through a proxy or by other names stays.
+     */
+    public void beforeJoining(Invocation invocation, KnownCluster cluster, ClusterContexts saved) throws InterruptedException {
+        requireName(cluster);
+        if (!takesContextOfAnother(cluster)) {
+            return;
+        }
+        String name = cluster.name();
+        Session present = saved.resolver().using(sessions.standing(), contexts.get(name));
+        List<Endpoint> endpoints = present.etcd().endpoints();
+        if (!sessions.under(present, () -> leadsTo(cluster.spec()))) {
+            ask(invocation, name, ClientSettings.endpoints(cluster.spec()));
+            invocation.note("replacing the context %s (%s), which does not lead to this cluster".formatted(name, listed(endpoints)));
+            saved.release(name);
+        }
+    }
+
+    private boolean leadsTo(ClusterSpec cluster) throws InterruptedException {
+        EtcdSettings session = sessions.current().etcd();
+        try {
+            return !foreign(session, Set.copyOf(addressesOf(cluster))).containsAll(session.endpoints());
+        } catch (OperatorException e) {
+            Tolerated.failure("list the members at " + listed(session.endpoints()), e);
+            return false;
         }
     }
 

@@ -3,6 +3,7 @@ package dev.quorate.cluster.home;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.kernel.command.Invocation;
 import dev.quorate.model.spec.ClusterSpec;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -31,6 +32,9 @@ public interface SavedConnection {
 
     /** See {@link ContextGuard#requireName}. */
     default void requireName(KnownCluster cluster) {}
+
+    /** See {@link ContextGuard#beforeJoining}. */
+    default void beforeJoining(Invocation invocation, KnownCluster cluster) throws InterruptedException {}
 
     /** @throws OperatorException if no connection was saved */
     default EtcdSettings require(String cluster) {

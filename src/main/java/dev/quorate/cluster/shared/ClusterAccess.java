@@ -7,6 +7,7 @@ import dev.quorate.cluster.home.ClientSettings;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.home.SavedConnection;
 import dev.quorate.cluster.hosts.ClusterHosts;
+import dev.quorate.kernel.command.Invocation;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.TlsMode;
 import java.nio.file.Files;
@@ -22,7 +23,8 @@ import java.util.function.Consumer;
 public record ClusterAccess(ClusterHosts hosts, SavedConnection saved) {
 
     /** Joins the cluster of {@code --file} for a diagnosis, which goes on even if that file is out of date. */
-    public void join(KnownCluster cluster, Consumer<String> notes) throws InterruptedException {
+    public void join(Invocation invocation, KnownCluster cluster) throws InterruptedException {
+        Consumer<String> notes = invocation::note;
         if (new LocalCopy(cluster).externalFile().isEmpty()
                 || cluster.spec().service().route().isPresent()
                 || (!cluster.isNew() && saved.to(cluster.name()).isPresent())) {
@@ -31,6 +33,7 @@ public record ClusterAccess(ClusterHosts hosts, SavedConnection saved) {
         saved.requireName(cluster);
         CopyComparison found = CopyComparison.of(cluster, HostRecords.read(hosts, cluster, _ -> true));
         if (cluster.isNew() && found.standing() == CopyComparison.Standing.BEHIND) {
+            saved.beforeJoining(invocation, cluster);
             notes.accept(joining(cluster));
             CopyUpdate update = CopyUpdate.of(found);
             update.apply(notes);
@@ -67,7 +70,7 @@ public record ClusterAccess(ClusterHosts hosts, SavedConnection saved) {
         provide(updated, records.holders(update.record()), notes);
     }
 
-    /** An existing context is the operator's, and stays. A repair can go on without one. */
+    /** A context that {@link SavedConnection#beforeJoining} has left is the operator's, and stays. A repair can go on without one. */
     private void provide(KnownCluster cluster, List<String> holders, Consumer<String> notes)
             throws InterruptedException {
         Optional<EtcdSettings> context = saved.to(cluster.name());

@@ -714,7 +714,7 @@ class SeveralHomesTest {
         job.run(FlagCommand.line().asDryRun(), new Apply(RecordUse.CHANGE, () -> {}));
         assertThat(saved).isEmpty();
 
-        new ClusterAccess(hosts(), contexts).join(job.cluster(), _ -> {});
+        new ClusterAccess(hosts(), contexts).join(FlagCommand.line(), job.cluster());
         assertThat(job.cluster().isNew()).isFalse();
         assertThat(saved.values())
                 .singleElement()

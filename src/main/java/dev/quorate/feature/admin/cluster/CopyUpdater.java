@@ -97,6 +97,7 @@ record CopyUpdater(MemberChanges changes, ClusterAccess access) {
     }
 
     private void apply(Invocation invocation, CopyUpdate update, KnownCluster cluster) throws InterruptedException {
+        access.saved().beforeJoining(invocation, cluster);
         if (invocation.get(KEEP_FILE)) {
             update.applyExceptFile(invocation::note);
         } else {

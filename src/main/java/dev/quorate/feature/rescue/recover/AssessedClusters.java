@@ -6,7 +6,6 @@ import dev.quorate.adoption.Adoption;
 import dev.quorate.adoption.StatefulSetChoice;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.base.job.CommandNotes;
 import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.KnownCluster;
@@ -65,7 +64,7 @@ final class AssessedClusters {
             return given.on(cluster);
         };
         if (invocation.given(ClusterChoice.FILE) && !invocation.given(UnknownCluster.HOSTS)) {
-            shared.clusterAccess().join(choice.cluster(invocation), invocation::note);
+            shared.clusterAccess().join(invocation, choice.cluster(invocation));
         }
         Optional<StatefulSetChoice.Chosen> statefulSet = shared.statefulSets().find(invocation, route(invocation));
         return statefulSet.isPresent()
@@ -265,7 +264,6 @@ final class AssessedClusters {
     /** @param unknown empty if {@code known} is from a cluster file */
     private <T> T connected(Optional<KnownCluster> known, Optional<UnknownCluster> unknown, Work<T> work)
             throws InterruptedException {
-        known.ifPresent(cluster -> cluster.draft().notes().forEach(CommandNotes::say));
         Optional<KnownCluster> other = known.filter(cluster -> unknown.isEmpty() && !isInUse(cluster));
         String name = known.map(KnownCluster::name)
                 .orElseGet(() -> known.isEmpty() && choice.hasOtherEndpoints()

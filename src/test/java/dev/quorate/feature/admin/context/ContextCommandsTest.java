@@ -16,6 +16,7 @@ import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.output.OutputFormat;
 import dev.quorate.model.spec.file.ClusterFile;
+import dev.quorate.session.ClusterContexts;
 import dev.quorate.session.Connections;
 import dev.quorate.session.Context;
 import dev.quorate.session.ContextStore;
@@ -38,6 +39,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -388,6 +390,31 @@ class ContextCommandsTest {
 
         guard.requireName(described("10.0.0.1"));
         assertThatThrownBy(() -> guard.requireName(described("10.0.0.7"))).hasMessageContaining("a protected cluster");
+    }
+
+    @Test
+    void aJoinDropsTheContextOfAnotherClusterFromTheRunningCommandToo() throws Exception {
+        run("connect", URL, "--save", "prod");
+        var saved = new ClusterContexts(contexts, resolver, sessions, connections);
+
+        Optional<EtcdSettings> afterwards = sessions.under(sessions.standing(), () -> {
+            ContextGuard.of(saved).beforeJoining(line("connect", URL), described("10.0.0.7"), saved);
+            return saved.connection("prod");
+        });
+
+        assertThat(afterwards).isEmpty();
+        assertThat(contexts.names()).isEmpty();
+    }
+
+    @Test
+    void aJoinKeepsAContextThatReachesTheMembersAtAnotherAddress() throws Exception {
+        save("prod", URL);
+        cluster.member(7, "etcd7", "http://10.0.0.7:2379");
+        var saved = new ClusterContexts(contexts, resolver, sessions, connections);
+
+        ContextGuard.of(saved).beforeJoining(line("connect", URL), described("10.0.0.7"), saved);
+
+        assertThat(contexts.endpoints("prod")).containsExactly(new Endpoint(URL));
     }
 
     @Test
