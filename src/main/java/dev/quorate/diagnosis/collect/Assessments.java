@@ -2,6 +2,8 @@ package dev.quorate.diagnosis.collect;
 
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.job.CommandNotes;
+import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.MemberRuntime;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.Depth;
@@ -65,6 +67,7 @@ public record Assessments(
     public Assessment asRoutine(AssessedCluster cluster, Depth depth) throws InterruptedException {
         Instant start = auditor.clock().instant();
         if (!depth.hosts()) {
+            cluster.known().ifPresent(Assessments::noteIgnoredEdits);
             return withoutHosts.of(guard(cluster).require(collector.of(cluster, depth)));
         }
         Assessment found = assess(cluster, depth, Optional.empty());
@@ -83,9 +86,10 @@ public record Assessments(
     private Assessment assess(AssessedCluster cluster, Depth depth, Optional<RestorableSnapshot> snapshot)
             throws InterruptedException {
         Instant start = auditor.clock().instant();
-        Assessment found = look(cluster, depth, snapshot);
+        AssessedCluster located = located(cluster);
+        Assessment found = look(located, depth, snapshot);
         if (found.mayBeOutdated()) {
-            found = look(cluster, depth, snapshot);
+            found = look(located, depth, snapshot);
         }
         if (cluster.clusterDirectory().isPresent()) {
             new RememberedFindings(found, cluster.clusterDirectory().get()).remember(start);
@@ -93,6 +97,19 @@ public record Assessments(
             new RememberedFindings(found, cluster.context().get()).rememberRevision(Duration.ZERO);
         }
         return found;
+    }
+
+    private AssessedCluster located(AssessedCluster cluster) throws InterruptedException {
+        if (cluster.known().isEmpty()) {
+            return cluster;
+        }
+        KnownCluster found = new RenumberedHosts(collector.hosts(), collector.working()).find(cluster.known().get());
+        noteIgnoredEdits(found);
+        return cluster.as(found, cluster.unknown());
+    }
+
+    private static void noteIgnoredEdits(KnownCluster cluster) {
+        cluster.draft().notesOnIgnored().forEach(CommandNotes::say);
     }
 
     private Assessment look(AssessedCluster cluster, Depth depth, Optional<RestorableSnapshot> snapshot)

@@ -26,7 +26,7 @@ record RecordProbe(EvidenceCollector collector, StateDirectory stateDirectory) {
     private static final int RECENT_CHANGES = 10;
 
     ClusterEvidence collect(AssessedCluster cluster, Depth depth) throws InterruptedException {
-        ClusterEvidence first = new RenumberedHosts(collector).collect(cluster, depth);
+        ClusterEvidence first = collector.of(cluster, depth);
         if (cluster.known().isEmpty()) {
             return first;
         }

@@ -1,56 +1,81 @@
 package dev.quorate.diagnosis.collect;
 
+import dev.quorate.adapter.remote.ReadOnlyHost;
+import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.job.CommandNotes;
+import dev.quorate.cluster.home.ClusterDraft;
 import dev.quorate.cluster.home.KnownCluster;
-import dev.quorate.diagnosis.evidence.ClusterEvidence;
-import dev.quorate.diagnosis.evidence.Depth;
-import dev.quorate.diagnosis.evidence.MemberEvidence;
+import dev.quorate.cluster.hosts.ClusterHosts;
+import dev.quorate.cluster.identity.RecordCopies;
+import dev.quorate.cluster.node.MemberRuntime;
+import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.model.spec.MemberUrls;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Finds members whose hosts have new addresses. The draft of the cluster file only says where to search: an address counts if the applied one
- * cannot be reached, and the host at the new one has data.
+ * cannot be reached, and the host at the new one has the data of that member.
+ *
+ * @param working stops while the operator answers a question
  */
-record RenumberedHosts(EvidenceCollector collector) {
+record RenumberedHosts(ClusterHosts hosts, Clock working) {
 
-    ClusterEvidence collect(AssessedCluster cluster, Depth depth) throws InterruptedException {
-        ClusterEvidence applied = collector.of(cluster, depth);
-        List<String> drafted = applied.members().stream()
-                .filter(member -> member.host().isEmpty())
-                .map(MemberEvidence::name)
-                .filter(name ->
-                        cluster.known().filter(known -> hasNewHost(known, name)).isPresent())
-                .toList();
-        if (drafted.isEmpty()) {
-            return applied;
+    /** To read the whole log of a member. */
+    private static final Duration TO_READ = Duration.ofMinutes(5);
+
+    /** The cluster with those addresses. No host is asked unless the draft moves its member. */
+    KnownCluster find(KnownCluster cluster) throws InterruptedException {
+        ClusterDraft draft = cluster.draft();
+        List<String> silent = new ArrayList<>(draft.moved());
+        Duration connecting = MemberRuntime.of(cluster.spec()).site().connectTimeout();
+        silent.removeAll(confirming(cluster, silent, connecting, RenumberedHosts::responds));
+        if (silent.isEmpty()) {
+            return cluster;
         }
-        ClusterEvidence moved = collector.of(onNewHosts(cluster, drafted), depth);
-        List<String> found = moved.members().stream()
-                .filter(member ->
-                        drafted.contains(member.name()) && member.data().isPresent())
-                .map(MemberEvidence::name)
-                .toList();
-        if (found.isEmpty()) {
-            return applied;
+        List<String> found = confirming(draft.take(draft.newHostsOf(silent)), silent, TO_READ, layout -> layout.node()
+                .readData()
+                .filter(data -> isOf(cluster, layout.name(), data))
+                .isPresent());
+        KnownCluster moved = draft.take(draft.newHostsOf(found));
+        if (!moved.equals(cluster)) {
+            CommandNotes.say("found the data of %s at the new address in the cluster file".formatted(String.join(", ", found)));
         }
-        CommandNotes.say(
-                "found the data of %s at the new address in the cluster file".formatted(String.join(", ", found)));
-        return found.size() == drafted.size() ? moved : collector.of(onNewHosts(cluster, found), depth);
+        return moved;
     }
 
-    private static boolean hasNewHost(KnownCluster cluster, String member) {
-        return !cluster.draft()
-                .takeNewHostOf(member)
-                .spec()
-                .member(member)
-                .equals(cluster.spec().member(member));
+    /** A host that does not respond throws. */
+    private static boolean responds(NodeLayout layout) throws InterruptedException {
+        layout.node().state();
+        return true;
     }
 
-    private static AssessedCluster onNewHosts(AssessedCluster cluster, List<String> members) {
-        KnownCluster known = cluster.known().orElseThrow();
-        for (String member : members) {
-            known = known.draft().takeNewHostOf(member);
+    /** The recorded IDs may be missing or out of date. The data then shows its member by the name and the former peer URL. */
+    static boolean isOf(KnownCluster cluster, String member, DataDirectory data) {
+        String peerUrl = new MemberUrls(cluster.spec()).advertisePeers(cluster.member(member));
+        return RecordCopies.in(cluster.clusterDirectory().identity())
+                        .filter(record -> record.clusterId() == data.clusterId() && member.equals(record.members().get(data.memberId())))
+                        .isPresent()
+                || data.ownEntry().filter(own -> own.name().equals(member) && own.peerUrls().contains(peerUrl)).isPresent();
+    }
+
+    private List<String> confirming(KnownCluster cluster, List<String> members, Duration timeout, ParallelWork.Work<NodeLayout, Boolean> question)
+            throws InterruptedException {
+        if (members.isEmpty()) {
+            return List.of();
         }
-        return cluster.as(known, cluster.unknown());
+        try (ClusterHosts.Hosts open = hosts.open(cluster.spec())) {
+            List<NodeLayout> asked = cluster.layouts(member -> new ReadOnlyHost(open.of(member))).stream()
+                    .filter(layout -> members.contains(layout.name()))
+                    .toList();
+            return HostAnswers.await(asked, working, timeout, question).entrySet().stream()
+                    .filter(reply -> reply.getValue().value().orElse(false))
+                    .map(Map.Entry::getKey)
+                    .toList();
+        }
     }
 }

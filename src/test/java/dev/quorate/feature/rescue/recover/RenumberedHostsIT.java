@@ -28,7 +28,8 @@ class RenumberedHostsIT {
                             .findingEtcd()
                             .scriptFails("recover lab")
                             .text())
-                    .contains("runbook addresses-changed");
+                    .contains("runbook addresses-changed", "found the data of etcd2")
+.doesNotContain("ignoring the edits", "this applies");
         }
     }
 }
