@@ -99,7 +99,8 @@ public final class Sessions {
 
     /** Runs {@code line} with {@code overlay} as its own session. */
     public <T, X extends Exception> T under(Session overlay, ScopedValue.CallableOp<T, X> line) throws X {
-        return ScopedValue.where(OVERLAY, Optional.of(new AtomicReference<>(overlay))).call(line);
+        return ScopedValue.where(OVERLAY, Optional.of(new AtomicReference<>(overlay)))
+                .call(line);
     }
 
     /**

@@ -246,8 +246,7 @@ public record ReplaceMember(
     private List<Stage> update(OperationContext staying) {
         ClusterStages others = new ClusterStages(staying, options);
         return Stage.sequence(
-                ReplaceCertificates.inTurn(
-                        staying, others.updateCertificates()),
+                ReplaceCertificates.inTurn(staying, others.updateCertificates()),
                 List.of(others.recordInstallations(), others.configureFirewalls(), others.writeProfiles()));
     }
 

@@ -29,7 +29,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /** The steps that give the members of a cluster their certificates, for each of its CAs. */
-record CertificateSteps(OperationContext cluster, PassphraseSource passphrases, PkiStore pki, ColleagueCertificates ofColleague) {
+record CertificateSteps(
+        OperationContext cluster, PassphraseSource passphrases, PkiStore pki, ColleagueCertificates ofColleague) {
 
     CertificateSteps(OperationContext cluster, PassphraseSource passphrases, PkiStore pki) {
         this(cluster, passphrases, pki, ColleagueCertificates.of(cluster, pki));

@@ -201,7 +201,8 @@ public final class ClusterStages {
     /** Like {@link #distributeCertificates}, while another member is rebuilt: certificates that were issued elsewhere stay. */
     public Stage updateCertificates() {
         List<MemberSteps> own = members.stream()
-                .filter(member -> !certificates.ofColleague().include(member.layout().name()))
+                .filter(member ->
+                        !certificates.ofColleague().include(member.layout().name()))
                 .toList();
         return Stage.parallel(own, MemberSteps::certificates).onlyIf(!cluster.keepsCertificates());
     }

@@ -32,8 +32,11 @@ record ColleagueCertificates(Map<String, StepState> states) {
         Map<String, StepState> states = new HashMap<>();
         if (canStay(cluster, pki)) {
             for (NodeLayout member : OperationContext.current(cluster.all())) {
-                if (member.joined() && !isIssuedHere(member, pki) && member.move().isEmpty()) {
-                    boolean reached = cluster.reached().stream().map(NodeLayout::name).anyMatch(member.name()::equals);
+                if (member.joined()
+                        && !isIssuedHere(member, pki)
+                        && member.move().isEmpty()) {
+                    boolean reached =
+                            cluster.reached().stream().map(NodeLayout::name).anyMatch(member.name()::equals);
                     states.put(member.name(), reached ? inspect(member, cluster, pki) : StepState.done());
                 }
             }
@@ -45,7 +48,10 @@ record ColleagueCertificates(Map<String, StepState> states) {
         return !cluster.clusterDirectory().isAdopted()
                 && !cluster.keepsCertificates()
                 && !cluster.cluster().changesTls()
-                && cluster.cluster().lastComplete().map(ClusterSpec::certificates).equals(Optional.of(cluster.spec().certificates()))
+                && cluster.cluster()
+                        .lastComplete()
+                        .map(ClusterSpec::certificates)
+                        .equals(Optional.of(cluster.spec().certificates()))
                 && ClusterAuthority.of(cluster.spec()).stream()
                         .allMatch(authority -> authority.store(pki).hasAuthority()
                                 && authority.requests().stream().noneMatch(ColleagueCertificates::isShared))
@@ -54,19 +60,26 @@ record ColleagueCertificates(Map<String, StepState> states) {
     }
 
     private static boolean isShared(CertificateRequest request) {
-        return request.profile() != CertificateProfile.CLIENT && request.special().member().isEmpty();
+        return request.profile() != CertificateProfile.CLIENT
+                && request.special().member().isEmpty();
     }
 
     private static boolean isIssuedHere(NodeLayout member, PkiStore pki) {
         return ClusterAuthority.of(member.spec()).stream()
                 .anyMatch(authority -> authority.requests().stream()
                         .filter(request -> request.special().member().equals(Optional.of(member.name())))
-                        .anyMatch(request -> authority.store(pki).find(request.name()).isPresent()));
+                        .anyMatch(request ->
+                                authority.store(pki).find(request.name()).isPresent()));
     }
 
     private static StepState inspect(NodeLayout member, OperationContext cluster, PkiStore pki) {
         try {
-            return new KeepCertificates(member, pki.directory(), cluster.tools().clock(), List.of(), KeepCertificates.Demand.MATCHING)
+            return new KeepCertificates(
+                            member,
+                            pki.directory(),
+                            cluster.tools().clock(),
+                            List.of(),
+                            KeepCertificates.Demand.MATCHING)
                     .inspect();
         } catch (OperatorException e) {
             Tolerated.failure("read the certificates of " + member.name(), e);
@@ -92,7 +105,8 @@ record ColleagueCertificates(Map<String, StepState> states) {
     /** The certificates of {@code authority} that this machine must have. */
     List<CertificateRequest> remaining(ClusterAuthority authority) {
         return authority.requests().stream()
-                .filter(request -> request.special().member().filter(this::stayOn).isEmpty())
+                .filter(request ->
+                        request.special().member().filter(this::stayOn).isEmpty())
                 .toList();
     }
 }

@@ -51,7 +51,10 @@ public record TurnOnTls(ClusterUp up, Reconnection reconnection) implements Clus
         return change.isPresent() ? new TurnOnTls(up, reconnection) : up;
     }
 
-    /** The cluster to run {@link #orElse} on. A switch that its file asks for begins with plain members. */
+    /**
+     * The cluster to run {@link #orElse} on. A switch that its file asks for begins with plain members. The applied settings cannot imply that
+     * phase, because a recovery applies the same edit without a switch.
+     */
     public static KnownCluster start(KnownCluster cluster) {
         return cluster.isSwitchingToTls()
                 ? cluster

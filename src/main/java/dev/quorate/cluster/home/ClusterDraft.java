@@ -185,11 +185,12 @@ public record ClusterDraft(KnownCluster cluster) {
 
     /** For a command that would work on the wrong hosts without the {@code chosen} edits. */
     private KnownCluster require(Predicate<SettingPath> chosen) {
-        return withOnly(chosen).orElseThrow(() -> OperatorException.of(
-                ExitCode.INVALID_INPUT,
-                "these edits of the cluster file are not valid without others, which this command does not apply: "
-                        + listed(leftOut().stream().filter(chosen).toList()),
-                "undo the other edits in %s, and run 'cluster lint' to see what is missing".formatted(file())));
+        return withOnly(chosen)
+                .orElseThrow(() -> OperatorException.of(
+                        ExitCode.INVALID_INPUT,
+                        "these edits of the cluster file are not valid without others, which this command does not apply: "
+                                + listed(leftOut().stream().filter(chosen).toList()),
+                        "undo the other edits in %s, and run 'cluster lint' to see what is missing".formatted(file())));
     }
 
     private Optional<KnownCluster> withOnly(Predicate<SettingPath> chosen) {

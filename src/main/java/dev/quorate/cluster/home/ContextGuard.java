@@ -94,7 +94,8 @@ public record ContextGuard(ContextStore contexts, Sessions sessions, Connections
      * Before a command with {@code --file} joins {@code cluster}: deletes a context of that name that leads to another one. A context that
      * reaches the members through a proxy or by other names stays.
      */
-    public void beforeJoining(Invocation invocation, KnownCluster cluster, ClusterContexts saved) throws InterruptedException {
+    public void beforeJoining(Invocation invocation, KnownCluster cluster, ClusterContexts saved)
+            throws InterruptedException {
         requireName(cluster);
         if (!takesContextOfAnother(cluster)) {
             return;
@@ -104,7 +105,8 @@ public record ContextGuard(ContextStore contexts, Sessions sessions, Connections
         List<Endpoint> endpoints = present.etcd().endpoints();
         if (!sessions.under(present, () -> leadsTo(cluster.spec()))) {
             ask(invocation, name, ClientSettings.endpoints(cluster.spec()));
-            invocation.note("replacing the context %s (%s), which does not lead to this cluster".formatted(name, listed(endpoints)));
+            invocation.note("replacing the context %s (%s), which does not lead to this cluster"
+                    .formatted(name, listed(endpoints)));
             saved.release(name);
         }
     }

@@ -32,7 +32,8 @@ public record EarlierChanges(List<Entry> history, List<String> joined) {
     public record Entry(String command, boolean done, String details) {
 
         private Optional<String> valueOf(String setting) {
-            Matcher found = Pattern.compile("(?:^|, )" + Pattern.quote(setting) + ": ['\"]?([^,'\"]+)").matcher(details);
+            Matcher found = Pattern.compile("(?:^|, )" + Pattern.quote(setting) + ": ['\"]?([^,'\"]+)")
+                    .matcher(details);
             // Long details were cut off.
             return found.find() && !found.group(1).endsWith("...") ? Optional.of(found.group(1)) : Optional.empty();
         }
@@ -62,7 +63,8 @@ public record EarlierChanges(List<Entry> history, List<String> joined) {
 
     private List<Entry> sinceAllWasApplied() {
         return history.reversed().stream()
-                .takeWhile(entry -> !entry.done() || !APPLYING_ALL.matcher(entry.command()).matches())
+                .takeWhile(entry ->
+                        !entry.done() || !APPLYING_ALL.matcher(entry.command()).matches())
                 .toList()
                 .reversed();
     }
@@ -72,7 +74,9 @@ public record EarlierChanges(List<Entry> history, List<String> joined) {
         String drafted = draft.spec().etcd().version().toString();
         Optional<String> version = history.isEmpty()
                 ? Optional.of(drafted)
-                : sinceAllWasApplied().reversed().stream().flatMap(entry -> entry.version().stream()).findFirst();
+                : sinceAllWasApplied().reversed().stream()
+                        .flatMap(entry -> entry.version().stream())
+                        .findFirst();
         if (version.isEmpty() || drafted.equals(applied.etcd().version().toString())) {
             return text;
         }
@@ -89,7 +93,10 @@ public record EarlierChanges(List<Entry> history, List<String> joined) {
         for (NodeSpec member : applied.spec().members()) {
             Optional<String> address = addressOf(member.name());
             Optional<String> drafted = draft.spec().member(member.name()).map(NodeSpec::address);
-            if (address.isPresent() && !address.equals(drafted) && !address.get().equals(member.address()) && joined.contains(member.name())) {
+            if (address.isPresent()
+                    && !address.equals(drafted)
+                    && !address.get().equals(member.address())
+                    && joined.contains(member.name())) {
                 text = text.withAddress(member.name(), address.get());
             }
         }
@@ -111,7 +118,8 @@ public record EarlierChanges(List<Entry> history, List<String> joined) {
     private boolean wasCorrected(SettingPath path) {
         return !path.equals(SettingPath.addressOf(path.member().orElseThrow()))
                 && sinceAllWasApplied().stream()
-                .anyMatch(entry -> entry.command().equals(CORRECTING) && entry.valueOf(path.toString()).isPresent());
+                        .anyMatch(entry -> entry.command().equals(CORRECTING)
+                                && entry.valueOf(path.toString()).isPresent());
     }
 
     /** The new address that the cluster file had when {@code member} was replaced last. */

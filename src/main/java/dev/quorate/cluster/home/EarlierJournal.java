@@ -17,7 +17,8 @@ record EarlierJournal(ClusterDirectory directory) {
     private static final Pattern APPLYING = Pattern.compile("(?m)^(SETTINGS|GROW|VERSION|TLS_SWITCH)\\b");
 
     /** The command, the outcome and the details of a change in their copy of the shared record. */
-    private static final Pattern CHANGE = Pattern.compile("(?m)^change (?:[^\\t]*\\t){3}([^\\t]*)\\t(\\w+)\\t([^\\t]*)\\t");
+    private static final Pattern CHANGE =
+            Pattern.compile("(?m)^change (?:[^\\t]*\\t){3}([^\\t]*)\\t(\\w+)\\t([^\\t]*)\\t");
 
     AppliedSettings completed(AppliedSettings stored) {
         Optional<ClusterDocument> saved = AppliedJournal.valid(directory.file());
@@ -39,7 +40,8 @@ record EarlierJournal(ClusterDirectory directory) {
         try {
             return CHANGE.matcher(Files.exists(directory.sharedBase()) ? Files.readString(directory.sharedBase()) : "")
                     .results()
-                    .map(line -> new EarlierChanges.Entry(line.group(1), line.group(2).equals("DONE"), line.group(3)))
+                    .map(line -> new EarlierChanges.Entry(
+                            line.group(1), line.group(2).equals("DONE"), line.group(3)))
                     .toList();
         } catch (IOException e) {
             Tolerated.failure("read " + directory.sharedBase(), e);

@@ -20,7 +20,8 @@ final class EarlierRecord {
         if (!draft.faults().isEmpty() || !applied.faults().isEmpty() || !LocalCopy.canHaveDraft(applied.spec())) {
             return record;
         }
-        String text = record.changes().isEmpty() ? applied.text() : changes(record).madeIn(applied, draft);
+        String text =
+                record.changes().isEmpty() ? applied.text() : changes(record).madeIn(applied, draft);
         return record.with(files.map((name, own) -> SharedFiles.isClusterFile(name) ? text : own));
     }
 
@@ -32,7 +33,8 @@ final class EarlierRecord {
     private static EarlierChanges changes(SharedRecord record) {
         return new EarlierChanges(
                 record.changes().stream()
-                        .map(change -> new EarlierChanges.Entry(change.command(), change.outcome() == RecordedChange.Outcome.DONE, change.details()))
+                        .map(change -> new EarlierChanges.Entry(
+                                change.command(), change.outcome() == RecordedChange.Outcome.DONE, change.details()))
                         .toList(),
                 record.files().text(StateFile.JOINED).orElse("").lines().toList());
     }

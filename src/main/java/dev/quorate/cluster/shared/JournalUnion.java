@@ -21,8 +21,8 @@ final class JournalUnion {
     private static final List<StateFile> LISTS = List.of(StateFile.OPERATIONS, StateFile.ADDED_ENDPOINTS);
 
     /** Continuing one of these after it has ended removes no member and changes no setting. */
-    private static final Set<UnfinishedOperation.Kind> REPEATABLE =
-            Set.of(UnfinishedOperation.Kind.SETTINGS, UnfinishedOperation.Kind.RESTART, UnfinishedOperation.Kind.RENEWAL);
+    private static final Set<UnfinishedOperation.Kind> REPEATABLE = Set.of(
+            UnfinishedOperation.Kind.SETTINGS, UnfinishedOperation.Kind.RESTART, UnfinishedOperation.Kind.RENEWAL);
 
     private JournalUnion() {}
 
@@ -30,12 +30,15 @@ final class JournalUnion {
     static Optional<SharedFiles> of(List<SharedFiles> sides) {
         SharedFiles common = withoutLists(sides.getFirst());
         Optional<List<UnfinishedOperation>> operations = operations(sides);
-        if (operations.isEmpty() || !sides.stream().map(JournalUnion::withoutLists).allMatch(common::isSameAs)) {
+        if (operations.isEmpty()
+                || !sides.stream().map(JournalUnion::withoutLists).allMatch(common::isSameAs)) {
             return Optional.empty();
         }
         Map<String, String> texts = new TreeMap<>();
         texts.put(StateFile.OPERATIONS.fileName(), OperationJournal.text(operations.get()));
-        texts.put(StateFile.ADDED_ENDPOINTS.fileName(), SharedFiles.lines(lines(sides, StateFile.ADDED_ENDPOINTS).distinct()));
+        texts.put(
+                StateFile.ADDED_ENDPOINTS.fileName(),
+                SharedFiles.lines(lines(sides, StateFile.ADDED_ENDPOINTS).distinct()));
         texts.values().removeIf(String::isEmpty);
         texts.putAll(common.texts());
         return Optional.of(new SharedFiles(texts));
@@ -43,7 +46,9 @@ final class JournalUnion {
 
     /** Of an operation that several sides have begun in the same way, the progress of the first counts. */
     private static Optional<List<UnfinishedOperation>> operations(List<SharedFiles> sides) {
-        List<UnfinishedOperation> all = lines(sides, StateFile.OPERATIONS).flatMap(line -> OperationJournal.parse(line).stream()).toList();
+        List<UnfinishedOperation> all = lines(sides, StateFile.OPERATIONS)
+                .flatMap(line -> OperationJournal.parse(line).stream())
+                .toList();
         List<UnfinishedOperation> united = new ArrayList<>();
         for (UnfinishedOperation operation : all) {
             boolean agreed = REPEATABLE.contains(operation.kind())

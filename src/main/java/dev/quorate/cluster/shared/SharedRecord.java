@@ -96,15 +96,24 @@ public record SharedRecord(
 
     /** The ID and the files are the same on every machine that merges these sides. */
     private static Optional<SharedRecord> united(List<SharedRecord> sides, SharedRecord backups) {
-        List<SharedRecord> sorted = sides.stream().sorted(Comparator.comparing(SharedRecord::id)).toList();
+        List<SharedRecord> sorted =
+                sides.stream().sorted(Comparator.comparing(SharedRecord::id)).toList();
         SharedRecord first = sorted.getFirst();
         if (!sorted.stream().allMatch(first::isRelatedTo)) {
             return Optional.empty();
         }
         String id = digest(sorted.stream().map(SharedRecord::id).collect(Collectors.joining(" ")));
-        return JournalUnion.of(sorted.stream().map(side -> side.files.withoutBackups()).toList())
-                .map(files -> new SharedRecord(id, List.of(), Optional.of(id), Optional.of(backups.backupsSince.orElse(backups.id)),
-                        first.name, first.changes, first.replaced, files.withBackupsOf(backups.files)))
+        return JournalUnion.of(
+                        sorted.stream().map(side -> side.files.withoutBackups()).toList())
+                .map(files -> new SharedRecord(
+                        id,
+                        List.of(),
+                        Optional.of(id),
+                        Optional.of(backups.backupsSince.orElse(backups.id)),
+                        first.name,
+                        first.changes,
+                        first.replaced,
+                        files.withBackupsOf(backups.files)))
                 .map(record -> record.replacing(sorted).withChangesOf(sorted));
     }
 

@@ -103,7 +103,8 @@ public record Assessments(
         if (cluster.known().isEmpty()) {
             return cluster;
         }
-        KnownCluster found = new RenumberedHosts(collector.hosts(), collector.working()).find(cluster.known().get());
+        KnownCluster found = new RenumberedHosts(collector.hosts(), collector.working())
+                .find(cluster.known().get());
         noteIgnoredEdits(found);
         return cluster.as(found, cluster.unknown());
     }

@@ -37,13 +37,18 @@ record RenumberedHosts(ClusterHosts hosts, Clock working) {
         if (silent.isEmpty()) {
             return cluster;
         }
-        List<String> found = confirming(draft.take(draft.newHostsOf(silent)), silent, TO_READ, layout -> layout.node()
-                .readData()
-                .filter(data -> isOf(cluster, layout.name(), data))
-                .isPresent());
+        List<String> found = confirming(
+                draft.take(draft.newHostsOf(silent)),
+                silent,
+                TO_READ,
+                layout -> layout.node()
+                        .readData()
+                        .filter(data -> isOf(cluster, layout.name(), data))
+                        .isPresent());
         KnownCluster moved = draft.take(draft.newHostsOf(found));
         if (!moved.equals(cluster)) {
-            CommandNotes.say("found the data of %s at the new address in the cluster file".formatted(String.join(", ", found)));
+            CommandNotes.say(
+                    "found the data of %s at the new address in the cluster file".formatted(String.join(", ", found)));
         }
         return moved;
     }
@@ -58,12 +63,20 @@ record RenumberedHosts(ClusterHosts hosts, Clock working) {
     static boolean isOf(KnownCluster cluster, String member, DataDirectory data) {
         String peerUrl = new MemberUrls(cluster.spec()).advertisePeers(cluster.member(member));
         return RecordCopies.in(cluster.clusterDirectory().identity())
-                        .filter(record -> record.clusterId() == data.clusterId() && member.equals(record.members().get(data.memberId())))
+                        .filter(record -> record.clusterId() == data.clusterId()
+                                && member.equals(record.members().get(data.memberId())))
                         .isPresent()
-                || data.ownEntry().filter(own -> own.name().equals(member) && own.peerUrls().contains(peerUrl)).isPresent();
+                || data.ownEntry()
+                        .filter(own ->
+                                own.name().equals(member) && own.peerUrls().contains(peerUrl))
+                        .isPresent();
     }
 
-    private List<String> confirming(KnownCluster cluster, List<String> members, Duration timeout, ParallelWork.Work<NodeLayout, Boolean> question)
+    private List<String> confirming(
+            KnownCluster cluster,
+            List<String> members,
+            Duration timeout,
+            ParallelWork.Work<NodeLayout, Boolean> question)
             throws InterruptedException {
         if (members.isEmpty()) {
             return List.of();

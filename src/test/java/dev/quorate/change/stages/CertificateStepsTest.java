@@ -58,7 +58,8 @@ class CertificateStepsTest {
         ClusterAuthority authority = ClusterAuthority.ofClients(cluster.spec());
         theirs.issue(theirs.ensureAuthority(authority.settings().request()), authority.requests());
         store = cluster.pki(Clock.systemUTC());
-        new StoreImports(store).authority(theirs.authorityFile(), Optional.of(theirs.authorityKeyFile()), PkiStore.NO_PASSPHRASE);
+        new StoreImports(store)
+                .authority(theirs.authorityFile(), Optional.of(theirs.authorityKeyFile()), PkiStore.NO_PASSPHRASE);
         for (NodeLayout member : cluster.layouts(this::host)) {
             for (NodeFile file : member.certificates(theirs.directory(), theirs.authorityFile())) {
                 host(member.member()).withFile(file.target(), Files.readString(file.source()), file.access());
@@ -73,7 +74,8 @@ class CertificateStepsTest {
 
         assertThat(store.find("etcd1")).isPresent();
         assertThat(store.find("etcd2")).isEmpty();
-        assertThat(stages(context()).distributeCertificates().steps().getLast().inspect()).isInstanceOf(StepState.Done.class);
+        assertThat(stages(context()).distributeCertificates().steps().getLast().inspect())
+                .isInstanceOf(StepState.Done.class);
     }
 
     @Test
@@ -101,7 +103,12 @@ class CertificateStepsTest {
     private OperationContext context() {
         List<NodeLayout> all = cluster.layouts(this::host);
         var here = new FakeHost("here");
-        var tools = new OperationTools(here, new EtcdBinaries(here, Map.of("HOME", root.toString())), null, new WorkingClock(Clock.systemUTC()), Sleeper.real());
+        var tools = new OperationTools(
+                here,
+                new EtcdBinaries(here, Map.of("HOME", root.toString())),
+                null,
+                new WorkingClock(Clock.systemUTC()),
+                Sleeper.real());
         return new OperationContext(cluster, all, all, this::host, tools, _ -> Optional.empty(), "");
     }
 

@@ -115,9 +115,11 @@ class ClusterDraftTest {
 
     @Test
     void anEditThatIsInvalidAloneDoesNotBringTheOthers() throws IOException {
-        ClusterDraft draft = beside(moved().replace("10.0.0.1", "10.0.0.2").replace("3.5.30", "3.6.16")).draft();
+        ClusterDraft draft = beside(moved().replace("10.0.0.1", "10.0.0.2").replace("3.5.30", "3.6.16"))
+                .draft();
 
-        assertThat(draft.take(path -> path.isIn("members", "etcd1")).document().text()).isEqualTo(APPLIED);
+        assertThat(draft.take(path -> path.isIn("members", "etcd1")).document().text())
+                .isEqualTo(APPLIED);
         assertThatThrownBy(() -> draft.takeNewHostOf("etcd1")).hasMessageContaining("members.etcd1.address");
     }
 
@@ -238,14 +240,16 @@ class ClusterDraftTest {
 
     @Test
     void editsAfterTheUpgradeOfAnEarlierReleaseStayADraft() throws IOException {
-        leftByEarlierRelease(withoutSecond().replace("3.5.30", "3.7.0"), "cluster upgrade 3.6.16", "etcd.version: 3.6.16");
+        leftByEarlierRelease(
+                withoutSecond().replace("3.5.30", "3.7.0"), "cluster upgrade 3.6.16", "etcd.version: 3.6.16");
 
         assertThat(running().document().text()).isEqualTo(APPLIED.replace("3.5.30", "3.6.16"));
     }
 
     @Test
     void aShrinkByAnEarlierReleaseAppliesNoVersion() throws IOException {
-        leftByEarlierRelease(withoutSecond().replace("3.5.30", "3.6.16"), "cluster shrink etcd2", "etcd.version: 3.6.16");
+        leftByEarlierRelease(
+                withoutSecond().replace("3.5.30", "3.6.16"), "cluster shrink etcd2", "etcd.version: 3.6.16");
         Files.writeString(directory.joined(), "etcd1\n");
 
         assertThat(running().document().text()).isEqualTo(withoutSecond());
@@ -257,7 +261,8 @@ class ClusterDraftTest {
         drafted(APPLIED + LIMIT);
         drafted(file);
         Files.writeString(
-                directory.sharedBase(), "change 2026-01-01T00:00:00Z\talice\tc\t%s\tDONE\t%s\t1\n".formatted(command, details));
+                directory.sharedBase(),
+                "change 2026-01-01T00:00:00Z\talice\tc\t%s\tDONE\t%s\t1\n".formatted(command, details));
     }
 
     private static String withoutSecond() {

@@ -52,7 +52,8 @@ class SharedRecordTest {
     void anOperationThatRemovesAMemberOrHasOtherArgumentsStaysAFork(UnfinishedOperation.Kind kind, String title) {
         SharedRecord restart = changed("operations", unfinished(UnfinishedOperation.Kind.RESTART, "cluster restart"));
 
-        assertThat(SharedRecord.merged(List.of(restart, changed("operations", unfinished(kind, title))))).isEmpty();
+        assertThat(SharedRecord.merged(List.of(restart, changed("operations", unfinished(kind, title)))))
+                .isEmpty();
     }
 
     private static String unfinished(UnfinishedOperation.Kind kind, String title) {

@@ -47,7 +47,15 @@ class RenumberedHostsTest {
     @Test
     void theRecordedIdsTellTheMemberFromOthers() {
         RecordCopies.write(
-                new ClusterRecord(7, "prod", Instant.EPOCH, Instant.EPOCH, 1, Map.of(1L, "etcd1", 2L, "etcd2"), List.of(), List.of()),
+                new ClusterRecord(
+                        7,
+                        "prod",
+                        Instant.EPOCH,
+                        Instant.EPOCH,
+                        1,
+                        Map.of(1L, "etcd1", 2L, "etcd2"),
+                        List.of(),
+                        List.of()),
                 cluster.clusterDirectory().identity());
 
         assertThat(isOfFirst(7, 1, "etcd1", "10.0.0.9")).isTrue();
@@ -56,10 +64,21 @@ class RenumberedHostsTest {
     }
 
     private boolean isOfFirst(long clusterId, long memberId, String name, String address) {
-        var log = new MemberLog(memberId, clusterId, new LogPosition(2, 10), 2, 1, 10, false, new LogEnd(Path.of("0.wal"), 0, 0), Optional.empty());
+        var log = new MemberLog(
+                memberId,
+                clusterId,
+                new LogPosition(2, 10),
+                2,
+                1,
+                10,
+                false,
+                new LogEnd(Path.of("0.wal"), 0, 0),
+                Optional.empty());
         var writer = new Member(memberId, name, List.of("https://" + address + ":2380"), List.of(), false);
-        var stored = new StoredCluster(Optional.empty(), 10, 2, List.of(writer), false, List.of(), Map.of(), List.of(), 0, 0);
+        var stored = new StoredCluster(
+                Optional.empty(), 10, 2, List.of(writer), false, List.of(), Map.of(), List.of(), 0, 0);
         var database = new MemberDatabase(10, Optional.empty(), 20_000, stored);
-        return RenumberedHosts.isOf(cluster, "etcd1", new DataDirectory(log, Optional.of(database), Optional.empty(), Optional.empty()));
+        return RenumberedHosts.isOf(
+                cluster, "etcd1", new DataDirectory(log, Optional.of(database), Optional.empty(), Optional.empty()));
     }
 }

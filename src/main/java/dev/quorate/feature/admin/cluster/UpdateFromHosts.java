@@ -130,8 +130,9 @@ final class UpdateFromHosts implements ClusterOperation {
             return edited;
         }
         if (having > 0) {
-            CommandNotes.say("etcd %s is not recorded, because it is on only %d of %d hosts; upgrade the other members first"
-                    .formatted(wanted, having, found.size()));
+            CommandNotes.say(
+                    "etcd %s is not recorded, because it is on only %d of %d hosts; upgrade the other members first"
+                            .formatted(wanted, having, found.size()));
         }
         return cluster;
     }

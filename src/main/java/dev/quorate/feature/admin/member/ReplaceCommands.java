@@ -69,7 +69,9 @@ record ReplaceCommands(MemberChanges changes, EndpointReplacement withoutHosts) 
     /** The draft may say more about the new host, such as how SSH reaches it. */
     private static KnownCluster onNewHost(KnownCluster cluster, NodeSpec member, Optional<String> host) {
         ClusterDraft draft = cluster.draft();
-        KnownCluster drafted = host.isPresent() ? draft.take(draft.newHostsOf(List.of(member.name()))) : draft.takeNewHostOf(member.name());
+        KnownCluster drafted = host.isPresent()
+                ? draft.take(draft.newHostsOf(List.of(member.name())))
+                : draft.takeNewHostOf(member.name());
         String address = drafted.member(member.name()).address();
         if (host.isEmpty() && drafted.equals(cluster)) {
             return cluster;

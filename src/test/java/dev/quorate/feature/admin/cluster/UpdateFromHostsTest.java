@@ -149,8 +149,8 @@ class UpdateFromHostsTest {
         List<NodeLayout> all = cluster.layouts(hosts);
         FakeHost here = new FakeHost("here").withFile(directory.applied(), APPLIED, FileAccess.PRIVATE);
         var tools = new OperationTools(here, null, null, null, null);
-        var context =
-                new OperationContext(cluster, all, all.subList(0, reached.size()), hosts, tools, _ -> Optional.empty(), "");
+        var context = new OperationContext(
+                cluster, all, all.subList(0, reached.size()), hosts, tools, _ -> Optional.empty(), "");
         var update = new UpdateFromHosts();
         update.survey(context);
         for (Step step : update.plan(context).getFirst().steps()) {

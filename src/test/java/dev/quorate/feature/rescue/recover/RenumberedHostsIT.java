@@ -29,7 +29,7 @@ class RenumberedHostsIT {
                             .scriptFails("recover lab")
                             .text())
                     .contains("runbook addresses-changed", "found the data of etcd2")
-.doesNotContain("ignoring the edits", "this applies");
+                    .doesNotContain("ignoring the edits", "this applies");
         }
     }
 }
