@@ -1,5 +1,8 @@
 package dev.quorate.cluster.records;
 
+import java.util.Set;
+import dev.quorate.cluster.home.JoinedMembers;
+import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.base.concurrent.Lazy;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.job.Tolerated;
@@ -49,7 +52,7 @@ public final class UnfinishedOperations {
                         records.rotation().stream(),
                         records.journal.stream().filter(records::standsAlone))
                 .flatMap(each -> each)
-                .map(records::forThisMachine)
+                .map(records::forThisMachine).map(records::withRemainingWays)
                 .map(records::withPresentState)
                 .toList();
     }
@@ -188,6 +191,20 @@ public final class UnfinishedOperations {
         return operation.kind() == Kind.RENEWAL && new ForeignRenewal(cluster).hasItsCertificatesElsewhere()
                 ? operation.continuedBy("pki renew --all --install --cluster " + cluster.name())
                 : operation;
+    }
+
+    /** A change of version cannot be abandoned when no member has the former one, as after the replacement of the last. */
+    private UnfinishedOperation withRemainingWays(UnfinishedOperation operation) {
+        if (operation.kind() != Kind.VERSION || file.get().isEmpty()) {
+            return operation;
+        }
+        // The title has the last version, which may be several steps away.
+        Optional<EtcdVersion> last = EtcdVersion.parse(operation.title().substring(operation.title().lastIndexOf(' ') + 1));
+        AppliedSettings applied = AppliedSettings.read(cluster);
+        Set<Optional<EtcdVersion>> running = JoinedMembers.of(cluster).names().stream()
+                .map(member -> applied.of(member).map(own -> own.spec().etcd().version()))
+                .collect(Collectors.toSet());
+        return !applied.switched().isEmpty() && running.equals(Set.of(last)) ? operation.abandonedBy("") : operation;
     }
 
     /** A console that was killed could not record that. */

@@ -1,5 +1,9 @@
 package dev.quorate.cluster.records;
 
+import dev.quorate.cluster.home.AppliedJournal;
+import dev.quorate.cluster.home.KnownCluster;
+import dev.quorate.cluster.home.JoinedMembers;
+import dev.quorate.model.spec.file.ClusterDocument;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.cluster.home.ClusterDirectory;
@@ -43,7 +47,28 @@ class OperationJournalTest {
     }
 
     @Test
-    void aPauseIsNoWarning() throws IOException {
+    void anUpgradeCannotBeAbandonedOnceNoMemberHasTheOldVersion() throws IOException {
+        String text = """
+                name: prod
+                members: [{name: etcd1, address: 192.0.2.1}, {name: etcd2, address: 192.0.2.2}]
+                etcd: {version: 3.5.30}
+                """;
+        ClusterDocument old = ClusterDocument.parse(cluster.file(), text);
+        ClusterDocument next = ClusterDocument.parse(cluster.file(), text.replace("3.5.30", "3.6.16"));
+        Files.writeString(cluster.file(), text);
+        JoinedMembers.keep(cluster, old.spec());
+        new KnownCluster(old, old.spec(), cluster).recordApplied();
+        journal.put(UPGRADE);
+        var applied = new AppliedJournal(cluster);
+
+        applied.update(settings -> settings.towards(next).with("etcd2", next));
+        assertThat(UnfinishedOperations.of(cluster).getFirst().remedy()).contains("cluster abort");
+
+        applied.update(settings -> settings.with("etcd1", next));
+        assertThat(UnfinishedOperations.of(cluster).getFirst().remedy()).contains("cannot be abandoned");
+    }
+
+    @Test void aPauseIsNoWarning() throws IOException {
         journal.put(UPGRADE.in(State.PAUSED, "bob@home"));
 
         assertThat(UnfinishedOperations.of(cluster).getFirst().note())
