@@ -1,5 +1,7 @@
 package dev.quorate.change.runner;
 
+import dev.quorate.base.job.Tolerated;
+import dev.quorate.cluster.records.UnfinishedOperations;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
@@ -39,6 +41,9 @@ public final class RollingChange {
 
     /** The members whose hosts have the record of this run. */
     private Set<String> recorded = Set.of();
+
+    /** Whether this run, or one that it continues, may have switched a member. */
+    private volatile boolean progressed;
 
     public RollingChange(OperationRunner operations, ChangeOrder order) {
         this.operations = operations;
@@ -82,22 +87,38 @@ public final class RollingChange {
             if (!recorded.isEmpty()
                     && !begun.get()
                     && e.failure().refusal() == Refusal.NOT_CONFIRMED
-                    && operations.access().withRecords(cluster, this::pause)) {
+                    && operations.access().withRecords(cluster, records -> stop(records, ChangeRecord.State.PAUSED))) {
                 invocation.note(
                         ("%s is paused. To continue, run 'cluster resume %2$s'. To cancel the remaining steps, run"
                                         + " 'cluster abort %2$s'.")
                                 .formatted(order.title(), cluster.name()));
             }
+            withdrawIfUnbegun(cluster);
             throw e;
         }
     }
 
-    /** Records that this run has stopped between two operations, unless it was aborted or taken over meanwhile. */
-    private boolean pause(ChangeRecords records) throws InterruptedException {
+    /** A restart or a change of version that fails before its first member leaves nothing for a colleague to wait for. */
+    private void withdrawIfUnbegun(KnownCluster cluster) throws InterruptedException {
+        UnfinishedOperation.Kind kind = order.kind().operation();
+        boolean onlySwitches = kind == UnfinishedOperation.Kind.RESTART || kind == UnfinishedOperation.Kind.VERSION;
+        if (recorded.isEmpty() || progressed || !onlySwitches
+                || UnfinishedOperations.of(cluster.clusterDirectory()).stream().anyMatch(open -> open.kind() == kind)) {
+            return;
+        }
+        try {
+            operations.access().withRecords(cluster, records -> stop(records, ChangeRecord.State.ABORTED));
+        } catch (OperatorException e) {
+            Tolerated.failure("withdraw the record of " + order.title(), e);
+        }
+    }
+
+    /** Records that this run has stopped, unless it was aborted or taken over meanwhile. */
+    private boolean stop(ChangeRecords records, ChangeRecord.State state) throws InterruptedException {
         Optional<ChangeRecord> own =
                 records.open().filter(change -> change.run().equals(run));
         if (own.isPresent()) {
-            records.set(own.get(), ChangeRecord.State.PAUSED);
+            records.set(own.get(), state);
         }
         return own.isPresent();
     }
@@ -141,6 +162,7 @@ public final class RollingChange {
                 check(step);
             }
             passed = true;
+progressed |= step.isPausePoint();
         }
 
         private void check(Step next) throws InterruptedException {
@@ -177,7 +199,8 @@ public final class RollingChange {
         private void takeOver(ChangeRecord other, String console) {
             boolean same = other.order().isSameAs(order)
                     || (other.order().kind() == order.kind() && OperationRules.takesAnotherTarget(kind));
-            boolean continues = same && (order.resumed() || !other.mayRunBesides(console));
+            progressed |= other.order().kind() != ChangeOrder.Kind.UP;
+boolean continues = same && (order.resumed() || !other.mayRunBesides(console));
             if (other.holdsBack(console) && !continues) {
                 throw new Stop(other.asUnfinished(cluster.name(), console).refusal());
             }

@@ -1,5 +1,11 @@
 package dev.quorate.change.runner;
 
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
+import java.time.Duration;
+import dev.quorate.change.journal.ChangeRecords;
+import dev.quorate.change.journal.ChangeOrder;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -776,6 +782,26 @@ class SeveralHomesTest {
             @Override
             public void close() {}
         };
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aFailedRestartIsUnfinishedOnlyIfItHasReachedAMember(boolean reached) throws Exception {
+        var restart = new RollingChange(runner(), new ChangeOrder(ChangeOrder.Kind.RESTART, ALL, Duration.ZERO));
+        var operation = new OneStep(_ -> new Failing(new StepLabel("raise flag", "etcd1"), reached));
+
+        assertThatThrownBy(() -> restart.run(FlagCommand.line().assumingYes(), alice.cluster(), operation, true))
+                .hasMessageContaining("permission denied");
+
+        assertThat(runner().access().withRecords(bob.cluster(), ChangeRecords::open).isPresent()).isEqualTo(reached);
+    }
+
+    private record Failing(StepLabel label, boolean isPausePoint) implements Step {
+        @Override
+        public StepState inspect() { return StepState.needed("due"); }
+
+        @Override
+        public void apply() { throw OperatorException.of(ExitCode.ERROR, "permission denied"); }
     }
 
     private OperationRunner runner() {
