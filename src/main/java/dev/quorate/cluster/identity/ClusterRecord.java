@@ -33,7 +33,10 @@ public record ClusterRecord(
     public static final Comparator<ClusterRecord> BY_AGE =
             Comparator.comparing(ClusterRecord::since).thenComparing(ClusterRecord::written);
 
-    public ClusterRecord {
+    /** Half of what a recovery adds to the revision by default: the old cluster may have taken writes since. */
+public static final long RAISED = 500_000_000;
+
+public ClusterRecord {
         members = Collections.unmodifiableMap(new LinkedHashMap<>(members));
         retired = List.copyOf(retired);
         leftOut = List.copyOf(leftOut);

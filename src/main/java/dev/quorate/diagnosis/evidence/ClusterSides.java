@@ -21,8 +21,7 @@ public record ClusterSides(ClusterEvidence evidence) {
             .thenComparingLong(Side::revision)
             .reversed();
 
-    /** Half of what a recovery adds to the revision by default: the old cluster may have taken writes since. */
-    private static final long RAISED = 500_000_000;
+    
 
     /** The members of one cluster. Several endpoints can lead to the same member. */
     public record Side(List<Identity> members) {
@@ -87,7 +86,7 @@ public record ClusterSides(ClusterEvidence evidence) {
                 && all.stream()
                         .filter(other -> !other.equals(side))
                         .allMatch(other -> evidence.site().history().outsiders().containsAll(other.names())
-                                || side.revision() - other.revision() > RAISED);
+                                || side.revision() - other.revision() > ClusterRecord.RAISED);
     }
 
     private Stream<Identity> answering() {
@@ -119,7 +118,15 @@ public record ClusterSides(ClusterEvidence evidence) {
         Set<String> pending =
                 evidence.site().recovery().map(UnfinishedRecovery::excluded).orElse(Set.of());
         return evidence.names(member -> (recorded.contains(member.name()) && !hasRejoined(member))
-                || (pending.contains(member.name()) && !servesWith(member)));
+                || (pending.contains(member.name()) && !servesWith(member)) || (!member.listed() && showsUnrecordedRecovery()));
+    }
+
+    /** The hosts with the record of a recovery may be out of reach, while its cluster responds with a raised revision. */
+    private boolean showsUnrecordedRecovery() {
+        Optional<ClusterRecord> record = evidence.site().history().record();
+        long before = record.map(ClusterRecord::revision).orElse(0L);
+        return !record.map(ClusterRecord::clusterId).equals(evidence.clusterId())
+                && answering().anyMatch(member -> member.revision() - before > ClusterRecord.RAISED);
     }
 
     /** Somebody may have added it with other tools, which do not update the record. */

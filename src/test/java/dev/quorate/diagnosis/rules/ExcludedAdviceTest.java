@@ -1,5 +1,7 @@
 package dev.quorate.diagnosis.rules;
 
+import java.time.Instant;
+import dev.quorate.diagnosis.evidence.ClusterHistory;
 import static dev.quorate.diagnosis.rules.MemberFixtures.CLUSTER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
@@ -84,6 +86,14 @@ class ExcludedAdviceTest {
         assertThat(cluster.diagnosis().reasons())
                 .noneMatch(reason -> reason.contains("the unit"))
                 .anyMatch(reason -> reason.contains("do not start it"));
+    }
+
+    @Test
+    void aRaisedRevisionShowsARecoveryWhoseRecordIsOutOfReach() {
+        var cluster = new BrokenCluster().serving().withExcluded(true).answering(CLUSTER, "etcd1", 1_000_000_100)
+                .recorded(new ClusterHistory(Instant.MIN, Set.of(), Set.of(), Optional.empty()));
+
+        assertThat(cluster.diagnosis().advice()).extracting(Advice::action).contains(Action.KEEP_EXCLUDED).doesNotContain(Action.START_HOSTS);
     }
 
     private static List<Action> during(RecoveryPhase phase) {

@@ -1,5 +1,9 @@
 package dev.quorate.change.step.member;
 
+import dev.quorate.base.failure.Hint;
+import java.util.Collections;
+import java.util.Map;
+import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.Quorum;
 import dev.quorate.adapter.etcd.RangeRequest;
@@ -31,7 +35,12 @@ record StoppedData(Node node, RunningCluster cluster, Duration deadline) {
     /** Empty if the member may start. */
     Optional<StepState.Blocked> refusal() throws InterruptedException {
         try (EtcdClient client = cluster.connect()) {
-            if (!mayHaveQuorum(client)) {
+            List<Endpoint> listening = listening(client);
+            if (isLeftBehind(client, listening)) {
+                return Optional.of(leftBehind());
+            }
+            // Members that wait for the vote of this one accept connections and do not answer.
+            if (!isMajority(listening.size(), client)) {
                 return Optional.empty();
             }
             return switch (ClusterProbe.probe(client, deadline)) {
@@ -69,12 +78,22 @@ record StoppedData(Node node, RunningCluster cluster, Duration deadline) {
         }
     }
 
-    /** Members that wait for the vote of this one accept connections and do not answer, so they are not asked. */
-    private static boolean mayHaveQuorum(EtcdClient client) throws InterruptedException {
-        long listening = EndpointQuery.ask(client.endpoints(), TO_ACCEPT, client::listens).stream()
-                .filter(reply -> reply.value().orElse(false))
-                .count();
-        return isMajority(listening, client);
+private static List<Endpoint> listening(EtcdClient client) throws InterruptedException {
+        Map<Endpoint, Boolean> open = EndpointQuery.values(client.endpoints(), TO_ACCEPT, client::listens);
+        return client.endpoints().stream().filter(endpoint -> open.getOrDefault(endpoint, false)).toList();
+    }
+
+    private boolean isLeftBehind(EtcdClient client, List<Endpoint> listening) throws InterruptedException {
+        Duration brief = Collections.min(List.of(deadline, TO_ACCEPT)).plus(client.distanceAllowance());
+        List<RecoveredCluster> others = RecoveredCluster.without(node, client, listening, brief);
+        return !others.isEmpty()
+                && readable(node).filter(data -> others.stream().anyMatch(other -> other.hasReplaced(data))).isPresent();
+    }
+
+    private StepState.Blocked leftBehind() {
+        return new StepState.Blocked(
+                "the cluster has continued without %s, which could form a second cluster with its old data".formatted(node.name()),
+                Hint.diagnose("run 'recover' to see how to add the member again"));
     }
 
     private static boolean isMajority(long members, EtcdClient client) {

@@ -1,5 +1,13 @@
 package dev.quorate.change.step.member;
 
+import dev.quorate.adapter.etcd.Member;
+import java.nio.file.Path;
+import dev.quorate.testing.TestData;
+import dev.quorate.testing.TestNode;
+import dev.quorate.adapter.etcd.ResponseHeader;
+import dev.quorate.adapter.etcd.EndpointStatus;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.etcd.Endpoint;
@@ -57,5 +65,18 @@ class StartMemberTest {
                             StepState.Blocked.class,
                             blocked -> assertThat(blocked.reason()).contains("etcd2 was excluded"));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"8, 1000000050, 2, true", "8, 900, 9, false", "7, 50, 3, true", "7, 900, 2, false", "7, 3, 3, false"})
+    void tellsARecoveredClusterFromAMemberThatHasBegunAgain(long id, long revision, long term, boolean recovered) throws Exception {
+        var status = new EndpointStatus(new ResponseHeader(id, 1, revision, term), "3.5.30", 1, 1, 1, 9, term, 9, false, List.of());
+        var client = new FakeCluster("http://e1", "http://e2", "http://e3").member(1, "survivor", "http://e1").answering("http://e1", status);
+        Node node = TestNode.on(new FakeHost("etcd1"), Path.of("/var/lib/etcd"));
+        var data = TestData.of(7, 50, List.of(new Member(2, "etcd1", List.of(), List.of(), false)));
+
+        assertThat(RecoveredCluster.without(node, client, client.endpoints(), Duration.ofSeconds(30)))
+                .map(found -> found.hasReplaced(data))
+                .containsExactly(recovered);
     }
 }
