@@ -55,7 +55,7 @@ public record Failure(String what, Hint next, ExitCode exitCode, Refusal refusal
                     COMPACTED -> true;
             case TLS_FAILED,
                     ONLY_GRPC,
-                    DRY_RUN,
+                    DRY_RUN, LOCKED,
                     NOT_ASKED,
                     PROCESS_EXITED,
                     NOT_ROOT,

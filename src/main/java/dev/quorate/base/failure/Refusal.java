@@ -22,7 +22,10 @@ public enum Refusal {
     /** Not a refusal by etcd: an operation has stopped at a point where it can wait, as an operator has intended. */
     PAUSED,
 
-    /** Not a refusal: a diagnosis has worked, and has shown a person that the cluster is not healthy. */
+    /** Not a refusal by etcd: another command holds the lock on the cluster. */
+LOCKED,
+
+/** Not a refusal: a diagnosis has worked, and has shown a person that the cluster is not healthy. */
     DIAGNOSED,
     /** Not a refusal by etcd: the operator could not be asked for a confirmation. */
     NOT_ASKED,

@@ -28,13 +28,16 @@ public final class CheckHostIdentity implements CheckStep {
     /** Empty if only the addresses are compared. */
     private final Optional<Probe> cluster;
 
-    /** Asks the cluster, without the machine in question. */
+    private final Optional<ReusedAddress> reuse;
+
+/** Asks the cluster, without the machine in question. */
     @FunctionalInterface
     interface Probe {
         List<Member> responding() throws InterruptedException;
     }
 
-    CheckHostIdentity(NodeLayout layout, Optional<Probe> cluster) {
+    CheckHostIdentity(NodeLayout layout, Optional<Probe> cluster, Optional<ReusedAddress> reuse) {
+this.reuse = reuse;
         this.layout = layout;
         this.cluster = cluster;
     }
@@ -42,15 +45,27 @@ public final class CheckHostIdentity implements CheckStep {
     /** The quick check, for any work on the host of an existing member. */
     public static Optional<Step> byAddresses(NodeLayout layout) {
         return layout.joined() && mayLeadElsewhere(layout)
-                ? Optional.of(new CheckHostIdentity(layout, Optional.empty()))
+                ? Optional.of(new CheckHostIdentity(layout, Optional.empty(), Optional.empty()))
                 : Optional.empty();
     }
 
-    /** The whole check, before {@code members} are removed or their data is touched. */
+    /** The whole check, ahead of the {@link IdentityGate}: in the preview, and before {@code members} are stopped. */
     public static Stage of(OperationContext cluster, List<NodeLayout> members) {
         return Stage.parallel(
-                members.stream().filter(CheckHostIdentity::mayLeadElsewhere).toList(),
-                layout -> new CheckHostIdentity(withHistory(layout, cluster), Optional.of(() -> responding(cluster))));
+                members.stream().filter(layout -> layout.runtime().site().hasSshHosts()).toList(),
+                layout -> of(cluster, layout));
+    }
+
+    /** Even the member's own address can be redirected by the SSH configuration, or be reused. */
+    static Step of(OperationContext cluster, NodeLayout layout) {
+        return new CheckHostIdentity(
+                withHistory(layout, cluster),
+                mayLeadElsewhere(layout) ? Optional.of(() -> responding(cluster)) : Optional.empty(),
+                Optional.of(ReusedAddress.of(cluster, layout)));
+    }
+
+    NodeSpec member() {
+        return layout.member();
     }
 
     private static boolean mayLeadElsewhere(NodeLayout layout) {
@@ -86,7 +101,12 @@ public final class CheckHostIdentity implements CheckStep {
 
     @Override
     public StepState inspect() throws InterruptedException {
-        return judge(new HostIdentity(layout, HostAddresses.of(layout.host()), this::writer));
+        try (var addresses = layout.host().ask(() -> HostAddresses.of(layout.host()))) {
+            if (reuse.isPresent() && reuse.get().isFound()) {
+                return reuse.get().refusal();
+            }
+            return judge(new HostIdentity(layout, addresses.get(), this::writer));
+        }
     }
 
     StepState judge(HostIdentity identity) throws InterruptedException {

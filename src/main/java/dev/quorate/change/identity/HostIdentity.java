@@ -77,7 +77,11 @@ record HostIdentity(NodeLayout layout, HostAddresses addresses, Data data) {
     }
 
     private static boolean isAt(Member writer, Node node) {
-        return !Collections.disjoint(hosts(writer.peerUrls()), hosts(new JoiningMember(node).peerUrls()));
+        return isAt(writer.peerUrls(), node);
+    }
+
+    static boolean isAt(List<String> peerUrls, Node node) {
+        return !Collections.disjoint(hosts(peerUrls), hosts(new JoiningMember(node).peerUrls()));
     }
 
     private static List<String> hosts(List<String> urls) {

@@ -1,5 +1,7 @@
 package dev.quorate.change.recovery;
 
+import dev.quorate.change.step.member.DestructiveStep;
+import java.util.Optional;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.backup.salvage.LogReplay;
 import dev.quorate.backup.snapshot.HostRestoreTools;
@@ -26,11 +28,14 @@ import java.util.List;
  *
  * @param mark a timestamp, part of the name of the copy of its data
  */
-record ForceMember(Node node, String mark, Polling polling, HostRestoreTools tools) implements Step {
+record ForceMember(Node node, String mark, Polling polling, HostRestoreTools tools) implements DestructiveStep {
     private static final String OPTION = "force-new-cluster";
 
     @Override
-    public StepLabel label() {
+ public Optional<Node> affected() { return Optional.of(node); }
+
+@Override
+ public StepLabel label() {
         return new StepLabel("start once with " + OPTION, node.name());
     }
 

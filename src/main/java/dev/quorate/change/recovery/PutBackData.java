@@ -1,5 +1,8 @@
 package dev.quorate.change.recovery;
 
+import dev.quorate.change.step.member.DestructiveStep;
+import dev.quorate.cluster.node.Node;
+import java.util.Optional;
 import dev.quorate.change.step.member.DeletedDatabases;
 import dev.quorate.change.step.member.StopMember;
 import dev.quorate.kernel.plan.Step;
@@ -9,9 +12,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Undoes {@link ReplaceData}, however far that had got. */
-record PutBackData(StagedData data, DeletedDatabases deleted) implements Step {
+record PutBackData(StagedData data, DeletedDatabases deleted) implements DestructiveStep {
     @Override
-    public StepLabel label() {
+ public Optional<Node> affected() { return Optional.of(data.node()); }
+
+@Override
+ public StepLabel label() {
         return new StepLabel("put old data back", data.node().name());
     }
 

@@ -1,5 +1,7 @@
 package dev.quorate.change.recovery;
 
+import dev.quorate.change.step.member.DestructiveStep;
+import dev.quorate.cluster.node.Node;
 import dev.quorate.change.step.member.MoveDataAside;
 import dev.quorate.change.step.member.StopMember;
 import dev.quorate.kernel.plan.Step;
@@ -10,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Moves the old data of a stopped member aside, and its restored data into the place of the old. */
-final class ReplaceData implements Step {
+final class ReplaceData implements DestructiveStep {
 
     static final String TITLE = "replace data";
 
@@ -22,7 +24,10 @@ final class ReplaceData implements Step {
     }
 
     @Override
-    public StepLabel label() {
+ public Optional<Node> affected() { return Optional.of(data.node()); }
+
+@Override
+ public StepLabel label() {
         return new StepLabel(
                 data.joins() ? MoveDataAside.TITLE : TITLE, data.node().name());
     }

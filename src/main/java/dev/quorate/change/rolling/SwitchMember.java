@@ -1,5 +1,7 @@
 package dev.quorate.change.rolling;
 
+import dev.quorate.change.step.member.DestructiveStep;
+import dev.quorate.cluster.node.Node;
 import dev.quorate.change.step.member.RestartMember;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.Step;
@@ -20,7 +22,7 @@ import java.util.stream.Stream;
  */
 public record SwitchMember(
         String action, String member, List<? extends Step> files, RestartMember restart, Optional<WayBack> wayBack)
-        implements Step {
+        implements DestructiveStep {
 
     /** For a change of version. */
     static final String TITLE = "restart with other version";
@@ -42,7 +44,10 @@ public record SwitchMember(
     }
 
     @Override
-    public StepLabel label() {
+ public Optional<Node> affected() { return files.stream().flatMap(file -> DestructiveStep.affectedBy(file).stream()).findFirst(); }
+
+@Override
+ public StepLabel label() {
         return new StepLabel(action, member);
     }
 

@@ -1,5 +1,6 @@
 package dev.quorate.change.runner;
 
+import dev.quorate.base.failure.Refusal;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.base.concurrent.Daemons;
 import dev.quorate.base.concurrent.ParallelWork;
@@ -133,12 +134,10 @@ final class ChangeLock implements StepGate, AutoCloseable {
 
     private void refuseIfHeld(List<Answer> answers) {
         first(answers, Held.class, _ -> true).ifPresent(held -> {
-            throw OperatorException.of(
-                    ExitCode.ERROR,
-                    "another console is changing %s: %s".formatted(cluster, held.holder()),
+            throw new OperatorException(new Failure("another console is changing %s: %s".formatted(cluster, held.holder()),
                     Hint.fix("wait until that change has finished")
                             .plus(", then ", Hint.repeat("try again"))
-                            .plus("; ", "if that console has crashed, its lock expires within 30 s"));
+                            .plus("; ", "if that console has crashed, its lock expires within 30 s"), ExitCode.ERROR, Refusal.LOCKED));
         });
     }
 
@@ -170,13 +169,7 @@ final class ChangeLock implements StepGate, AutoCloseable {
         }
     }
 
-    /** A gate that checks this lock, and then {@code next}. */
-    StepGate and(StepGate next) {
-        return step -> {
-            before(step);
-            next.before(step);
-        };
-    }
+    
 
     /**
      * A console that takes the lock replaces it on all hosts. So one host that still has it shows that it was not lost, and

@@ -31,9 +31,8 @@ final class HeldHosts implements AutoCloseable {
         return open.get();
     }
 
-    ChangeLock lock() {
-        return lock;
-    }
+    /** Stops the steps if the lock was taken, and is lost. */
+StepGate locking() { return isTaken() ? lock : StepGate.OPEN; }
 
     /**
      * Locks the hosts of {@code members}, and compares their record with the copy on this machine.

@@ -1,5 +1,6 @@
 package dev.quorate.change.runner;
 
+import dev.quorate.change.identity.IdentityGate;
 import dev.quorate.adapter.etcd.CachedClients;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.base.concurrent.Lazy;
@@ -100,6 +101,16 @@ final class OperationRun implements AutoCloseable {
         }
     }
 
+    /** Confirms and runs the steps. The copy, the journal and the shared record are left to the command that has the locks. */
+    PlanReport withoutLocks() {
+        try (operator) {
+            var checks = new OperationPreview.Checks(Optional.empty(), Optional.empty(), unfinished, true);
+            Optional<PlanReport> settled = operator.confirm(() -> new OperationPreview(access).of(cluster, operation, timestamp, checks));
+            settled.ifPresent(operator::nothingToDo);
+            return settled.orElseGet(() -> runSteps(checkHosts(HostSurvey.reach(planRunner(), cluster, operation, members(), operator.listener()))));
+        }
+    }
+
     /** Returns the preview if it has found nothing to do. */
     Optional<PlanReport> confirm() {
         return operator.confirm(() -> preview(Optional.of(lock)));
@@ -182,15 +193,15 @@ final class OperationRun implements AutoCloseable {
         RefusalGate clients = RefusalGate.of(operation, context, listener);
         OperationRecorder recorder = new OperationRecorder(operation, context, listener::warned);
         operation.clientChanges(context).forEach(change -> change.begin(context.clusterDirectory()));
-        // The gates that can refuse a step come first, so that nothing is recorded for a step that does not run.
-        StepGate gates = held.lock()
-                .and(request.gate().apply(context))
+        var identity = new IdentityGate(context);
+// The gates that can refuse a step come first, so that nothing is recorded for a step that does not run.
+        StepGate gates = held.locking().then(identity).then(request.gate().apply(context))
                 .then(clients)
                 .then(applied)
                 .then(recorder)
                 .then(held.recording());
         try {
-            PlanListener all = recorder.and(applied).and(request.talksToOperator() ? listener.and(down) : listener);
+            PlanListener all = recorder.and(applied).and(identity).and(request.talksToOperator() ? listener.and(down) : listener);
             PlanReport report = planRunner().run(plan, all, operator.questions(), gates);
             clients.finish();
             return report;

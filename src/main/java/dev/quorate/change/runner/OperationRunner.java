@@ -1,5 +1,8 @@
 package dev.quorate.change.runner;
 
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.change.operation.RecordUse;
+import dev.quorate.base.failure.Refusal;
 import dev.quorate.base.failure.FailureException;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationTools;
@@ -32,7 +35,8 @@ import java.util.Optional;
  *
  * <ul>
  *   <li>No host is changed before the operator has agreed, and none is locked while the operator reads the plan.
- *   <li>Steps run only under both locks, with a current copy. The checks of the preview are repeated under the locks.
+ *   <li>Steps run only under both locks, with a current copy. The checks of the preview are repeated under the locks. Only
+ *       fencing goes on without them, because writes are lost while it waits.
  *   <li>An operation is on record before its first change, or the operator is warned. A console may be killed at any time.
  *   <li>Only steps that have a reversal are undone. A failure says which members are down, and the same command continues the operation.
  * </ul>
@@ -70,10 +74,22 @@ public final class OperationRunner {
             if (request.invocation().dryRun()) {
                 return run.showDryRun();
             }
-            PlanReport report = run.withDirectoryLocked(() -> change(run));
+            PlanReport report = lockAndChange(request, run);
             return conclude(request, run, report);
         } catch (FailureException e) {
             throw run.explained(e);
+        }
+    }
+
+    private static PlanReport lockAndChange(RunRequest request, OperationRun run) throws Exception {
+        try {
+            return run.withDirectoryLocked(() -> change(run));
+        } catch (OperatorException e) {
+            if (e.failure().refusal() != Refusal.LOCKED || request.operation().recordUse() != RecordUse.FENCE) {
+                throw e;
+            }
+            request.invocation().note("warning: continuing without the lock: " + e.failure().what());
+            return run.withoutLocks();
         }
     }
 

@@ -1,5 +1,9 @@
 package dev.quorate.change.identity;
 
+import java.util.Map;
+import java.time.Instant;
+import dev.quorate.cluster.identity.ClusterRecord;
+import dev.quorate.testing.TestData;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.etcd.Member;
@@ -112,10 +116,28 @@ class CheckHostIdentityTest {
     }
 
     @Test
-    void asksNoHostThatIsReachedAtTheMembersAddress() {
+    void theQuickCheckAsksNoHostThatIsReachedAtTheMembersAddress() {
         assertThat(CheckHostIdentity.byAddresses(layout(FILE))).isPresent();
         assertThat(CheckHostIdentity.byAddresses(layout(FILE.replace(", host: alias", ""))))
                 .isEmpty();
+    }
+
+    @Test
+    void anAddressIsReusedOnlyIfItsDataHasNothingToDoWithTheCluster() {
+        NodeLayout layout = layout(FILE);
+        var first = new NodeLayout(layout.spec(), layout.spec().members().getFirst(), host, MemberSettings.State.NEW, true);
+        var record = new ClusterRecord(7, "token", Instant.EPOCH, Instant.EPOCH, 1, Map.of(), List.of(6L), List.of());
+        var reuse = new ReusedAddress(layout.node(), Optional.of(record), List.of(first.node()));
+        Member stranger = member("etcd1", "192.0.2.8");
+
+        assertThat(reuse.isShownBy(TestData.of(9, 5, List.of(ETCD2, stranger)))).isTrue();
+        assertThat(List.of(
+                        TestData.of(7, 5, List.of(ETCD2, stranger)),
+                        TestData.of(6, 5, List.of(ETCD2, stranger)),
+                        TestData.of(9, 5, List.of(ETCD2, ETCD1)),
+                        TestData.of(9, 5, List.of(stranger, ETCD2)),
+                        TestData.of(9, 5, List.of(ETCD2))))
+                .noneMatch(reuse::isShownBy);
     }
 
     private NodeLayout layout(String file) {
@@ -125,7 +147,7 @@ class CheckHostIdentityTest {
 
     private String refusal(NodeLayout layout, String addresses) throws InterruptedException {
         host.answering(HostAddresses.SCRIPT.reads().line(), addresses);
-        StepState state = new CheckHostIdentity(layout, Optional.of(() -> responding))
+        StepState state = new CheckHostIdentity(layout, Optional.of(() -> responding), Optional.empty())
                 .judge(new HostIdentity(layout, HostAddresses.of(host), () -> data));
         return state instanceof StepState.Blocked blocked ? blocked.reason() : "";
     }

@@ -1,5 +1,10 @@
 package dev.quorate.change.runner;
 
+import dev.quorate.change.step.member.PurgeData;
+import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.kernel.plan.ForwardingStep;
+import dev.quorate.kernel.plan.Step;
 import static dev.quorate.change.runner.FlagCommand.line;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
@@ -486,6 +491,41 @@ class OperationRunnerTest {
 
         assertThat(found.operations()).singleElement().matches(SHRINK::isSameAs);
         assertThat(found.unchecked()).isPresent();
+    }
+
+    /** Always has something to do. */
+    private record Due(Step wrapped) implements ForwardingStep {
+        @Override
+        public StepState inspect() { return StepState.needed("due"); }
+    }
+
+    @Test
+    void touchesNoDataOnAnotherMachineAlthoughThePlanHasNoCheck() {
+        hosts.get("etcd1").answering(ShellScript.file("own-addresses", "list the host's addresses").reads().line(), "10.0.0.2");
+        var operation = new OneStep(node -> new Due(new PurgeData(node)));
+
+        assertThatThrownBy(() -> runner().run(line().assumingYes(), cluster, operation))
+                .hasMessageContaining("that machine has the address of etcd2");
+    }
+
+    @Test
+    void fencingDoesNotWaitForTheLockOfThisMachine() throws Exception {
+        FakeInvocation invocation = line().assumingYes();
+
+        ClusterLock.during(cluster.clusterDirectory(), "recover restore", Clock.systemUTC(),
+                () -> runner().run(RunRequest.of(invocation, cluster, new FenceCluster())));
+
+        assertThat(invocation.notes()).anyMatch(note -> note.contains("continuing without the lock"));
+    }
+
+    @Test
+    void fencingDoesNotWaitForTheLockOfAColleague() throws Exception {
+        lockedByColleague();
+        FakeInvocation invocation = line().assumingYes();
+
+        runner().run(invocation, cluster, new FenceCluster());
+
+        assertThat(invocation.notes()).anyMatch(note -> note.contains("alice@laptop"));
     }
 
     private void lockedByColleague() {

@@ -1,5 +1,6 @@
 package dev.quorate.change.step.member;
 
+import dev.quorate.base.time.Polling;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
@@ -18,10 +19,22 @@ public record IfReachable(Reach reach, Step wrapped) implements ForwardingStep {
     public static final class Reach {
 
         private final Host host;
-        private @Nullable Boolean answer;
+        private final Polling.Condition givenAway;
+private @Nullable Boolean answer;
+private volatile boolean foreign;
 
         public Reach(Host host) {
+            this(host, () -> false);
+        }
+
+        /** @param givenAway whether another cluster has the host's address now, so that the host counts as gone */
+        public Reach(Host host, Polling.Condition givenAway) {
             this.host = host;
+            this.givenAway = givenAway;
+        }
+
+        private String reason() {
+            return foreign ? "another cluster has the address of " + host.name() : host.name() + " is not responding";
         }
 
         private synchronized boolean present() throws InterruptedException {
@@ -34,7 +47,8 @@ public record IfReachable(Reach reach, Step wrapped) implements ForwardingStep {
         private boolean asked() throws InterruptedException {
             try {
                 new ReachHost(host).inspect();
-                return true;
+                foreign = givenAway.holds();
+return !foreign;
             } catch (OperatorException e) {
                 if (e.failure().exitCode() != ExitCode.BAD_CONNECTION
                         || e.failure().refusal().sparesVolume()) {
@@ -54,6 +68,6 @@ public record IfReachable(Reach reach, Step wrapped) implements ForwardingStep {
     public StepState inspect() throws InterruptedException {
         return reach.present()
                 ? wrapped.inspect()
-                : StepState.done("skipped because " + reach.host.name() + " is not responding");
+                : StepState.done("skipped because " + reach.reason());
     }
 }

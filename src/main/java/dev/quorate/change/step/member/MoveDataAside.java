@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Moves the data of a stopped member aside, within its file system, so that it can be moved back. */
-public final class MoveDataAside implements Step {
+public final class MoveDataAside implements DestructiveStep {
 
     public static final String TITLE = "move data directory aside";
 
@@ -30,7 +30,10 @@ public final class MoveDataAside implements Step {
     }
 
     @Override
-    public StepLabel label() {
+ public Optional<Node> affected() { return Optional.of(node); }
+
+@Override
+ public StepLabel label() {
         return new StepLabel(TITLE, node.name());
     }
 

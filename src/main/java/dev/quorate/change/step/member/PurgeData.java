@@ -13,10 +13,13 @@ import java.util.List;
 import java.util.Optional;
 
 /** Deletes the data of a stopped member for good. */
-public record PurgeData(Node node) implements Step {
+public record PurgeData(Node node) implements DestructiveStep {
 
     @Override
-    public StepLabel label() {
+ public Optional<Node> affected() { return Optional.of(node); }
+
+@Override
+ public StepLabel label() {
         return new StepLabel("purge data", node.name());
     }
 

@@ -1,5 +1,6 @@
 package dev.quorate.change.step.member;
 
+import dev.quorate.cluster.node.Node;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.cluster.membership.JoiningMember;
@@ -21,12 +22,15 @@ import java.util.Optional;
  * @param leaving the member to remove; the cluster knows it by its peer URLs if it has never started
  * @param cluster the cluster, reached through the other members
  */
-public record RemoveMember(MemberIdentity leaving, RunningCluster cluster) implements Step {
+public record RemoveMember(MemberIdentity leaving, RunningCluster cluster) implements DestructiveStep {
 
     public static final String TITLE = "remove member";
 
     @Override
-    public StepLabel label() {
+ public Optional<Node> affected() { return leaving.managed(); }
+
+@Override
+ public StepLabel label() {
         return new StepLabel(TITLE, leaving.name());
     }
 

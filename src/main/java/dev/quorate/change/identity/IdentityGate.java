@@ -1,0 +1,76 @@
+package dev.quorate.change.identity;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Set;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.membership.JoiningMember;
+import dev.quorate.model.spec.MemberSettings;
+import dev.quorate.model.spec.file.ClusterDocument;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.change.step.member.IfReachable;
+import dev.quorate.change.step.member.RemoveMember;
+import dev.quorate.change.step.member.DestructiveStep;
+import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.kernel.plan.StepOutcome;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.kernel.plan.PlanListener;
+import dev.quorate.kernel.plan.StepGate;
+import dev.quorate.kernel.plan.Step;
+
+/**
+ * Lets no {@link DestructiveStep} run on a host that has not been identified. A plan lists {@link CheckHostIdentity} only to be refused
+ * sooner, and that host is not asked again.
+ */
+public final class IdentityGate implements StepGate, PlanListener {
+
+    private final OperationContext cluster;
+    private final Set<NodeSpec> identified = ConcurrentHashMap.newKeySet();
+
+    public IdentityGate(OperationContext cluster) {
+        this.cluster = cluster;
+    }
+
+    @Override
+    public void stepFinished(StepOutcome outcome) {
+        if (outcome.failure().isEmpty() && outcome.step().unwrapped() instanceof CheckHostIdentity check) {
+            identified.add(check.member());
+        }
+    }
+
+    @Override
+    public void before(Step step) throws InterruptedException {
+Optional<NodeLayout> layout = DestructiveStep.affectedBy(step)
+                .filter(node -> node.runtime().site().hasSshHosts())
+                .flatMap(this::layoutOf);
+        if (layout.isEmpty() || identified.contains(layout.get().member())) {
+            return;
+        }
+        Step check = CheckHostIdentity.of(cluster, layout.get());
+        if (step.unwrapped() instanceof RemoveMember) {
+            check = new IfReachable(new IfReachable.Reach(layout.get().host()), check);
+        }
+        if (check.inspect() instanceof StepState.Blocked refusal) {
+            throw refusal.failure();
+        }
+        identified.add(layout.get().member());
+    }
+
+    /** A member that moves has one name on two hosts. */
+    private Optional<NodeLayout> layoutOf(Node node) {
+        List<NodeLayout> places = Stream.concat(
+                        Stream.of(cluster.spec()), cluster.cluster().applied().all().stream().map(ClusterDocument::spec))
+                .flatMap(spec -> spec.member(node.name()).stream())
+                .distinct()
+                .map(member -> cluster.layout(member, MemberSettings.State.NEW))
+                .toList();
+        List<String> peerUrls = new JoiningMember(node).peerUrls();
+        return places.stream()
+                .filter(place -> HostIdentity.isAt(peerUrls, place.node()))
+                .findFirst()
+                .or(() -> places.stream().findFirst());
+    }
+}
