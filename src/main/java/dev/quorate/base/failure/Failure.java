@@ -55,7 +55,8 @@ public record Failure(String what, Hint next, ExitCode exitCode, Refusal refusal
                     COMPACTED -> true;
             case TLS_FAILED,
                     ONLY_GRPC,
-                    DRY_RUN, LOCKED,
+                    DRY_RUN,
+                    LOCKED,
                     NOT_ASKED,
                     PROCESS_EXITED,
                     NOT_ROOT,

@@ -23,9 +23,9 @@ public enum Refusal {
     PAUSED,
 
     /** Not a refusal by etcd: another command holds the lock on the cluster. */
-LOCKED,
+    LOCKED,
 
-/** Not a refusal: a diagnosis has worked, and has shown a person that the cluster is not healthy. */
+    /** Not a refusal: a diagnosis has worked, and has shown a person that the cluster is not healthy. */
     DIAGNOSED,
     /** Not a refusal by etcd: the operator could not be asked for a confirmation. */
     NOT_ASKED,

@@ -30,14 +30,14 @@ public final class CheckHostIdentity implements CheckStep {
 
     private final Optional<ReusedAddress> reuse;
 
-/** Asks the cluster, without the machine in question. */
+    /** Asks the cluster, without the machine in question. */
     @FunctionalInterface
     interface Probe {
         List<Member> responding() throws InterruptedException;
     }
 
     CheckHostIdentity(NodeLayout layout, Optional<Probe> cluster, Optional<ReusedAddress> reuse) {
-this.reuse = reuse;
+        this.reuse = reuse;
         this.layout = layout;
         this.cluster = cluster;
     }
@@ -52,7 +52,9 @@ this.reuse = reuse;
     /** The whole check, ahead of the {@link IdentityGate}: in the preview, and before {@code members} are stopped. */
     public static Stage of(OperationContext cluster, List<NodeLayout> members) {
         return Stage.parallel(
-                members.stream().filter(layout -> layout.runtime().site().hasSshHosts()).toList(),
+                members.stream()
+                        .filter(layout -> layout.runtime().site().hasSshHosts())
+                        .toList(),
                 layout -> of(cluster, layout));
     }
 

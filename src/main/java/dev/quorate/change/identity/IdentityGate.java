@@ -1,25 +1,25 @@
 package dev.quorate.change.identity;
 
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Set;
-import dev.quorate.cluster.node.Node;
-import dev.quorate.cluster.membership.JoiningMember;
-import dev.quorate.model.spec.MemberSettings;
-import dev.quorate.model.spec.file.ClusterDocument;
-import dev.quorate.kernel.plan.StepState;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.change.step.member.DestructiveStep;
 import dev.quorate.change.step.member.IfReachable;
 import dev.quorate.change.step.member.RemoveMember;
-import dev.quorate.change.step.member.DestructiveStep;
+import dev.quorate.cluster.membership.JoiningMember;
+import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.NodeLayout;
-import dev.quorate.kernel.plan.StepOutcome;
-import dev.quorate.model.spec.NodeSpec;
-import dev.quorate.change.operation.OperationContext;
 import dev.quorate.kernel.plan.PlanListener;
-import dev.quorate.kernel.plan.StepGate;
 import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepGate;
+import dev.quorate.kernel.plan.StepOutcome;
+import dev.quorate.kernel.plan.StepState;
+import dev.quorate.model.spec.MemberSettings;
+import dev.quorate.model.spec.NodeSpec;
+import dev.quorate.model.spec.file.ClusterDocument;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /**
  * Lets no {@link DestructiveStep} run on a host that has not been identified. A plan lists {@link CheckHostIdentity} only to be refused
@@ -43,7 +43,7 @@ public final class IdentityGate implements StepGate, PlanListener {
 
     @Override
     public void before(Step step) throws InterruptedException {
-Optional<NodeLayout> layout = DestructiveStep.affectedBy(step)
+        Optional<NodeLayout> layout = DestructiveStep.affectedBy(step)
                 .filter(node -> node.runtime().site().hasSshHosts())
                 .flatMap(this::layoutOf);
         if (layout.isEmpty() || identified.contains(layout.get().member())) {
@@ -62,7 +62,8 @@ Optional<NodeLayout> layout = DestructiveStep.affectedBy(step)
     /** A member that moves has one name on two hosts. */
     private Optional<NodeLayout> layoutOf(Node node) {
         List<NodeLayout> places = Stream.concat(
-                        Stream.of(cluster.spec()), cluster.cluster().applied().all().stream().map(ClusterDocument::spec))
+                        Stream.of(cluster.spec()),
+                        cluster.cluster().applied().all().stream().map(ClusterDocument::spec))
                 .flatMap(spec -> spec.member(node.name()).stream())
                 .distinct()
                 .map(member -> cluster.layout(member, MemberSettings.State.NEW))

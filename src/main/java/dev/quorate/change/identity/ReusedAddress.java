@@ -1,17 +1,17 @@
 package dev.quorate.change.identity;
 
+import dev.quorate.adapter.etcd.Member;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.job.Tolerated;
+import dev.quorate.change.operation.OperationContext;
+import dev.quorate.cluster.identity.ClusterRecord;
+import dev.quorate.cluster.identity.RecordCopies;
+import dev.quorate.cluster.node.Node;
+import dev.quorate.cluster.node.NodeLayout;
+import dev.quorate.format.datadir.DataDirectory;
+import dev.quorate.kernel.plan.StepState;
 import java.util.List;
 import java.util.Optional;
-import dev.quorate.cluster.node.Node;
-import dev.quorate.kernel.plan.StepState;
-import dev.quorate.adapter.etcd.Member;
-import dev.quorate.format.datadir.DataDirectory;
-import dev.quorate.base.job.Tolerated;
-import dev.quorate.base.failure.OperatorException;
-import dev.quorate.cluster.identity.RecordCopies;
-import dev.quorate.cluster.identity.ClusterRecord;
-import dev.quorate.cluster.node.NodeLayout;
-import dev.quorate.change.operation.OperationContext;
 
 /**
  * Recognises a member's address that has been given to a member of another cluster. A cluster of one does not count: that is also what a
@@ -25,21 +25,28 @@ public record ReusedAddress(Node node, Optional<ClusterRecord> record, List<Node
     /** Nothing is concluded about a host that the member is only about to get. The check for leftovers protects its data. */
     public static ReusedAddress of(OperationContext cluster, NodeLayout layout) {
         boolean hadMember = layout.runtime().site().hasSshHosts()
-                && cluster.cluster().applied().of(layout.name())
-                .flatMap(file -> file.spec().member(layout.name()))
-                .filter(member -> member.address().equals(layout.member().address()))
-                .isPresent();
+                && cluster.cluster()
+                        .applied()
+                        .of(layout.name())
+                        .flatMap(file -> file.spec().member(layout.name()))
+                        .filter(member ->
+                                member.address().equals(layout.member().address()))
+                        .isPresent();
         return new ReusedAddress(
                 layout.node(),
                 hadMember ? RecordCopies.in(cluster.clusterDirectory().identity()) : Optional.empty(),
-                OperationContext.nodes(cluster.all().stream().filter(other -> !other.name().equals(layout.name())).toList()));
+                OperationContext.nodes(cluster.all().stream()
+                        .filter(other -> !other.name().equals(layout.name()))
+                        .toList()));
     }
 
     /** The data is read only if the host lacks the record of our cluster. */
     public boolean isFound() throws InterruptedException {
         try {
             return record.isPresent()
-                    && RecordCopies.on(node).filter(copy -> isOurs(copy.clusterId())).isEmpty()
+                    && RecordCopies.on(node)
+                            .filter(copy -> isOurs(copy.clusterId()))
+                            .isEmpty()
                     && node.readData().filter(this::isShownBy).isPresent();
         } catch (OperatorException e) {
             Tolerated.failure("find out whose data the host of %s has".formatted(node.name()), e);
@@ -48,10 +55,13 @@ public record ReusedAddress(Node node, Optional<ClusterRecord> record, List<Node
     }
 
     boolean isShownBy(DataDirectory data) {
-        List<Member> listed = data.database().map(found -> found.cluster().members()).orElse(List.of());
+        List<Member> listed =
+                data.database().map(found -> found.cluster().members()).orElse(List.of());
         return !isOurs(data.clusterId())
                 && listed.size() > 1
-                && data.ownEntry().filter(own -> HostIdentity.isAt(own.peerUrls(), node)).isPresent()
+                && data.ownEntry()
+                        .filter(own -> HostIdentity.isAt(own.peerUrls(), node))
+                        .isPresent()
                 && listed.stream().noneMatch(this::isOurOtherMember);
     }
 
@@ -60,12 +70,16 @@ public record ReusedAddress(Node node, Optional<ClusterRecord> record, List<Node
     }
 
     private boolean isOurs(long clusterId) {
-        return record.filter(own -> own.clusterId() == clusterId || own.retired().contains(clusterId)).isPresent();
+        return record.filter(
+                        own -> own.clusterId() == clusterId || own.retired().contains(clusterId))
+                .isPresent();
     }
 
     StepState refusal() {
         return StepState.blocked(
-                "the machine at the address of %s has a member of another cluster in %s".formatted(node.name(), node.dataDirectory()),
-                "if the address was given away, run 'member replace %s --host ADDRESS'. If it is the right machine, stop etcd there and rename that directory".formatted(node.name()));
+                "the machine at the address of %s has a member of another cluster in %s"
+                        .formatted(node.name(), node.dataDirectory()),
+                "if the address was given away, run 'member replace %s --host ADDRESS'. If it is the right machine, stop etcd there and rename that directory"
+                        .formatted(node.name()));
     }
 }

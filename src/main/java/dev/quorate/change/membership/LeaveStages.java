@@ -1,9 +1,9 @@
 package dev.quorate.change.membership;
 
-import dev.quorate.change.identity.ReusedAddress;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.change.identity.CheckHostIdentity;
+import dev.quorate.change.identity.ReusedAddress;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.SnapshotTaker;
 import dev.quorate.change.records.RecordOperation;
@@ -65,7 +65,7 @@ public record LeaveStages(
      * @param operation is recorded as one that keeps the cluster file from being applied, because that still has the member on this host
      */
     public List<Stage> leavingTheHost(UnfinishedOperation operation) {
-Reach reach = new Reach(leaving.host(), ReusedAddress.of(cluster, leaving)::isFound);
+        Reach reach = new Reach(leaving.host(), ReusedAddress.of(cluster, leaving)::isFound);
         return Stage.sequence(
                 leave(reach),
                 List.of(Stage.of(

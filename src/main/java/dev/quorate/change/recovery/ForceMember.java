@@ -1,13 +1,12 @@
 package dev.quorate.change.recovery;
 
-import dev.quorate.change.step.member.DestructiveStep;
-import java.util.Optional;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.backup.salvage.LogReplay;
 import dev.quorate.backup.snapshot.HostRestoreTools;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.Polling;
+import dev.quorate.change.step.member.DestructiveStep;
 import dev.quorate.cluster.advice.Loss;
 import dev.quorate.cluster.data.DatabaseWait;
 import dev.quorate.cluster.data.MemberData;
@@ -16,12 +15,12 @@ import dev.quorate.cluster.node.ForcedStart;
 import dev.quorate.cluster.node.MemberStorage;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.format.datadir.DataDirectory;
-import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Makes a stopped member the only one of its cluster, by starting it once with {@code force-new-cluster}. See {@link ForcedStart}.
@@ -32,10 +31,12 @@ record ForceMember(Node node, String mark, Polling polling, HostRestoreTools too
     private static final String OPTION = "force-new-cluster";
 
     @Override
- public Optional<Node> affected() { return Optional.of(node); }
+    public Optional<Node> affected() {
+        return Optional.of(node);
+    }
 
-@Override
- public StepLabel label() {
+    @Override
+    public StepLabel label() {
         return new StepLabel("start once with " + OPTION, node.name());
     }
 

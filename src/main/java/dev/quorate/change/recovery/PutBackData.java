@@ -1,23 +1,24 @@
 package dev.quorate.change.recovery;
 
-import dev.quorate.change.step.member.DestructiveStep;
-import dev.quorate.cluster.node.Node;
-import java.util.Optional;
 import dev.quorate.change.step.member.DeletedDatabases;
+import dev.quorate.change.step.member.DestructiveStep;
 import dev.quorate.change.step.member.StopMember;
-import dev.quorate.kernel.plan.Step;
+import dev.quorate.cluster.node.Node;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Undoes {@link ReplaceData}, however far that had got. */
 record PutBackData(StagedData data, DeletedDatabases deleted) implements DestructiveStep {
     @Override
- public Optional<Node> affected() { return Optional.of(data.node()); }
+    public Optional<Node> affected() {
+        return Optional.of(data.node());
+    }
 
-@Override
- public StepLabel label() {
+    @Override
+    public StepLabel label() {
         return new StepLabel("put old data back", data.node().name());
     }
 

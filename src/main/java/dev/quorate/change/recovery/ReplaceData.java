@@ -1,10 +1,9 @@
 package dev.quorate.change.recovery;
 
 import dev.quorate.change.step.member.DestructiveStep;
-import dev.quorate.cluster.node.Node;
 import dev.quorate.change.step.member.MoveDataAside;
 import dev.quorate.change.step.member.StopMember;
-import dev.quorate.kernel.plan.Step;
+import dev.quorate.cluster.node.Node;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.nio.file.Path;
@@ -24,10 +23,12 @@ final class ReplaceData implements DestructiveStep {
     }
 
     @Override
- public Optional<Node> affected() { return Optional.of(data.node()); }
+    public Optional<Node> affected() {
+        return Optional.of(data.node());
+    }
 
-@Override
- public StepLabel label() {
+    @Override
+    public StepLabel label() {
         return new StepLabel(
                 data.joins() ? MoveDataAside.TITLE : TITLE, data.node().name());
     }

@@ -1,8 +1,8 @@
 package dev.quorate.change.rolling;
 
 import dev.quorate.change.step.member.DestructiveStep;
-import dev.quorate.cluster.node.Node;
 import dev.quorate.change.step.member.RestartMember;
+import dev.quorate.cluster.node.Node;
 import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
@@ -44,10 +44,14 @@ public record SwitchMember(
     }
 
     @Override
- public Optional<Node> affected() { return files.stream().flatMap(file -> DestructiveStep.affectedBy(file).stream()).findFirst(); }
+    public Optional<Node> affected() {
+        return files.stream()
+                .flatMap(file -> DestructiveStep.affectedBy(file).stream())
+                .findFirst();
+    }
 
-@Override
- public StepLabel label() {
+    @Override
+    public StepLabel label() {
         return new StepLabel(action, member);
     }
 

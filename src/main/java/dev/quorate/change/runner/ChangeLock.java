@@ -1,6 +1,5 @@
 package dev.quorate.change.runner;
 
-import dev.quorate.base.failure.Refusal;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.base.concurrent.Daemons;
 import dev.quorate.base.concurrent.ParallelWork;
@@ -8,6 +7,7 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Refusal;
 import dev.quorate.change.runner.HostLock.Answer;
 import dev.quorate.change.runner.HostLock.Free;
 import dev.quorate.change.runner.HostLock.Held;
@@ -134,10 +134,13 @@ final class ChangeLock implements StepGate, AutoCloseable {
 
     private void refuseIfHeld(List<Answer> answers) {
         first(answers, Held.class, _ -> true).ifPresent(held -> {
-            throw new OperatorException(new Failure("another console is changing %s: %s".formatted(cluster, held.holder()),
+            throw new OperatorException(new Failure(
+                    "another console is changing %s: %s".formatted(cluster, held.holder()),
                     Hint.fix("wait until that change has finished")
                             .plus(", then ", Hint.repeat("try again"))
-                            .plus("; ", "if that console has crashed, its lock expires within 30 s"), ExitCode.ERROR, Refusal.LOCKED));
+                            .plus("; ", "if that console has crashed, its lock expires within 30 s"),
+                    ExitCode.ERROR,
+                    Refusal.LOCKED));
         });
     }
 
@@ -168,8 +171,6 @@ final class ChangeLock implements StepGate, AutoCloseable {
             }
         }
     }
-
-    
 
     /**
      * A console that takes the lock replaces it on all hosts. So one host that still has it shows that it was not lost, and

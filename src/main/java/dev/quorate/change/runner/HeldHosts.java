@@ -32,7 +32,9 @@ final class HeldHosts implements AutoCloseable {
     }
 
     /** Stops the steps if the lock was taken, and is lost. */
-StepGate locking() { return isTaken() ? lock : StepGate.OPEN; }
+    StepGate locking() {
+        return isTaken() ? lock : StepGate.OPEN;
+    }
 
     /**
      * Locks the hosts of {@code members}, and compares their record with the copy on this machine.

@@ -1,12 +1,12 @@
 package dev.quorate.change.runner;
 
-import dev.quorate.change.identity.IdentityGate;
 import dev.quorate.adapter.etcd.CachedClients;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.base.concurrent.Lazy;
 import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.failure.FailureException;
 import dev.quorate.change.clients.RefusalGate;
+import dev.quorate.change.identity.IdentityGate;
 import dev.quorate.change.journal.StepJournal;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.MemberAccess;
@@ -105,9 +105,11 @@ final class OperationRun implements AutoCloseable {
     PlanReport withoutLocks() {
         try (operator) {
             var checks = new OperationPreview.Checks(Optional.empty(), Optional.empty(), unfinished, true);
-            Optional<PlanReport> settled = operator.confirm(() -> new OperationPreview(access).of(cluster, operation, timestamp, checks));
+            Optional<PlanReport> settled =
+                    operator.confirm(() -> new OperationPreview(access).of(cluster, operation, timestamp, checks));
             settled.ifPresent(operator::nothingToDo);
-            return settled.orElseGet(() -> runSteps(checkHosts(HostSurvey.reach(planRunner(), cluster, operation, members(), operator.listener()))));
+            return settled.orElseGet(() -> runSteps(
+                    checkHosts(HostSurvey.reach(planRunner(), cluster, operation, members(), operator.listener()))));
         }
     }
 
@@ -194,14 +196,17 @@ final class OperationRun implements AutoCloseable {
         OperationRecorder recorder = new OperationRecorder(operation, context, listener::warned);
         operation.clientChanges(context).forEach(change -> change.begin(context.clusterDirectory()));
         var identity = new IdentityGate(context);
-// The gates that can refuse a step come first, so that nothing is recorded for a step that does not run.
-        StepGate gates = held.locking().then(identity).then(request.gate().apply(context))
+        // The gates that can refuse a step come first, so that nothing is recorded for a step that does not run.
+        StepGate gates = held.locking()
+                .then(identity)
+                .then(request.gate().apply(context))
                 .then(clients)
                 .then(applied)
                 .then(recorder)
                 .then(held.recording());
         try {
-            PlanListener all = recorder.and(applied).and(identity).and(request.talksToOperator() ? listener.and(down) : listener);
+            PlanListener all =
+                    recorder.and(applied).and(identity).and(request.talksToOperator() ? listener.and(down) : listener);
             PlanReport report = planRunner().run(plan, all, operator.questions(), gates);
             clients.finish();
             return report;

@@ -1,11 +1,11 @@
 package dev.quorate.change.runner;
 
-import dev.quorate.base.failure.OperatorException;
-import dev.quorate.change.operation.RecordUse;
-import dev.quorate.base.failure.Refusal;
 import dev.quorate.base.failure.FailureException;
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Refusal;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationTools;
+import dev.quorate.change.operation.RecordUse;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.home.SavedConnection;
 import dev.quorate.cluster.hosts.ClusterHosts;
@@ -88,7 +88,8 @@ public final class OperationRunner {
             if (e.failure().refusal() != Refusal.LOCKED || request.operation().recordUse() != RecordUse.FENCE) {
                 throw e;
             }
-            request.invocation().note("warning: continuing without the lock: " + e.failure().what());
+            request.invocation()
+                    .note("warning: continuing without the lock: " + e.failure().what());
             return run.withoutLocks();
         }
     }

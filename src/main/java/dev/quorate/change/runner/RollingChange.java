@@ -1,11 +1,10 @@
 package dev.quorate.change.runner;
 
-import dev.quorate.base.job.Tolerated;
-import dev.quorate.cluster.records.UnfinishedOperations;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
+import dev.quorate.base.job.Tolerated;
 import dev.quorate.change.journal.ChangeOrder;
 import dev.quorate.change.journal.ChangeRecord;
 import dev.quorate.change.journal.ChangeRecords;
@@ -16,6 +15,7 @@ import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.records.OperationJournal;
 import dev.quorate.cluster.records.UnfinishedOperation;
+import dev.quorate.cluster.records.UnfinishedOperations;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Step;
@@ -102,7 +102,9 @@ public final class RollingChange {
     private void withdrawIfUnbegun(KnownCluster cluster) throws InterruptedException {
         UnfinishedOperation.Kind kind = order.kind().operation();
         boolean onlySwitches = kind == UnfinishedOperation.Kind.RESTART || kind == UnfinishedOperation.Kind.VERSION;
-        if (recorded.isEmpty() || progressed || !onlySwitches
+        if (recorded.isEmpty()
+                || progressed
+                || !onlySwitches
                 || UnfinishedOperations.of(cluster.clusterDirectory()).stream().anyMatch(open -> open.kind() == kind)) {
             return;
         }
@@ -162,7 +164,7 @@ public final class RollingChange {
                 check(step);
             }
             passed = true;
-progressed |= step.isPausePoint();
+            progressed |= step.isPausePoint();
         }
 
         private void check(Step next) throws InterruptedException {
@@ -200,7 +202,7 @@ progressed |= step.isPausePoint();
             boolean same = other.order().isSameAs(order)
                     || (other.order().kind() == order.kind() && OperationRules.takesAnotherTarget(kind));
             progressed |= other.order().kind() != ChangeOrder.Kind.UP;
-boolean continues = same && (order.resumed() || !other.mayRunBesides(console));
+            boolean continues = same && (order.resumed() || !other.mayRunBesides(console));
             if (other.holdsBack(console) && !continues) {
                 throw new Stop(other.asUnfinished(cluster.name(), console).refusal());
             }

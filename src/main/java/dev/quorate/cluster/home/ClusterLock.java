@@ -1,10 +1,10 @@
 package dev.quorate.cluster.home;
 
-import dev.quorate.base.failure.Refusal;
-import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.ExitCode;
+import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Refusal;
 import dev.quorate.base.files.LockFile;
 import dev.quorate.base.job.Tolerated;
 import java.io.IOException;
@@ -67,7 +67,8 @@ public final class ClusterLock {
     }
 
     private static OperatorException taken(ClusterDirectory clusterDirectory, String holder) {
-        return new OperatorException(new Failure("%s is changing %s: %s"
+        return new OperatorException(new Failure(
+                "%s is changing %s: %s"
                         .formatted(
                                 isOwn(holder) ? "a job in this console" : "another console",
                                 clusterDirectory.directory().getFileName(),
@@ -76,7 +77,9 @@ public final class ClusterLock {
                         ? Hint.fix(
                                 "wait until the job has finished; use 'jobs' to see its progress, or 'stop' to cancel it")
                         : Hint.fix("wait until that change has finished, or stop that process")
-                                .plus(", then ", Hint.repeat("try again")), ExitCode.ERROR, Refusal.LOCKED));
+                                .plus(", then ", Hint.repeat("try again")),
+                ExitCode.ERROR,
+                Refusal.LOCKED));
     }
 
     /** The command with which another console is changing the cluster, with its user and its start; empty if there is none. */

@@ -34,9 +34,9 @@ public record ClusterRecord(
             Comparator.comparing(ClusterRecord::since).thenComparing(ClusterRecord::written);
 
     /** Half of what a recovery adds to the revision by default: the old cluster may have taken writes since. */
-public static final long RAISED = 500_000_000;
+    public static final long RAISED = 500_000_000;
 
-public ClusterRecord {
+    public ClusterRecord {
         members = Collections.unmodifiableMap(new LinkedHashMap<>(members));
         retired = List.copyOf(retired);
         leftOut = List.copyOf(leftOut);

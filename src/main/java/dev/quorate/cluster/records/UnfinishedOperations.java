@@ -1,7 +1,5 @@
 package dev.quorate.cluster.records;
 
-import java.util.Set;
-import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.base.concurrent.Lazy;
 import dev.quorate.base.failure.OperatorException;
@@ -9,6 +7,7 @@ import dev.quorate.base.job.Tolerated;
 import dev.quorate.cluster.home.AppliedSettings;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.ClusterLock;
+import dev.quorate.cluster.home.JoinedMembers;
 import dev.quorate.cluster.home.TlsSwitchRecord;
 import dev.quorate.cluster.records.UnfinishedOperation.Commands;
 import dev.quorate.cluster.records.UnfinishedOperation.Kind;
@@ -23,6 +22,7 @@ import java.nio.file.Files;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -52,7 +52,8 @@ public final class UnfinishedOperations {
                         records.rotation().stream(),
                         records.journal.stream().filter(records::standsAlone))
                 .flatMap(each -> each)
-                .map(records::forThisMachine).map(records::withRemainingWays)
+                .map(records::forThisMachine)
+                .map(records::withRemainingWays)
                 .map(records::withPresentState)
                 .toList();
     }
@@ -199,7 +200,8 @@ public final class UnfinishedOperations {
             return operation;
         }
         // The title has the last version, which may be several steps away.
-        Optional<EtcdVersion> last = EtcdVersion.parse(operation.title().substring(operation.title().lastIndexOf(' ') + 1));
+        Optional<EtcdVersion> last =
+                EtcdVersion.parse(operation.title().substring(operation.title().lastIndexOf(' ') + 1));
         AppliedSettings applied = AppliedSettings.read(cluster);
         Set<Optional<EtcdVersion>> running = JoinedMembers.of(cluster).names().stream()
                 .map(member -> applied.of(member).map(own -> own.spec().etcd().version()))

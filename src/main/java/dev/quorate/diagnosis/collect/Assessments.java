@@ -20,6 +20,7 @@ import dev.quorate.session.audit.Auditor;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -87,9 +88,10 @@ public record Assessments(
             throws InterruptedException {
         Instant start = auditor.clock().instant();
         AssessedCluster located = located(cluster);
-        Assessment found = look(located, depth, snapshot);
+        var probe = new RecordProbe(collector, endpoints.stateDirectory(), new HashSet<>());
+        Assessment found = look(probe, located, depth, snapshot);
         if (found.mayBeOutdated()) {
-            found = look(located, depth, snapshot);
+            found = look(probe, located, depth, snapshot);
         }
         if (cluster.clusterDirectory().isPresent()) {
             new RememberedFindings(found, cluster.clusterDirectory().get()).remember(start);
@@ -113,23 +115,24 @@ public record Assessments(
         cluster.draft().notesOnIgnored().forEach(CommandNotes::say);
     }
 
-    private Assessment look(AssessedCluster cluster, Depth depth, Optional<RestorableSnapshot> snapshot)
+    private Assessment look(
+            RecordProbe probe, AssessedCluster cluster, Depth depth, Optional<RestorableSnapshot> snapshot)
             throws InterruptedException {
-        ClusterEvidence collected =
-                guard(cluster).require(new RecordProbe(collector, endpoints.stateDirectory()).collect(cluster, depth));
+        ClusterEvidence collected = guard(cluster).require(probe.collect(cluster, depth));
         ClusterEvidence evidence = endpoints.addTo(
                 cluster, withRetired(collected).with(collected.subject().with(sudoFlags)), snapshot);
         Assessment found = DiagnosisRules.assess(evidence);
+        Duration connecting = cluster.known()
+                .map(known -> MemberRuntime.of(known.spec()).site().connectTimeout())
+                .orElse(MemberRuntime.SSH_TIMEOUT);
         if (found.diagnosis().healthy() && !found.diagnosis().concernsClients()) {
-            return found; // the audit log is large, so it is read only if there is something to explain
+            // the audit log is large, so it is read only if there is something to explain
+            return found.withSideEffects(dryRuns, DRY_RUN_TIMEOUT.plus(connecting));
         }
         List<AuditEntry> entries = log.last(LOG_BYTES);
         ClusterEvidence dated =
                 evidence.with(evidence.records().afterPlan(FailedRepair.lastPlan(entries, evidence.cluster())));
         found = DiagnosisRules.assess(dated);
-        Duration connecting = cluster.known()
-                .map(known -> MemberRuntime.of(known.spec()).site().connectTimeout())
-                .orElse(MemberRuntime.SSH_TIMEOUT);
         return tried(found, failures(entries, found), DRY_RUN_TIMEOUT.plus(connecting));
     }
 

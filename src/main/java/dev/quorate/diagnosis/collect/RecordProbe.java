@@ -16,12 +16,15 @@ import dev.quorate.model.spec.file.PortableFile;
 import dev.quorate.session.StateDirectory;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Collects the evidence together with the record on the hosts. If that knows more than this machine, the evidence is collected again with
  * what it says. The journal of this machine is brought up to date, but its cluster file is never changed.
+ *
+ * @param said the warnings that a second look must not repeat
  */
-record RecordProbe(EvidenceCollector collector, StateDirectory stateDirectory) {
+record RecordProbe(EvidenceCollector collector, StateDirectory stateDirectory, Set<String> said) {
 
     private static final int RECENT_CHANGES = 10;
 
@@ -37,7 +40,7 @@ record RecordProbe(EvidenceCollector collector, StateDirectory stateDirectory) {
                 .toList();
         HostRecords records =
                 HostRecords.read(collector.hosts(), cluster.known().get(), member -> answering.contains(member.name()));
-        records.warnings().forEach(CommandNotes::say);
+        records.warnings().forEach(this::warn);
         try (var temporary = new TemporaryCopy(stateDirectory)) {
             Optional<AssessedCluster> recorded = cluster.unknown().isPresent()
                     ? withRecovery(cluster, records, temporary)
@@ -95,8 +98,7 @@ record RecordProbe(EvidenceCollector collector, StateDirectory stateDirectory) {
                         cluster.unknown()));
     }
 
-    private static Optional<AssessedCluster> updated(
-            AssessedCluster cluster, CopyComparison found, TemporaryCopy temporary) {
+    private Optional<AssessedCluster> updated(AssessedCluster cluster, CopyComparison found, TemporaryCopy temporary) {
         CopyComparison.Standing standing = found.standing();
         if (standing == CopyComparison.Standing.CURRENT) {
             return Optional.empty();
@@ -104,7 +106,7 @@ record RecordProbe(EvidenceCollector collector, StateDirectory stateDirectory) {
         KnownCluster known = found.copy().cluster();
         String warning = "warning: %s; %s".formatted(found.summary(), found.remedy());
         if (standing != CopyComparison.Standing.BEHIND && standing != CopyComparison.Standing.STALE) {
-            CommandNotes.say(warning);
+            warn(warning);
             return Optional.empty();
         }
         CopyUpdate update = CopyUpdate.of(found);
@@ -113,7 +115,7 @@ record RecordProbe(EvidenceCollector collector, StateDirectory stateDirectory) {
             update.apply(CommandNotes::say);
             return differs ? Optional.of(cluster.as(known.withoutDraft(), Optional.empty())) : Optional.empty();
         }
-        CommandNotes.say(warning);
+        warn(warning);
         if (!found.isSafeToUpdate(update.record())) {
             return Optional.empty();
         }
@@ -121,5 +123,11 @@ record RecordProbe(EvidenceCollector collector, StateDirectory stateDirectory) {
                 found.copy().savedFile().with(update.record().files().settings());
         return Optional.of(
                 cluster.as(temporary.of(update.record(), file), Optional.of(UnknownCluster.outdated(known.name()))));
+    }
+
+    private void warn(String warning) {
+        if (said.add(warning)) {
+            CommandNotes.say(warning);
+        }
     }
 }

@@ -21,8 +21,6 @@ public record ClusterSides(ClusterEvidence evidence) {
             .thenComparingLong(Side::revision)
             .reversed();
 
-    
-
     /** The members of one cluster. Several endpoints can lead to the same member. */
     public record Side(List<Identity> members) {
         public List<String> names() {
@@ -118,7 +116,8 @@ public record ClusterSides(ClusterEvidence evidence) {
         Set<String> pending =
                 evidence.site().recovery().map(UnfinishedRecovery::excluded).orElse(Set.of());
         return evidence.names(member -> (recorded.contains(member.name()) && !hasRejoined(member))
-                || (pending.contains(member.name()) && !servesWith(member)) || (!member.listed() && showsUnrecordedRecovery()));
+                || (pending.contains(member.name()) && !servesWith(member))
+                || (!member.listed() && showsUnrecordedRecovery()));
     }
 
     /** The hosts with the record of a recovery may be out of reach, while its cluster responds with a raised revision. */

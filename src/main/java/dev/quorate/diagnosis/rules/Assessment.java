@@ -1,5 +1,6 @@
 package dev.quorate.diagnosis.rules;
 
+import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
 import dev.quorate.cluster.advice.Option;
 import dev.quorate.diagnosis.check.CheckOutcome;
@@ -14,10 +15,14 @@ import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.diagnosis.result.Diagnosis;
 import dev.quorate.diagnosis.result.Observation;
 import dev.quorate.kernel.command.DryRunResult;
+import dev.quorate.kernel.command.DryRuns;
 import dev.quorate.session.audit.AuditEvent;
 import dev.quorate.session.audit.AuditNote;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 
@@ -63,6 +68,25 @@ public record Assessment(
                 .filter(command -> !evidence.records().dryRuns().containsKey(command))
                 .distinct()
                 .toList();
+    }
+
+    /**
+     * For a healthy cluster, whose advice is only an offer: a dry run adds what else a command would do, and withdraws nothing. Restoring
+     * deleted keys does nothing else, and its dry run would read them all.
+     */
+    public Assessment withSideEffects(DryRuns dryRuns, Duration timeout) throws InterruptedException {
+        List<String> commands = diagnosis.advice().stream()
+                .filter(step -> step.action() != Action.REVERT_KEYS && step.action() != Action.RESTORE_NAMESPACE)
+                .map(Advice::command)
+                .filter(untriedCommands()::contains)
+                .distinct()
+                .toList();
+        if (commands.isEmpty()) {
+            return this;
+        }
+        Map<String, DryRunResult> results = new HashMap<>(dryRuns.of(commands, timeout));
+        results.replaceAll((_, result) -> DryRunResult.CHANGES.with(result.sideEffects()));
+        return DiagnosisRules.assess(evidence.with(evidence.records().with(List.of(), results)));
     }
 
     /**

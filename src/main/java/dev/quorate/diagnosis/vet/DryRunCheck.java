@@ -13,6 +13,7 @@ import dev.quorate.kernel.command.DryRunResult;
 import dev.quorate.kernel.command.DryRunResult.Obstacle;
 import dev.quorate.kernel.plan.StepDescription;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,8 +31,9 @@ public record DryRunCheck(Planner planner, List<Cause> causes) {
 
     RepairOptions of(RepairOptions options) {
         RepairOptions left = RepairOptions.NONE;
+        Map<String, String> refused = new HashMap<>();
         for (Option option : options.all()) {
-            List<Advice> usable = usable(option);
+            List<Advice> usable = usable(option, refused);
             // An alternative that can lose data must not become the first advice.
             boolean unexplained = usable.isEmpty() && left.all().isEmpty();
             left = left.or(unexplained ? List.of(planner.substitutes().withoutEffect(option.first())) : usable);
@@ -98,7 +100,15 @@ public record DryRunCheck(Planner planner, List<Cause> causes) {
         return obstacles.stream().anyMatch(Obstacle::refused);
     }
 
-    private List<Advice> usable(Option option) {
+    /** @param refused the first command that was refused for each reason, which may be as long as the history of a fork */
+    private static String refusal(String command, String reason, Map<String, String> refused) {
+        String first = refused.computeIfAbsent(reason, _ -> command);
+        return first.equals(command)
+                ? "'%s' cannot run now: %s".formatted(command, reason)
+                : "'%s' cannot run now, for the same reason as '%s'".formatted(command, first);
+    }
+
+    private List<Advice> usable(Option option, Map<String, String> refused) {
         ClusterEvidence evidence = planner.repairs().evidence();
         Advice first = option.first();
         if (!isWithdrawn(evidence, first)) {
@@ -111,7 +121,7 @@ public record DryRunCheck(Planner planner, List<Cause> causes) {
                 Cause.Kind.REPAIR_REFUSED,
                 obstacles.isEmpty()
                         ? "'%s' would change nothing".formatted(first.command())
-                        : "'%s' cannot run now: %s".formatted(first.command(), reasons(obstacles))));
+                        : refusal(first.command(), reasons(obstacles), refused)));
         String remedy = remedies(obstacles);
         if (!remedy.isEmpty()) {
             return List.of(planner.substitutes().enabling(first, remedy));
@@ -121,7 +131,7 @@ public record DryRunCheck(Planner planner, List<Cause> causes) {
             return List.of();
         }
         rest.set(0, rest.getFirst().onlyIfAlso(first));
-        return usable(new Option(rest));
+        return usable(new Option(rest), refused);
     }
 
     private static String reasons(List<Obstacle> obstacles) {

@@ -1,21 +1,21 @@
 package dev.quorate.change.identity;
 
-import java.util.Map;
-import java.time.Instant;
-import dev.quorate.cluster.identity.ClusterRecord;
-import dev.quorate.testing.TestData;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.remote.ServiceStatus;
+import dev.quorate.cluster.identity.ClusterRecord;
 import dev.quorate.cluster.node.NodeLayout;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.MemberSettings;
 import dev.quorate.model.spec.file.ClusterDocument;
 import dev.quorate.testing.FakeHost;
+import dev.quorate.testing.TestData;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -125,7 +125,8 @@ class CheckHostIdentityTest {
     @Test
     void anAddressIsReusedOnlyIfItsDataHasNothingToDoWithTheCluster() {
         NodeLayout layout = layout(FILE);
-        var first = new NodeLayout(layout.spec(), layout.spec().members().getFirst(), host, MemberSettings.State.NEW, true);
+        var first =
+                new NodeLayout(layout.spec(), layout.spec().members().getFirst(), host, MemberSettings.State.NEW, true);
         var record = new ClusterRecord(7, "token", Instant.EPOCH, Instant.EPOCH, 1, Map.of(), List.of(6L), List.of());
         var reuse = new ReusedAddress(layout.node(), Optional.of(record), List.of(first.node()));
         Member stranger = member("etcd1", "192.0.2.8");

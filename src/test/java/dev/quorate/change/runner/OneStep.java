@@ -1,23 +1,27 @@
 package dev.quorate.change.runner;
 
-import java.util.List;
-import dev.quorate.change.operation.OperationContext;
-import dev.quorate.kernel.plan.Stage;
-import dev.quorate.kernel.plan.PlanReport;
-import dev.quorate.kernel.guard.Risk;
 import dev.quorate.change.operation.ClusterOperation;
-import dev.quorate.kernel.plan.Step;
+import dev.quorate.change.operation.OperationContext;
 import dev.quorate.cluster.node.Node;
+import dev.quorate.kernel.guard.Risk;
+import dev.quorate.kernel.plan.PlanReport;
+import dev.quorate.kernel.plan.Stage;
+import dev.quorate.kernel.plan.Step;
+import java.util.List;
 import java.util.function.Function;
 
 /** Has a single step, for the first member. */
 record OneStep(Function<Node, Step> step) implements ClusterOperation {
 
     @Override
-    public String name() { return "cluster flag"; }
+    public String name() {
+        return "cluster flag";
+    }
 
     @Override
-    public Risk risk(PlanReport preview) { return Risk.Disruption.AS_SHOWN; }
+    public Risk risk(PlanReport preview) {
+        return Risk.Disruption.AS_SHOWN;
+    }
 
     @Override
     public List<Stage> plan(OperationContext cluster) {

@@ -1,10 +1,5 @@
 package dev.quorate.change.runner;
 
-import dev.quorate.change.step.member.PurgeData;
-import dev.quorate.adapter.remote.ShellScript;
-import dev.quorate.kernel.plan.StepState;
-import dev.quorate.kernel.plan.ForwardingStep;
-import dev.quorate.kernel.plan.Step;
 import static dev.quorate.change.runner.FlagCommand.line;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
@@ -13,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.quorate.adapter.remote.FileAccess;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.ServiceStatus;
+import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.time.Sleeper;
@@ -22,6 +18,7 @@ import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.OperationTools;
 import dev.quorate.change.recovery.FenceCluster;
 import dev.quorate.change.step.host.KeepRecord;
+import dev.quorate.change.step.member.PurgeData;
 import dev.quorate.cluster.binary.EtcdBinaries;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.ClusterLock;
@@ -37,9 +34,12 @@ import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.output.OutputFormat;
+import dev.quorate.kernel.plan.ForwardingStep;
 import dev.quorate.kernel.plan.PlanListener;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.spec.ClusterSpec;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.model.spec.file.ClusterDocument;
@@ -496,12 +496,19 @@ class OperationRunnerTest {
     /** Always has something to do. */
     private record Due(Step wrapped) implements ForwardingStep {
         @Override
-        public StepState inspect() { return StepState.needed("due"); }
+        public StepState inspect() {
+            return StepState.needed("due");
+        }
     }
 
     @Test
     void touchesNoDataOnAnotherMachineAlthoughThePlanHasNoCheck() {
-        hosts.get("etcd1").answering(ShellScript.file("own-addresses", "list the host's addresses").reads().line(), "10.0.0.2");
+        hosts.get("etcd1")
+                .answering(
+                        ShellScript.file("own-addresses", "list the host's addresses")
+                                .reads()
+                                .line(),
+                        "10.0.0.2");
         var operation = new OneStep(node -> new Due(new PurgeData(node)));
 
         assertThatThrownBy(() -> runner().run(line().assumingYes(), cluster, operation))
@@ -512,7 +519,10 @@ class OperationRunnerTest {
     void fencingDoesNotWaitForTheLockOfThisMachine() throws Exception {
         FakeInvocation invocation = line().assumingYes();
 
-        ClusterLock.during(cluster.clusterDirectory(), "recover restore", Clock.systemUTC(),
+        ClusterLock.during(
+                cluster.clusterDirectory(),
+                "recover restore",
+                Clock.systemUTC(),
                 () -> runner().run(RunRequest.of(invocation, cluster, new FenceCluster())));
 
         assertThat(invocation.notes()).anyMatch(note -> note.contains("continuing without the lock"));

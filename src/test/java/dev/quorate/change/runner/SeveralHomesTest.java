@@ -1,11 +1,5 @@
 package dev.quorate.change.runner;
 
-import dev.quorate.kernel.plan.StepState;
-import dev.quorate.kernel.plan.Step;
-import dev.quorate.kernel.plan.StepLabel;
-import java.time.Duration;
-import dev.quorate.change.journal.ChangeRecords;
-import dev.quorate.change.journal.ChangeOrder;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -21,6 +15,8 @@ import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.files.Sha256;
 import dev.quorate.base.time.Sleeper;
 import dev.quorate.base.time.WorkingClock;
+import dev.quorate.change.journal.ChangeOrder;
+import dev.quorate.change.journal.ChangeRecords;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.OperationRules;
@@ -57,6 +53,9 @@ import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Risk;
 import dev.quorate.kernel.plan.PlanReport;
 import dev.quorate.kernel.plan.Stage;
+import dev.quorate.kernel.plan.Step;
+import dev.quorate.kernel.plan.StepLabel;
+import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.pki.AuthorityRotation;
 import dev.quorate.model.pki.PkiStore;
 import dev.quorate.model.spec.NodeSpec;
@@ -70,6 +69,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -793,15 +793,22 @@ class SeveralHomesTest {
         assertThatThrownBy(() -> restart.run(FlagCommand.line().assumingYes(), alice.cluster(), operation, true))
                 .hasMessageContaining("permission denied");
 
-        assertThat(runner().access().withRecords(bob.cluster(), ChangeRecords::open).isPresent()).isEqualTo(reached);
+        assertThat(runner().access()
+                        .withRecords(bob.cluster(), ChangeRecords::open)
+                        .isPresent())
+                .isEqualTo(reached);
     }
 
     private record Failing(StepLabel label, boolean isPausePoint) implements Step {
         @Override
-        public StepState inspect() { return StepState.needed("due"); }
+        public StepState inspect() {
+            return StepState.needed("due");
+        }
 
         @Override
-        public void apply() { throw OperatorException.of(ExitCode.ERROR, "permission denied"); }
+        public void apply() {
+            throw OperatorException.of(ExitCode.ERROR, "permission denied");
+        }
     }
 
     private OperationRunner runner() {

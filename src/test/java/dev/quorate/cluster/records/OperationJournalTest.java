@@ -1,14 +1,14 @@
 package dev.quorate.cluster.records;
 
-import dev.quorate.cluster.home.AppliedJournal;
-import dev.quorate.cluster.home.KnownCluster;
-import dev.quorate.cluster.home.JoinedMembers;
-import dev.quorate.model.spec.file.ClusterDocument;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorate.cluster.home.AppliedJournal;
 import dev.quorate.cluster.home.ClusterDirectory;
+import dev.quorate.cluster.home.JoinedMembers;
+import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.records.UnfinishedOperation.Kind;
 import dev.quorate.cluster.records.UnfinishedOperation.State;
+import dev.quorate.model.spec.file.ClusterDocument;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,7 +68,8 @@ class OperationJournalTest {
         assertThat(UnfinishedOperations.of(cluster).getFirst().remedy()).contains("cannot be abandoned");
     }
 
-    @Test void aPauseIsNoWarning() throws IOException {
+    @Test
+    void aPauseIsNoWarning() throws IOException {
         journal.put(UPGRADE.in(State.PAUSED, "bob@home"));
 
         assertThat(UnfinishedOperations.of(cluster).getFirst().note())

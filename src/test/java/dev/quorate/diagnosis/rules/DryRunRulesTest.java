@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.Hint;
+import dev.quorate.change.recovery.RecoveryPhase;
+import dev.quorate.change.recovery.UnfinishedRecovery;
 import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
@@ -13,8 +15,12 @@ import dev.quorate.diagnosis.result.Diagnosis;
 import dev.quorate.diagnosis.result.Observation;
 import dev.quorate.kernel.command.DryRunResult;
 import dev.quorate.kernel.command.DryRunResult.Obstacle;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -112,6 +118,48 @@ class DryRunRulesTest {
                 tried(stopped, Map.of("cluster up prod --start-only", new DryRunResult(true, List.of()).with(effects)));
 
         assertThat(found.advice().getFirst().effect()).endsWith("; it will also restart etcd1 and etcd2");
+    }
+
+    @Test
+    void aReasonThatStopsSeveralCommandsIsGivenOnce() {
+        BrokenCluster cluster =
+                new BrokenCluster().serving().serving().serving().withoutData().withoutData();
+        Map<String, DryRunResult> results = cluster.assessment().commands().stream()
+                .collect(Collectors.toMap(
+                        command -> command, _ -> DryRunResult.refused(Failure.of(ExitCode.ERROR, "forked"))));
+
+        assertThat(results).hasSizeGreaterThan(1);
+        assertThat(tried(cluster, results).reasons())
+                .filteredOn(reason -> reason.contains("forked"))
+                .hasSize(1);
+    }
+
+    @Test
+    void anOfferForAHealthyClusterSaysWhatElseItDoes() throws InterruptedException {
+        var recovery = new UnfinishedRecovery(
+                "recover restore /a.db",
+                Duration.ZERO,
+                RecoveryPhase.PREPARING,
+                List.of(),
+                Optional.empty(),
+                true,
+                Optional.empty(),
+                Set.of());
+        Assessment healthy = new BrokenCluster()
+                .serving()
+                .serving()
+                .serving()
+                .during(recovery)
+                .assessment();
+        DryRunResult result =
+                DryRunResult.refused(NO_CA).with(List.of(new DryRunResult.SideEffect("apply your edits", "")));
+
+        Diagnosis found = healthy.withSideEffects((commands, _) -> Map.of(commands.getFirst(), result), Duration.ZERO)
+                .diagnosis();
+
+        assertThat(found.healthy()).isTrue();
+        assertThat(found.concernsClients()).isFalse();
+        assertThat(found.advice().getFirst().effect()).contains("it will also apply your edits");
     }
 
     private static Map<String, DryRunResult> skipping(String member) {

@@ -1,7 +1,5 @@
 package dev.quorate.diagnosis.rules;
 
-import java.time.Instant;
-import dev.quorate.diagnosis.evidence.ClusterHistory;
 import static dev.quorate.diagnosis.rules.MemberFixtures.CLUSTER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
@@ -11,12 +9,14 @@ import dev.quorate.change.recovery.UnfinishedRecovery;
 import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
+import dev.quorate.diagnosis.evidence.ClusterHistory;
 import dev.quorate.diagnosis.evidence.ClusterSides;
 import dev.quorate.diagnosis.evidence.EvidenceSubject;
 import dev.quorate.diagnosis.evidence.MemberCondition;
 import dev.quorate.diagnosis.evidence.UnknownCluster;
 import dev.quorate.diagnosis.result.ClusterCondition;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -90,10 +90,16 @@ class ExcludedAdviceTest {
 
     @Test
     void aRaisedRevisionShowsARecoveryWhoseRecordIsOutOfReach() {
-        var cluster = new BrokenCluster().serving().withExcluded(true).answering(CLUSTER, "etcd1", 1_000_000_100)
+        var cluster = new BrokenCluster()
+                .serving()
+                .withExcluded(true)
+                .answering(CLUSTER, "etcd1", 1_000_000_100)
                 .recorded(new ClusterHistory(Instant.MIN, Set.of(), Set.of(), Optional.empty()));
 
-        assertThat(cluster.diagnosis().advice()).extracting(Advice::action).contains(Action.KEEP_EXCLUDED).doesNotContain(Action.START_HOSTS);
+        assertThat(cluster.diagnosis().advice())
+                .extracting(Advice::action)
+                .contains(Action.KEEP_EXCLUDED)
+                .doesNotContain(Action.START_HOSTS);
     }
 
     private static List<Action> during(RecoveryPhase phase) {

@@ -1,8 +1,8 @@
 package dev.quorate.change.step.member;
 
-import java.util.Optional;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.kernel.plan.Step;
+import java.util.Optional;
 
 /** A step that removes a member or touches its data. The runner applies it only after it has identified the member's host. */
 public interface DestructiveStep extends Step {

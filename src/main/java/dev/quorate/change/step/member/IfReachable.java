@@ -1,9 +1,9 @@
 package dev.quorate.change.step.member;
 
-import dev.quorate.base.time.Polling;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.time.Polling;
 import dev.quorate.change.step.host.ReachHost;
 import dev.quorate.kernel.plan.ForwardingStep;
 import dev.quorate.kernel.plan.Step;
@@ -20,8 +20,8 @@ public record IfReachable(Reach reach, Step wrapped) implements ForwardingStep {
 
         private final Host host;
         private final Polling.Condition givenAway;
-private @Nullable Boolean answer;
-private volatile boolean foreign;
+        private @Nullable Boolean answer;
+        private volatile boolean foreign;
 
         public Reach(Host host) {
             this(host, () -> false);
@@ -48,7 +48,7 @@ private volatile boolean foreign;
             try {
                 new ReachHost(host).inspect();
                 foreign = givenAway.holds();
-return !foreign;
+                return !foreign;
             } catch (OperatorException e) {
                 if (e.failure().exitCode() != ExitCode.BAD_CONNECTION
                         || e.failure().refusal().sparesVolume()) {
@@ -66,8 +66,6 @@ return !foreign;
 
     @Override
     public StepState inspect() throws InterruptedException {
-        return reach.present()
-                ? wrapped.inspect()
-                : StepState.done("skipped because " + reach.reason());
+        return reach.present() ? wrapped.inspect() : StepState.done("skipped because " + reach.reason());
     }
 }

@@ -10,7 +10,6 @@ import dev.quorate.cluster.node.MemberStorage;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.cluster.node.UnitHook;
-import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.model.nodeconfig.Setting;
@@ -32,7 +31,8 @@ import java.util.Optional;
  * @param outage whether to stop the member even if there is no quorum without it
  * @param mark a timestamp, appended to the new name of the original
  */
-public record MoveData(Node former, Node node, RunningCluster cluster, boolean outage, String mark) implements DestructiveStep {
+public record MoveData(Node former, Node node, RunningCluster cluster, boolean outage, String mark)
+        implements DestructiveStep {
 
     private static final Duration LIMIT = Duration.ofHours(2);
     private static final ShellScript MOVE = ShellScript.file("move-data", "move the data of the member");
@@ -40,10 +40,12 @@ public record MoveData(Node former, Node node, RunningCluster cluster, boolean o
     private static final ShellScript ROOM = ShellScript.file("room-to-move", "compare the data with the free space");
 
     @Override
- public Optional<Node> affected() { return Optional.of(node); }
+    public Optional<Node> affected() {
+        return Optional.of(node);
+    }
 
-@Override
- public StepLabel label() {
+    @Override
+    public StepLabel label() {
         return new StepLabel("move data", node.name());
     }
 

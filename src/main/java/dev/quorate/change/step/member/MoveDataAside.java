@@ -8,7 +8,6 @@ import dev.quorate.cluster.node.MemberStorage;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.start.StorageProblem;
 import dev.quorate.kernel.plan.Change;
-import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.util.List;
@@ -30,10 +29,12 @@ public final class MoveDataAside implements DestructiveStep {
     }
 
     @Override
- public Optional<Node> affected() { return Optional.of(node); }
+    public Optional<Node> affected() {
+        return Optional.of(node);
+    }
 
-@Override
- public StepLabel label() {
+    @Override
+    public StepLabel label() {
         return new StepLabel(TITLE, node.name());
     }
 

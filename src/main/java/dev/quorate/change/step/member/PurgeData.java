@@ -5,7 +5,6 @@ import dev.quorate.cluster.data.OpenFiles;
 import dev.quorate.cluster.node.MemberStorage;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.start.StorageProblem;
-import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import java.util.ArrayList;
@@ -16,10 +15,12 @@ import java.util.Optional;
 public record PurgeData(Node node) implements DestructiveStep {
 
     @Override
- public Optional<Node> affected() { return Optional.of(node); }
+    public Optional<Node> affected() {
+        return Optional.of(node);
+    }
 
-@Override
- public StepLabel label() {
+    @Override
+    public StepLabel label() {
         return new StepLabel("purge data", node.name());
     }
 

@@ -1,17 +1,16 @@
 package dev.quorate.change.step.member;
 
-import java.util.List;
-import dev.quorate.cluster.identity.ClusterRecord;
+import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EndpointStatus;
+import dev.quorate.adapter.etcd.EtcdClient;
+import dev.quorate.adapter.etcd.Member;
 import dev.quorate.adapter.etcd.ResponseHeader;
+import dev.quorate.cluster.identity.ClusterRecord;
+import dev.quorate.cluster.node.Node;
 import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.session.EndpointQuery;
-import dev.quorate.cluster.membership.JoiningMember;
 import java.time.Duration;
-import dev.quorate.adapter.etcd.Endpoint;
-import dev.quorate.adapter.etcd.EtcdClient;
-import dev.quorate.cluster.node.Node;
-import dev.quorate.adapter.etcd.Member;
-import dev.quorate.adapter.etcd.EndpointStatus;
+import java.util.List;
 
 /**
  * What a serving member shows of a recovery, for a machine that reaches no record of it. Another cluster ID alone shows nothing: a
@@ -22,11 +21,18 @@ import dev.quorate.adapter.etcd.EndpointStatus;
 record RecoveredCluster(EndpointStatus status, List<Member> list) {
 
     /** The clusters that have a leader at {@code endpoints}, but no member with the name of {@code node}. */
-    static List<RecoveredCluster> without(Node node, EtcdClient client, List<Endpoint> endpoints, Duration deadline) throws InterruptedException {
-        return EndpointQuery.values(endpoints, deadline, endpoint -> new RecoveredCluster(
-                        client.maintenance().status(endpoint), client.at(endpoint).membership().list(false).members()))
-                .values().stream()
-                .filter(found -> found.status.leader() != 0 && found.list.stream().noneMatch(member -> node.isCalled(member.name())))
+    static List<RecoveredCluster> without(Node node, EtcdClient client, List<Endpoint> endpoints, Duration deadline)
+            throws InterruptedException {
+        return EndpointQuery.values(
+                        endpoints,
+                        deadline,
+                        endpoint -> new RecoveredCluster(
+                                client.maintenance().status(endpoint),
+                                client.at(endpoint).membership().list(false).members()))
+                .values()
+                .stream()
+                .filter(found -> found.status.leader() != 0
+                        && found.list.stream().noneMatch(member -> node.isCalled(member.name())))
                 .toList();
     }
 

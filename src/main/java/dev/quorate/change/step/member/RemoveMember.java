@@ -1,13 +1,12 @@
 package dev.quorate.change.step.member;
 
-import dev.quorate.cluster.node.Node;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.Member;
 import dev.quorate.cluster.membership.JoiningMember;
 import dev.quorate.cluster.membership.MemberIdentity;
+import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.RunningCluster;
 import dev.quorate.kernel.plan.Change;
-import dev.quorate.kernel.plan.Step;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
 import dev.quorate.session.health.ClusterState;
@@ -27,10 +26,12 @@ public record RemoveMember(MemberIdentity leaving, RunningCluster cluster) imple
     public static final String TITLE = "remove member";
 
     @Override
- public Optional<Node> affected() { return leaving.managed(); }
+    public Optional<Node> affected() {
+        return leaving.managed();
+    }
 
-@Override
- public StepLabel label() {
+    @Override
+    public StepLabel label() {
         return new StepLabel(TITLE, leaving.name());
     }
 

@@ -1,13 +1,11 @@
 package dev.quorate.change.step.member;
 
-import dev.quorate.base.failure.Hint;
-import java.util.Collections;
-import java.util.Map;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdClient;
 import dev.quorate.adapter.etcd.Quorum;
 import dev.quorate.adapter.etcd.RangeRequest;
 import dev.quorate.adapter.etcd.ResponseHeader;
+import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.node.RunningCluster;
@@ -20,7 +18,9 @@ import dev.quorate.session.health.MemberState;
 import dev.quorate.session.health.ProbeResult;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -78,21 +78,26 @@ record StoppedData(Node node, RunningCluster cluster, Duration deadline) {
         }
     }
 
-private static List<Endpoint> listening(EtcdClient client) throws InterruptedException {
+    private static List<Endpoint> listening(EtcdClient client) throws InterruptedException {
         Map<Endpoint, Boolean> open = EndpointQuery.values(client.endpoints(), TO_ACCEPT, client::listens);
-        return client.endpoints().stream().filter(endpoint -> open.getOrDefault(endpoint, false)).toList();
+        return client.endpoints().stream()
+                .filter(endpoint -> open.getOrDefault(endpoint, false))
+                .toList();
     }
 
     private boolean isLeftBehind(EtcdClient client, List<Endpoint> listening) throws InterruptedException {
         Duration brief = Collections.min(List.of(deadline, TO_ACCEPT)).plus(client.distanceAllowance());
         List<RecoveredCluster> others = RecoveredCluster.without(node, client, listening, brief);
         return !others.isEmpty()
-                && readable(node).filter(data -> others.stream().anyMatch(other -> other.hasReplaced(data))).isPresent();
+                && readable(node)
+                        .filter(data -> others.stream().anyMatch(other -> other.hasReplaced(data)))
+                        .isPresent();
     }
 
     private StepState.Blocked leftBehind() {
         return new StepState.Blocked(
-                "the cluster has continued without %s, which could form a second cluster with its old data".formatted(node.name()),
+                "the cluster has continued without %s, which could form a second cluster with its old data"
+                        .formatted(node.name()),
                 Hint.diagnose("run 'recover' to see how to add the member again"));
     }
 

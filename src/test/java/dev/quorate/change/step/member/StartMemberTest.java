@@ -1,17 +1,12 @@
 package dev.quorate.change.step.member;
 
-import dev.quorate.adapter.etcd.Member;
-import java.nio.file.Path;
-import dev.quorate.testing.TestData;
-import dev.quorate.testing.TestNode;
-import dev.quorate.adapter.etcd.ResponseHeader;
-import dev.quorate.adapter.etcd.EndpointStatus;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.adapter.etcd.Endpoint;
+import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.EtcdSettings;
+import dev.quorate.adapter.etcd.Member;
+import dev.quorate.adapter.etcd.ResponseHeader;
 import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.base.time.Polling;
 import dev.quorate.cluster.node.Node;
@@ -23,10 +18,15 @@ import dev.quorate.model.spec.MemberSettings;
 import dev.quorate.model.spec.NodeSpec;
 import dev.quorate.testing.FakeCluster;
 import dev.quorate.testing.FakeHost;
+import dev.quorate.testing.TestData;
+import dev.quorate.testing.TestNode;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StartMemberTest {
 
@@ -69,9 +69,13 @@ class StartMemberTest {
 
     @ParameterizedTest
     @CsvSource({"8, 1000000050, 2, true", "8, 900, 9, false", "7, 50, 3, true", "7, 900, 2, false", "7, 3, 3, false"})
-    void tellsARecoveredClusterFromAMemberThatHasBegunAgain(long id, long revision, long term, boolean recovered) throws Exception {
-        var status = new EndpointStatus(new ResponseHeader(id, 1, revision, term), "3.5.30", 1, 1, 1, 9, term, 9, false, List.of());
-        var client = new FakeCluster("http://e1", "http://e2", "http://e3").member(1, "survivor", "http://e1").answering("http://e1", status);
+    void tellsARecoveredClusterFromAMemberThatHasBegunAgain(long id, long revision, long term, boolean recovered)
+            throws Exception {
+        var status = new EndpointStatus(
+                new ResponseHeader(id, 1, revision, term), "3.5.30", 1, 1, 1, 9, term, 9, false, List.of());
+        var client = new FakeCluster("http://e1", "http://e2", "http://e3")
+                .member(1, "survivor", "http://e1")
+                .answering("http://e1", status);
         Node node = TestNode.on(new FakeHost("etcd1"), Path.of("/var/lib/etcd"));
         var data = TestData.of(7, 50, List.of(new Member(2, "etcd1", List.of(), List.of(), false)));
 
