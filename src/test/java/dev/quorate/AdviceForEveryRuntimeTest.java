@@ -78,8 +78,8 @@ class AdviceForEveryRuntimeTest {
             // They are stored in a snapshot, which may be restored anywhere, and name the runbook for the other
             // runtimes.
             "format/salvage/(OtherLoss|PartialAccess)",
-            // It only recognizes commands.
-            ".*/SharedOperations",
+            // They only recognize commands.
+            ".*/(EarlierChanges|SharedOperations)",
             // They are part of the command that they name, or of one that is refused with it.
             "feature/practice/drill/.*|feature/admin/cluster/upgrade/.*|change/schedule/.*",
             ".*/(ApiServerPause|RotateAuthority|BackupAgentChange|BackupReinstaller|CheckInPlace|CheckServed|ClusterCommands|ClusterDown|KnownBackups|LostHosts|MigrateCommands|RecoverCertificates|ChangeAbort|ScheduleChange|ScheduleStatus|SchedulesView|ShrinkCluster|TrustOldAuthority|UnfinishedOperations)",
