@@ -1,5 +1,7 @@
 package dev.quorate.diagnosis.vet;
 
+import dev.quorate.session.health.ClusterState;
+
 import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
 import dev.quorate.cluster.advice.RepairOptions;
@@ -38,8 +40,15 @@ record UpgradeCheck(ClusterEvidence evidence) {
         boolean upgrading = evidence.records().unfinished().stream()
                 .anyMatch(each -> each.kind() == UnfinishedOperation.Kind.VERSION);
         return evidence.state()
-                .flatMap(state -> VersionRise.without(step.members(), state, metrics, upgrading))
+                .flatMap(state -> VersionRise.without(step.members(), state, metrics, upgrading && hasBegun(state)))
                 .filter(rise -> !starts || evidence.members().stream().noneMatch(member -> holdsBack(member, rise)));
+    }
+
+    /** Whether a member runs the minor version that the cluster is to get, or that version is not known. */
+    private boolean hasBegun(ClusterState state) {
+        return evidence.site().runs().cluster().stream()
+                .map(cluster -> cluster.etcd().version())
+                .allMatch(target -> state.versions().keySet().stream().anyMatch(running -> running.minor() >= target.minor()));
     }
 
     /** A member that is down keeps the cluster version low if it has the older binary, or cannot start because its data is gone. */

@@ -1,5 +1,10 @@
 package dev.quorate.diagnosis.rules;
 
+import dev.quorate.model.spec.file.ClusterDocument;
+import java.nio.file.Path;
+import dev.quorate.diagnosis.evidence.RunEvidence;
+import dev.quorate.cluster.node.RunReports;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.base.failure.ExitCode;
@@ -44,6 +49,18 @@ class UnfinishedChangeAdviceTest {
 
         assertThat(step.action()).isEqualTo(Action.REPLACE_MEMBER);
         assertThat(Automation.of(step)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3.5.30, 1", "3.6.16, 0"})
+    void anUnknownClusterVersionCanRiseOnlyIfAMemberRunsTheTarget(String target, int effects) {
+        var cluster = new BrokenCluster().serving().serving().withoutData();
+        String file = "name: prod\nmembers: [{name: etcd1, address: 10.0.0.1}]\netcd: {version: %s}\n".formatted(target);
+        cluster.runs = new RunEvidence(RunReports.NONE, Optional.of(ClusterDocument.parse(Path.of("cluster.yaml"), file).spec()));
+        var upgrade = UnfinishedOperation.of(UnfinishedOperation.Kind.VERSION, "cluster upgrade " + target, "prod");
+        ClusterEvidence evidence = cluster.evidence().with(wiped.records().withUnfinished(List.of(upgrade), Optional.empty()));
+
+        assertThat(DiagnosisRules.assess(evidence).diagnosis().advice().getFirst().sideEffects()).hasSize(effects);
     }
 
     /** The stopped member has the binary of 3.5, like the others. */
