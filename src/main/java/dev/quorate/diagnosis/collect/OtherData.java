@@ -3,6 +3,7 @@ package dev.quorate.diagnosis.collect;
 import dev.quorate.adapter.remote.HostQueries;
 import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.cluster.node.HostFact;
+import dev.quorate.cluster.node.MemberStorage;
 import dev.quorate.cluster.node.Node;
 import dev.quorate.cluster.records.RevisionRecord;
 import dev.quorate.format.datadir.DataDirectories;
@@ -18,8 +19,16 @@ final class OtherData {
 
     private OtherData() {}
 
-    /** @param revision what the member has now; a directory counts only if it has far more */
-    static List<HostFact> beside(Node node, long revision) throws InterruptedException {
+    /** What a member and its cluster have now; 1 if that is nothing or unknown. */
+    record Revisions(long member, long cluster) {
+
+        /** Data that Quorate has moved aside was given up on purpose, so it does not explain why one member is empty. */
+        boolean areFarBelow(String directory, long revision) {
+            return RevisionRecord.isFarLess(MemberStorage.isParked(directory) ? cluster : member, revision);
+        }
+    }
+
+    static List<HostFact> beside(Node node, Revisions present) throws InterruptedException {
         List<HostFact> found = new ArrayList<>();
         for (String directory : node.output(SEARCH.reads(node.dataDirectory()))
                 .lines()
@@ -28,7 +37,7 @@ final class OtherData {
                 .toList()) {
             DataDirectories.on(node.host())
                     .read(Path.of(directory))
-                    .filter(data -> data.startable() && RevisionRecord.isFarLess(revision, data.revision()))
+                    .filter(data -> data.startable() && present.areFarBelow(directory, data.revision()))
                     .ifPresent(data -> found.add(HostFact.of(
                             "unused-data",
                             directory,
@@ -36,7 +45,7 @@ final class OtherData {
                             Long.toHexString(data.clusterId()),
                             node.dataDirectory())));
         }
-        if (revision == 1 && found.isEmpty()) {
+        if (present.member() == 1 && found.isEmpty()) {
             within(node).ifPresent(found::add);
         }
         return found;

@@ -159,7 +159,9 @@ record RunProbe(Clock clock, Clock working, MissingDisks missingDisks) {
                 searched,
                 LOG_TIMEOUT,
                 HostFact.Kind.OTHER_DATA_UNKNOWN,
-                layout -> OtherData.beside(layout.node(), empty.contains(layout.name()) ? 1 : revision));
+                layout -> OtherData.beside(
+                        layout.node(),
+                        new OtherData.Revisions(empty.contains(layout.name()) ? 1 : revision, revision)));
     }
 
     private void addOutdated(

@@ -1,13 +1,12 @@
 package dev.quorate.diagnosis.vet;
 
-import dev.quorate.session.health.ClusterState;
-
 import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
 import dev.quorate.cluster.advice.RepairOptions;
 import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.MemberEvidence;
+import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.Metrics;
 import dev.quorate.session.health.MetricsPeriod;
 import dev.quorate.session.health.VersionRise;
@@ -48,7 +47,8 @@ record UpgradeCheck(ClusterEvidence evidence) {
     private boolean hasBegun(ClusterState state) {
         return evidence.site().runs().cluster().stream()
                 .map(cluster -> cluster.etcd().version())
-                .allMatch(target -> state.versions().keySet().stream().anyMatch(running -> running.minor() >= target.minor()));
+                .allMatch(target ->
+                        state.versions().keySet().stream().anyMatch(running -> running.minor() >= target.minor()));
     }
 
     /** A member that is down keeps the cluster version low if it has the older binary, or cannot start because its data is gone. */

@@ -33,6 +33,17 @@ class OtherDataTest {
         assertThat(within("member.old")).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "etcd.parked-20270102T173812Z, 2500, false",
+        "etcd.parked-20270102T173812Z, 1, true",
+        "default.etcd, 2500, true"
+    })
+    void dataThatQuorateMovedAsideCountsOnlyIfTheClusterHasFarLess(String directory, long cluster, boolean counts) {
+        assertThat(new OtherData.Revisions(1, cluster).areFarBelow(directory, 2000))
+                .isEqualTo(counts);
+    }
+
     private static Optional<HostFact> within(String entry) throws InterruptedException {
         FakeHost host = new FakeHost("etcd1")
                 .withDirectory(DATA.resolve(entry), FileAccess.PRIVATE_DIRECTORY)

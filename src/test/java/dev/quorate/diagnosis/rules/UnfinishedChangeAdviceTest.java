@@ -1,10 +1,5 @@
 package dev.quorate.diagnosis.rules;
 
-import dev.quorate.model.spec.file.ClusterDocument;
-import java.nio.file.Path;
-import dev.quorate.diagnosis.evidence.RunEvidence;
-import dev.quorate.cluster.node.RunReports;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.base.failure.ExitCode;
@@ -12,13 +7,17 @@ import dev.quorate.base.failure.Failure;
 import dev.quorate.cluster.advice.Action;
 import dev.quorate.cluster.advice.Advice;
 import dev.quorate.cluster.advice.Automation;
+import dev.quorate.cluster.node.RunReports;
 import dev.quorate.cluster.records.UnfinishedOperation;
 import dev.quorate.diagnosis.check.SampleReadings;
 import dev.quorate.diagnosis.evidence.ClusterEvidence;
 import dev.quorate.diagnosis.evidence.EvidenceObservations;
+import dev.quorate.diagnosis.evidence.RunEvidence;
 import dev.quorate.diagnosis.reading.MemberReadings;
 import dev.quorate.diagnosis.reading.Readings;
 import dev.quorate.diagnosis.result.Observation;
+import dev.quorate.model.spec.file.ClusterDocument;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -55,12 +54,21 @@ class UnfinishedChangeAdviceTest {
     @CsvSource({"3.5.30, 1", "3.6.16, 0"})
     void anUnknownClusterVersionCanRiseOnlyIfAMemberRunsTheTarget(String target, int effects) {
         var cluster = new BrokenCluster().serving().serving().withoutData();
-        String file = "name: prod\nmembers: [{name: etcd1, address: 10.0.0.1}]\netcd: {version: %s}\n".formatted(target);
-        cluster.runs = new RunEvidence(RunReports.NONE, Optional.of(ClusterDocument.parse(Path.of("cluster.yaml"), file).spec()));
+        String file =
+                "name: prod\nmembers: [{name: etcd1, address: 10.0.0.1}]\netcd: {version: %s}\n".formatted(target);
+        cluster.runs = new RunEvidence(
+                RunReports.NONE,
+                Optional.of(ClusterDocument.parse(Path.of("cluster.yaml"), file).spec()));
         var upgrade = UnfinishedOperation.of(UnfinishedOperation.Kind.VERSION, "cluster upgrade " + target, "prod");
-        ClusterEvidence evidence = cluster.evidence().with(wiped.records().withUnfinished(List.of(upgrade), Optional.empty()));
+        ClusterEvidence evidence =
+                cluster.evidence().with(wiped.records().withUnfinished(List.of(upgrade), Optional.empty()));
 
-        assertThat(DiagnosisRules.assess(evidence).diagnosis().advice().getFirst().sideEffects()).hasSize(effects);
+        assertThat(DiagnosisRules.assess(evidence)
+                        .diagnosis()
+                        .advice()
+                        .getFirst()
+                        .sideEffects())
+                .hasSize(effects);
     }
 
     /** The stopped member has the binary of 3.5, like the others. */

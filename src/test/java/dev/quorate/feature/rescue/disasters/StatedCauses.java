@@ -1,5 +1,6 @@
 package dev.quorate.feature.rescue.disasters;
 
+import dev.quorate.cluster.node.MemberStorage;
 import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.feature.rescue.disasters.Fault.Kind;
 import java.util.EnumSet;
@@ -74,6 +75,8 @@ final class StatedCauses {
             case REVISION_FELL, DATA_REPLACED, MEMBER_AHEAD, SEPARATE_CLUSTER -> any(FILE_FAULTS) || repairing;
             case LEARNER, UNSTARTED -> any(Kind.LEARNER) || repairing;
             case REMOVED_MEMBER, RECOVERY_OPEN, OPERATION_UNFINISHED, REPAIR_FAILED, PROGRAM_MISSING -> repairing;
+            // An earlier repair has left it, and no quorum may be there to show that it is outdated.
+            case STRAY_FILES -> hit(cause, Kind.WIPE) && MemberStorage.isParked(cause.text());
             // The disks that tests mount are in memory.
             case TEMPORARY_STORAGE -> cause.text().contains("tmpfs");
             // Symptoms and quotations, which any fault or a busy machine can produce.
