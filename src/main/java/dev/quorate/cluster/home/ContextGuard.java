@@ -105,7 +105,7 @@ public record ContextGuard(ContextStore contexts, Sessions sessions, Connections
         List<Endpoint> endpoints = present.etcd().endpoints();
         if (!sessions.under(present, () -> leadsTo(cluster.spec()))) {
             ask(invocation, name, ClientSettings.endpoints(cluster.spec()));
-            invocation.note("replacing the context %s (%s), which does not lead to this cluster"
+            invocation.note("replacing the context %s (%s), through which this cluster does not respond"
                     .formatted(name, listed(endpoints)));
             saved.release(name);
         }
