@@ -123,6 +123,10 @@ final class PeerDetectors {
         Map<String, Endpoint> closed =
                 new LinkedHashMap<>(evidence.site().peers().closedClientUrls());
         withoutAddress(evidence).forEach(closed::remove);
+        if (!evidence.quorum()) {
+            // The other hosts have tried their own loopback, where their members are down. A recovery gets there through SSH.
+            closed.values().removeIf(LoopbackRule::isLocal);
+        }
         List<Cause> causes = new ArrayList<>();
         closed.forEach((member, url) -> causes.add(Cause.fact(
                 Cause.Kind.CLIENT_PORT_CLOSED,

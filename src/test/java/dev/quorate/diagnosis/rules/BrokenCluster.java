@@ -139,6 +139,11 @@ public final class BrokenCluster {
         return dead(ROOM, findings(data(2, 10, Optional.empty()), reason, List.of(differences)));
     }
 
+    BrokenCluster withClosedClientUrl(String member, String url) {
+        peers = new PeerNetwork(List.of(), Map.of(member, new Endpoint(url)));
+        return this;
+    }
+
     BrokenCluster withFullDisk() {
         return dead(0, findings(data(2, 10, Optional.empty()), "", List.of()));
     }

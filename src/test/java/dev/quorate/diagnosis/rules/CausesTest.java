@@ -217,6 +217,16 @@ class CausesTest {
     }
 
     @Test
+    void aSurvivorThatListensOnlyOnLoopbackIsRecoveredLikeAnyOther() {
+        BrokenCluster lost = new BrokenCluster().leaderless(2, 10).withoutData().withoutData();
+        String usual = DiagnosisRules.assess(lost.evidence()).diagnosis().next();
+
+        lost.withClosedClientUrl("etcd1", "https://127.0.0.1:2379");
+
+        assertThat(DiagnosisRules.assess(lost.evidence()).diagnosis().next()).isEqualTo(usual).contains("force-new-cluster");
+    }
+
+    @Test
     void aPortIsUnreachableOnlyIfEveryAttemptFromElsewhereShowsIt() {
         PeerLink lost = link("etcd1", "etcd2", Result.UNREACHABLE);
 
