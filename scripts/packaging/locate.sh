@@ -65,7 +65,7 @@ if [ -z "${QUORATE_CLASSES:-}" ]; then
     jar_time=$(date -r "$jar" +%s)
     if [ ! -e "$classes" ]; then
         use_own_cache
-    elif [ -z "$frequent" ] || [ ! -e "$program/frequent.classes" ] || ! use_own_cache frequent; then
+    elif [ -z "$small_cache" ] || [ ! -e "$program/frequent.classes" ] || ! use_own_cache frequent; then
         use_packaged_cache
     fi
 fi

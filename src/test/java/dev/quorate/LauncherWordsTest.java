@@ -1,5 +1,6 @@
 package dev.quorate;
 
+import dev.quorate.session.StateDirectory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.kernel.command.CommandSpec;
@@ -68,6 +69,22 @@ class LauncherWordsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({
+        "prod, lease grant 60, quorate.aot",
+        "other, lease grant 60, frequent.aot",
+        "prod, lease grant 60 --endpoints a:1, frequent.aot",
+    })
+    void onlyAClusterWithTunnelsGetsTheCacheThatHasSsh(String current, String line, String cache, @TempDir Path directory)
+            throws Exception {
+        var state = new StateDirectory(directory);
+        Files.createDirectories(state.tunnels("prod").getParent());
+        Files.createFile(state.tunnels("prod"));
+        Files.writeString(state.currentContext(), current + "\n");
+
+        assertThat(javaOptions(line, directory)).containsPattern("-XX:AOTCache=\\S*/" + cache + " ");
+    }
+
+    @ParameterizedTest
     @CsvSource({"put a 1, true", "pki init, false", "include other, false"})
     void aScriptIsQuickUnlessItNamesALongCommand(String line, boolean quick, @TempDir Path directory) throws Exception {
         Path script = Files.writeString(directory.resolve("script"), "compact 5\n" + line + "\n");
@@ -90,7 +107,7 @@ class LauncherWordsTest {
         Path launcher = Files.createDirectories(directory.resolve("scripts")).resolve("quorate");
         Files.copy(Path.of("scripts/quorate"), launcher);
 
-        List<String> words = new ArrayList<>(List.of("sh", launcher.toString()));
+        List<String> words = new ArrayList<>(List.of("env", "-uETCDCTL_ENDPOINTS", "QUORATE_HOME=" + directory, "sh", launcher.toString()));
         words.addAll(List.of(line.split(" ")));
         Process started = new ProcessBuilder(words)
                 .redirectErrorStream(true)
