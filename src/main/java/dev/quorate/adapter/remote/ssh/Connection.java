@@ -31,6 +31,11 @@ final class Connection implements LoginTransport {
     }
 
     @Override
+    public PortRelay relay() {
+        return login.relay();
+    }
+
+    @Override
     public boolean alive() {
         return !closed.get() && login.alive();
     }

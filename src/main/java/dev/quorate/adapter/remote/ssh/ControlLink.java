@@ -99,7 +99,7 @@ final class ControlLink implements SshLink {
                 makeRoom.run();
                 Sleeper.real().sleep(BETWEEN_OPENINGS);
             }
-            throw new IOException("the server refuses a further session");
+            throw new SessionRefusedException();
         } finally {
             var _ = ended.thenRun(release);
         }

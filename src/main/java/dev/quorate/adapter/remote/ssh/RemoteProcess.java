@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class RemoteProcess implements HostProcess {
 
     private static final Duration STATUS = Duration.ofSeconds(5);
-    private static final int MAX_OPENINGS = 50;
+    private static final int MAX_OPENINGS = 10;
     private static final Duration BETWEEN_OPENINGS = Duration.ofMillis(20);
     private static final int SIGNALLED = 128;
 
@@ -50,12 +50,12 @@ final class RemoteProcess implements HostProcess {
         for (int tries = 1; ; tries++) {
             try {
                 return CommandChannel.open(client);
-            } catch (OpenFailException e) {
+            } catch (OpenFailException _) {
                 if (tries == MAX_OPENINGS) {
-                    throw e;
+                    throw new SessionRefusedException();
                 }
                 makeRoom.run();
-                Sleeper.real().sleep(BETWEEN_OPENINGS);
+                Sleeper.real().sleep(BETWEEN_OPENINGS.multipliedBy(tries)); // sshd logs each refusal
             } catch (IOException e) {
                 throw new NotBegunException(e);
             }

@@ -148,6 +148,12 @@ record Runner(Transport connection, ShellPool shells, AtomicBoolean closed) impl
     }
 
     private Failure lost(ShellCommand command, IOException e) {
+        if (e instanceof SessionRefusedException) {
+            return new Failure(
+                    "cannot start '%s' on %s: %s".formatted(command, connection.host(), e.getMessage()),
+                    "raise MaxSessions in sshd_config on that host",
+                    ExitCode.BAD_CONNECTION);
+        }
         if (e instanceof NotBegunException) {
             return new Failure(
                     "%s was lost before '%s': %s".formatted(connection.description(), command, e.getMessage()),

@@ -39,7 +39,7 @@ final class ShellPool implements AutoCloseable {
      * @throws TimeoutException if the host did not answer within the command's own limit
      */
     Optional<CommandShell> take(ShellCommand command, Elevation elevation)
-            throws NotBegunException, InterruptedException, TimeoutException {
+            throws NotBegunException, SessionRefusedException, InterruptedException, TimeoutException {
         if (!CommandShell.accepts(command)) {
             return Optional.empty();
         }
@@ -59,11 +59,11 @@ final class ShellPool implements AutoCloseable {
 
     /** A host on which no shell becomes ready, for example because of a forced command, is not tried again. */
     private Optional<CommandShell> start(ShellCommand command, Elevation elevation)
-            throws NotBegunException, InterruptedException, TimeoutException {
+            throws NotBegunException, SessionRefusedException, InterruptedException, TimeoutException {
         CommandShell shell = null;
         try {
             shell = CommandShell.start(transport, elevation, this::makeRoom);
-        } catch (NotBegunException e) {
+        } catch (NotBegunException | SessionRefusedException e) {
             throw e;
         } catch (IOException e) {
             Interruptions.rethrow(e);

@@ -16,16 +16,20 @@ final class SshLogin implements AutoCloseable {
     /** One below OpenSSH's default of MaxSessions. */
     private static final int MAX_SESSIONS = 9;
 
+    private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration CLOSING = Duration.ofSeconds(1);
     private static final Duration BETWEEN_REQUESTS = Duration.ofMillis(50);
 
     private final SshLink link;
     private final Optional<SshLogin> jump;
+    private final PortRelay relay = new PortRelay();
     private final AtomicInteger holders = new AtomicInteger(1);
     private final Semaphore places = new Semaphore(MAX_SESSIONS);
 
     /** For each user of this login, what closes one of its idle shells. */
     private final Map<Transport, Runnable> users = new ConcurrentHashMap<>();
+
+    private volatile boolean allowsSessions;
 
     SshLogin(SshLink link, Optional<SshLogin> jump) {
         this.link = link;
@@ -42,8 +46,28 @@ final class SshLogin implements AutoCloseable {
         return link;
     }
 
+    PortRelay relay() {
+        return relay;
+    }
+
+    /** If the server refuses the session, waits for one of ours to end. */
     HostProcess start(Transport user, String script, Runnable makeRoom) throws IOException, InterruptedException {
         users.put(user, makeRoom);
+        long begun = System.nanoTime();
+        while (true) {
+            try {
+                HostProcess process = startOnce(script);
+                allowsSessions = true;
+                return process;
+            } catch (SessionRefusedException e) {
+                if (!allowsSessions || System.nanoTime() - begun > SESSION_TIMEOUT.toNanos()) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private HostProcess startOnce(String script) throws IOException, InterruptedException {
         Runnable askAll = () -> users.values().forEach(Runnable::run);
         while (!places.tryAcquire(BETWEEN_REQUESTS.toMillis(), TimeUnit.MILLISECONDS)) {
             if (users.size() > 1) { // the shells of one user never take all places

@@ -24,7 +24,8 @@ final class SshPorts implements HostPorts, AutoCloseable {
     private final HostLogin login;
     private final SshSettings settings;
     private final SshConnector connector;
-    private final PortRelays relays = new PortRelays(this::anotherLogin);
+    private volatile Optional<Runner> ofRelay = Optional.empty();
+    private boolean shares;
     private volatile boolean forwards = true;
     private volatile boolean inUse;
 
@@ -62,6 +63,20 @@ final class SshPorts implements HostPorts, AutoCloseable {
         return inUse;
     }
 
+    /** sshd may allow only one session, so the relay gets a login of its own, unless that would need the operator. */
+    private synchronized Runner forRelay(Runner ofCommands) throws InterruptedException {
+        if (!shares && ofRelay.filter(Runner::isOpen).isEmpty()) {
+            close();
+            ofRelay = anotherLogin();
+            shares = ofRelay.isEmpty();
+        }
+        return ofRelay.orElse(ofCommands);
+    }
+
+    private static ForwardedConnection relay(Runner runner, String address, int port) throws IOException, InterruptedException {
+        return runner.connection().relay().open(runner, address, port);
+    }
+
     private Optional<Runner> anotherLogin() throws InterruptedException {
         try {
             return Optional.of(new Runner(connector.connect(settings)));
@@ -75,14 +90,14 @@ final class SshPorts implements HostPorts, AutoCloseable {
     public ForwardedConnection open(String address, int port) throws IOException, InterruptedException {
         Runner runner = login.open().runner();
         inUse = true;
-        return inTime(() -> forward(runner, address, port, () -> relays.open(runner, address, port)));
+        return inTime(() -> forward(runner, address, port, () -> relay(forRelay(runner), address, port)));
     }
 
     /** This relay is as short as a command, so it needs no connection of its own. */
     @Override
     public void probe(String address, int port) throws IOException, InterruptedException {
         Runner runner = login.open().runner();
-        discard(inTime(() -> forward(runner, address, port, () -> PortRelays.start(runner, address, port, () -> {}))));
+        discard(inTime(() -> forward(runner, address, port, () -> relay(runner, address, port))));
     }
 
     private ForwardedConnection forward(Runner runner, String address, int port, Opening relay)
@@ -145,6 +160,6 @@ final class SshPorts implements HostPorts, AutoCloseable {
 
     @Override
     public void close() {
-        relays.close();
+        ofRelay.ifPresent(Runner::close);
     }
 }

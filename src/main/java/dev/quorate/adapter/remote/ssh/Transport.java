@@ -31,6 +31,11 @@ interface Transport extends AutoCloseable {
         throw new IOException(description() + " does not forward ports");
     }
 
+    /** The same for all transports that share a login. */
+    default PortRelay relay() {
+        return new PortRelay();
+    }
+
     @Override
     void close();
 }

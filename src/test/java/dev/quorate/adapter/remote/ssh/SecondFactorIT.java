@@ -1,5 +1,7 @@
 package dev.quorate.adapter.remote.ssh;
 
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -97,6 +99,24 @@ class SecondFactorIT {
             try (var _ = new CommandNotes(_ -> {})) {
                 assertThat(echo(hosts, settings)).isEqualTo("in\n");
             }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {USUAL, SystemSshIT.POST_QUANTUM})
+    void twoSessionsAreEnoughForRelaysAndCommands(String exchange) throws Exception {
+        var operator = new Answers("code1");
+        try (var server = OpenSshServer.withCodes(home.resolve("server"), KEY_AND_CODE, exchange, "MaxSessions 2", "DisableForwarding yes");
+                var member = new ServerSocket(0, 0, InetAddress.ofLiteral("127.0.0.1"));
+                var hosts = new LoopbackLogin(server, home).asking(operator)) {
+            SshSettings settings = new LoopbackLogin(server, home).settings();
+            for (String name : List.of("one", "two", "three")) {
+                hosts.ports(settings.named(name)).open("127.0.0.1", member.getLocalPort());
+            }
+
+            assertThat(new ParallelWork(2).all(List.of(3, 3), seconds -> hosts.host(settings).run(ShellCommand.reads("sleep", seconds)).status()))
+                    .containsExactly(0, 0);
+            assertThat(operator.asked()).hasSize(1);
         }
     }
 
