@@ -1,9 +1,9 @@
 package dev.quorate;
 
-import dev.quorate.session.StateDirectory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.kernel.command.CommandSpec;
+import dev.quorate.session.StateDirectory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,8 +74,8 @@ class LauncherWordsTest {
         "other, lease grant 60, frequent.aot",
         "prod, lease grant 60 --endpoints a:1, frequent.aot",
     })
-    void onlyAClusterWithTunnelsGetsTheCacheThatHasSsh(String current, String line, String cache, @TempDir Path directory)
-            throws Exception {
+    void onlyAClusterWithTunnelsGetsTheCacheThatHasSsh(
+            String current, String line, String cache, @TempDir Path directory) throws Exception {
         var state = new StateDirectory(directory);
         Files.createDirectories(state.tunnels("prod").getParent());
         Files.createFile(state.tunnels("prod"));
@@ -107,7 +107,8 @@ class LauncherWordsTest {
         Path launcher = Files.createDirectories(directory.resolve("scripts")).resolve("quorate");
         Files.copy(Path.of("scripts/quorate"), launcher);
 
-        List<String> words = new ArrayList<>(List.of("env", "-uETCDCTL_ENDPOINTS", "QUORATE_HOME=" + directory, "sh", launcher.toString()));
+        List<String> words = new ArrayList<>(
+                List.of("env", "-uETCDCTL_ENDPOINTS", "QUORATE_HOME=" + directory, "sh", launcher.toString()));
         words.addAll(List.of(line.split(" ")));
         Process started = new ProcessBuilder(words)
                 .redirectErrorStream(true)

@@ -124,7 +124,8 @@ final class PeerDetectors {
                 new LinkedHashMap<>(evidence.site().peers().closedClientUrls());
         withoutAddress(evidence).forEach(closed::remove);
         if (!evidence.quorum()) {
-            // The other hosts have tried their own loopback, where their members are down. A recovery gets there through SSH.
+            // The other hosts have tried their own loopback, where their members are down. A recovery gets there
+            // through SSH.
             closed.values().removeIf(LoopbackRule::isLocal);
         }
         List<Cause> causes = new ArrayList<>();

@@ -223,7 +223,9 @@ class CausesTest {
 
         lost.withClosedClientUrl("etcd1", "https://127.0.0.1:2379");
 
-        assertThat(DiagnosisRules.assess(lost.evidence()).diagnosis().next()).isEqualTo(usual).contains("force-new-cluster");
+        assertThat(DiagnosisRules.assess(lost.evidence()).diagnosis().next())
+                .isEqualTo(usual)
+                .contains("force-new-cluster");
     }
 
     @Test

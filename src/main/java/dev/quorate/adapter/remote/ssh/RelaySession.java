@@ -1,7 +1,7 @@
 package dev.quorate.adapter.remote.ssh;
 
-import dev.quorate.base.concurrent.Daemons;
 import dev.quorate.adapter.remote.ShellScript;
+import dev.quorate.base.concurrent.Daemons;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -41,7 +41,8 @@ final class RelaySession {
     synchronized Optional<RelayedConnection> add() {
         return ended
                 ? Optional.empty()
-                : Optional.of(connections.computeIfAbsent(String.valueOf(++lastId), id -> new RelayedConnection(this, id)));
+                : Optional.of(
+                        connections.computeIfAbsent(String.valueOf(++lastId), id -> new RelayedConnection(this, id)));
     }
 
     synchronized void remove(String id) {

@@ -73,7 +73,8 @@ final class SshPorts implements HostPorts, AutoCloseable {
         return ofRelay.orElse(ofCommands);
     }
 
-    private static ForwardedConnection relay(Runner runner, String address, int port) throws IOException, InterruptedException {
+    private static ForwardedConnection relay(Runner runner, String address, int port)
+            throws IOException, InterruptedException {
         return runner.connection().relay().open(runner, address, port);
     }
 

@@ -1,9 +1,9 @@
 package dev.quorate.adapter.remote.ssh;
 
-import dev.quorate.testing.TestPorts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.quorate.testing.TestPorts;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -45,7 +45,10 @@ class PortRelayTest {
     void aConnectionThatIsNotReadLosesNothingAndHoldsUpNoOther() throws Exception {
         byte[] large = new byte[12 << 20];
         new Random(1).nextBytes(large);
-        try (var slow = open(); Socket ofSlow = member.accept(); var other = open(); Socket ofOther = member.accept()) {
+        try (var slow = open();
+                Socket ofSlow = member.accept();
+                var other = open();
+                Socket ofOther = member.accept()) {
             Thread.startVirtualThread(new FutureTask<>(() -> {
                 ofSlow.getOutputStream().write(large);
                 ofSlow.shutdownOutput();
@@ -69,8 +72,10 @@ class PortRelayTest {
     void theSessionOutlivesARefusalAndEndsWithItsLastConnection() throws Exception {
         ForwardedConnection first = open();
         ForwardedConnection last = open();
-        try (Socket ofFirst = member.accept(); Socket ofLast = member.accept()) {
-            assertThatThrownBy(() -> relay.open(runner, LOOPBACK, TestPorts.next(LOOPBACK))).isInstanceOf(ConnectException.class);
+        try (Socket ofFirst = member.accept();
+                Socket ofLast = member.accept()) {
+            assertThatThrownBy(() -> relay.open(runner, LOOPBACK, TestPorts.next(LOOPBACK)))
+                    .isInstanceOf(ConnectException.class);
             first.close();
             assertThat(ofFirst.getInputStream().read()).isNegative();
             ofLast.getOutputStream().write(7);

@@ -1,7 +1,5 @@
 package dev.quorate.adapter.remote.ssh;
 
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +8,8 @@ import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.job.CommandNotes;
 import dev.quorate.testing.hosts.OpenSshServer;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -106,7 +106,8 @@ class SecondFactorIT {
     @ValueSource(strings = {USUAL, SystemSshIT.POST_QUANTUM})
     void twoSessionsAreEnoughForRelaysAndCommands(String exchange) throws Exception {
         var operator = new Answers("code1");
-        try (var server = OpenSshServer.withCodes(home.resolve("server"), KEY_AND_CODE, exchange, "MaxSessions 2", "DisableForwarding yes");
+        try (var server = OpenSshServer.withCodes(
+                        home.resolve("server"), KEY_AND_CODE, exchange, "MaxSessions 2", "DisableForwarding yes");
                 var member = new ServerSocket(0, 0, InetAddress.ofLiteral("127.0.0.1"));
                 var hosts = new LoopbackLogin(server, home).asking(operator)) {
             SshSettings settings = new LoopbackLogin(server, home).settings();
@@ -114,7 +115,12 @@ class SecondFactorIT {
                 hosts.ports(settings.named(name)).open("127.0.0.1", member.getLocalPort());
             }
 
-            assertThat(new ParallelWork(2).all(List.of(3, 3), seconds -> hosts.host(settings).run(ShellCommand.reads("sleep", seconds)).status()))
+            assertThat(new ParallelWork(2)
+                            .all(
+                                    List.of(3, 3),
+                                    seconds -> hosts.host(settings)
+                                            .run(ShellCommand.reads("sleep", seconds))
+                                            .status()))
                     .containsExactly(0, 0);
             assertThat(operator.asked()).hasSize(1);
         }
