@@ -185,7 +185,8 @@ final class Halfway {
         var left = new AtomicInteger(change.steps());
         Program.Result result = Lab.console(lab.home())
                 .noting(note -> {
-                    if (KilledCommand.counts(line, note) && left.decrementAndGet() == 0) {
+                    if (KilledCommand.counts(line, note, lab.scenario().layout().tls())
+                            && left.decrementAndGet() == 0) {
                         stop.run();
                     }
                 })

@@ -26,7 +26,8 @@ final class KilledCommand {
                         KilledCommand.class.getName(),
                         lab.home().toString(),
                         lab.loggedIn(line + " --debug"),
-                        Integer.toString(steps))
+                        Integer.toString(steps),
+                        Boolean.toString(lab.scenario().layout().tls()))
                 .redirectErrorStream(true)
                 .redirectOutput(said.toFile())
                 .start();
@@ -44,8 +45,10 @@ final class KilledCommand {
         return note.matches(".+ on .+: done \\(.*");
     }
 
-    static boolean counts(String line, String note) {
-        return isStep(note) && !onlyPrepares(line, note);
+    /** @param tls whether the members have certificates already, so that issuing some does not begin a switch to TLS */
+    static boolean counts(String line, String note, boolean tls) {
+        boolean fillsStore = tls && line.startsWith("cluster up ") && note.contains("issue certificates on ");
+        return isStep(note) && !fillsStore && !onlyPrepares(line, note);
     }
 
     /** Until {@code cluster grow} or a renewal changes a host, it has left nothing that must be continued. */
@@ -59,7 +62,7 @@ final class KilledCommand {
         Program.Result result = Lab.console(Path.of(words[0]))
                 .noting(note -> {
                     System.err.println(note);
-                    if (counts(words[1], note) && left.decrementAndGet() == 0) {
+                    if (counts(words[1], note, Boolean.parseBoolean(words[3])) && left.decrementAndGet() == 0) {
                         Runtime.getRuntime().halt(KILLED);
                     }
                 })
