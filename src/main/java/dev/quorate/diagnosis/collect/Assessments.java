@@ -127,7 +127,10 @@ public record Assessments(
                 .orElse(MemberRuntime.SSH_TIMEOUT);
         if (found.diagnosis().healthy() && !found.diagnosis().concernsClients()) {
             // the audit log is large, so it is read only if there is something to explain
-            return found.withSideEffects(dryRuns, DRY_RUN_TIMEOUT.plus(connecting));
+            List<String> commands = found.commandsWithUnknownEffects();
+            return commands.isEmpty()
+                    ? found
+                    : found.withSideEffects(dryRuns.of(commands, DRY_RUN_TIMEOUT.plus(connecting)));
         }
         List<AuditEntry> entries = log.last(LOG_BYTES);
         ClusterEvidence dated =

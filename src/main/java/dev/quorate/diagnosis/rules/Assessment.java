@@ -15,10 +15,8 @@ import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.diagnosis.result.Diagnosis;
 import dev.quorate.diagnosis.result.Observation;
 import dev.quorate.kernel.command.DryRunResult;
-import dev.quorate.kernel.command.DryRuns;
 import dev.quorate.session.audit.AuditEvent;
 import dev.quorate.session.audit.AuditNote;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -70,21 +68,19 @@ public record Assessment(
                 .toList();
     }
 
-    /**
-     * For a healthy cluster, whose advice is only an offer: a dry run adds what else a command would do, and withdraws nothing. Restoring
-     * deleted keys does nothing else, and its dry run would read them all.
-     */
-    public Assessment withSideEffects(DryRuns dryRuns, Duration timeout) throws InterruptedException {
-        List<String> commands = diagnosis.advice().stream()
+    /** The untried commands that may do more than they say. Restoring deleted keys does not, and its dry run would read them all. */
+    public List<String> commandsWithUnknownEffects() {
+        return diagnosis.advice().stream()
                 .filter(step -> step.action() != Action.REVERT_KEYS && step.action() != Action.RESTORE_NAMESPACE)
                 .map(Advice::command)
                 .filter(untriedCommands()::contains)
                 .distinct()
                 .toList();
-        if (commands.isEmpty()) {
-            return this;
-        }
-        Map<String, DryRunResult> results = new HashMap<>(dryRuns.of(commands, timeout));
+    }
+
+    /** For a healthy cluster, whose advice is only an offer: a dry run adds what else a command would do, and withdraws nothing. */
+    public Assessment withSideEffects(Map<String, DryRunResult> dryRuns) {
+        Map<String, DryRunResult> results = new HashMap<>(dryRuns);
         results.replaceAll((_, result) -> DryRunResult.CHANGES.with(result.sideEffects()));
         return DiagnosisRules.assess(evidence.with(evidence.records().with(List.of(), results)));
     }

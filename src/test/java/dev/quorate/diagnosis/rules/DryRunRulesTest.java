@@ -154,7 +154,8 @@ class DryRunRulesTest {
         DryRunResult result =
                 DryRunResult.refused(NO_CA).with(List.of(new DryRunResult.SideEffect("apply your edits", "")));
 
-        Diagnosis found = healthy.withSideEffects((commands, _) -> Map.of(commands.getFirst(), result), Duration.ZERO)
+        Diagnosis found = healthy.withSideEffects(
+                        Map.of(healthy.commandsWithUnknownEffects().getFirst(), result))
                 .diagnosis();
 
         assertThat(found.healthy()).isTrue();

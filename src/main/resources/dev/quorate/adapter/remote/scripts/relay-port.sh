@@ -37,7 +37,7 @@ connect() {
     receive <&3 &
     # What the other side has sent before it closed the connection is still delivered.
     cat >&3 || cat >/dev/null
-    read -r -u 8; kill -9 $(jobs -pr); wait $!; echo >&8
+    read -r -u 8; kill -9 $(builtin jobs -pr); wait $!; echo >&8
 }
 
 while read -r request id one two; do
