@@ -173,6 +173,11 @@ public final class CommandInvocation implements Invocation, ParsedValues {
     }
 
     @Override
+    public boolean brief() {
+        return streams.error().terminal() && !full() && !debug();
+    }
+
+    @Override
     public Optional<Consumer<String>> statusRow() {
         return streams.error().statusRow();
     }

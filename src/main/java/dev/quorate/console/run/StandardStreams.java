@@ -124,6 +124,11 @@ public final class StandardStreams {
         }
 
         @Override
+        public boolean terminal() {
+            return terminal;
+        }
+
+        @Override
         public Optional<Consumer<String>> statusRow() {
             return terminal && redraws ? Optional.of(status::show) : Optional.empty();
         }

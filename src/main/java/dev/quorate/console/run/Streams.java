@@ -52,6 +52,11 @@ public record Streams(
     public interface Talk {
         void line(String text);
 
+        /** Whether it leads to a terminal, rather than to a log. */
+        default boolean terminal() {
+            return false;
+        }
+
         /** See {@link dev.quorate.kernel.command.Invocation#statusRow}. */
         default Optional<Consumer<String>> statusRow() {
             return Optional.empty();

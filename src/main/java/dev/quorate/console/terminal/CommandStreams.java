@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jline.terminal.Attributes;
 import org.jline.terminal.Terminal;
 import org.jline.utils.InfoCmp.Capability;
@@ -174,8 +175,14 @@ final class CommandStreams implements OperatorTerminal {
         public void line(String text) {
             waiting.end();
             if (!cutOff) {
-                status.replaceBy(() -> text.lines().forEach(line -> TerminalText.line(terminal, line)));
+                status.replaceBy(() -> (text.isEmpty() ? Stream.of("") : text.lines())
+                        .forEach(line -> TerminalText.line(terminal, line)));
             }
+        }
+
+        @Override
+        public boolean terminal() {
+            return true;
         }
 
         @Override

@@ -2,6 +2,7 @@ package dev.quorate.kernel.command;
 
 import dev.quorate.kernel.output.LiveScreen;
 import dev.quorate.kernel.output.OutputFormat;
+import dev.quorate.kernel.output.Report;
 import dev.quorate.kernel.output.View;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -27,6 +28,28 @@ public interface Invocation extends CheckedCommand {
 
     /** Writes a message to standard error: progress, notes, hints. It is one line, without a line break at the end. */
     void note(String message);
+
+    /** Whether notes omit their details: they go to a terminal, and neither {@code --full} nor {@code --debug} is set. A log gets everything. */
+    default boolean brief() {
+        return false;
+    }
+
+    /** A note that is omitted if notes are {@link #brief}. */
+    default void detail(String message) {
+        if (!brief()) {
+            note(message);
+        }
+    }
+
+    /** Writes {@code report} as notes. */
+    default void tell(Report report) {
+        report.lines(!brief()).forEach(this::note);
+    }
+
+    /** Whether this command is a step of another one, which gives the verdict. */
+    default boolean inner() {
+        return false;
+    }
 
     /**
      * Takes texts for one row of the terminal: each replaces the one before, and an empty one erases it, as a note does. Empty

@@ -16,7 +16,8 @@ public final class Folding {
     private static final Pattern NAME = Pattern.compile(
             "[(\\[]?(?:\\w+=)?(?:\\w+://\\S+|[~.]{0,2}/\\S+|[\\w@./-]+[.:]\\w{1,5}|[\\[\\]:\\p{XDigit}]+|SHA256:\\S+)[)\\].,;:]*");
 
-    private static final Pattern INDENTATION = Pattern.compile(" *+(?:\\d{1,3}\\. |(?:do|or|then): )?");
+    private static final Pattern INDENTATION =
+            Pattern.compile("  [A-Z][A-Za-z]*(?: [a-z]+)? {2,}| *+(?:\\d{1,3}\\. |(?:do|or|then|Next|Repair): )?");
 
     private static final int MAX_NAME_LENGTH = 255;
     private static final String WORD_ENDS = " ,";

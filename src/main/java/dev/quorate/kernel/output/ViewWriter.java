@@ -80,6 +80,10 @@ public final class ViewWriter {
 
     private void render(View view, OutputFormat format, LineSink sink) {
         boolean decodes = format == OutputFormat.AUTO && surface.terminal();
+        if (decodes && !surface.expands() && view instanceof ReportView reported) {
+            reported.report().write(textual(sink, true), surface);
+            return;
+        }
         switch (format.resolve(view, surface)) {
             case AUTO, SIMPLE -> view.lines(textual(sink, decodes));
             case FIELDS -> view.fields(textual(sink));
