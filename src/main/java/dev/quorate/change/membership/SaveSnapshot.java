@@ -71,6 +71,11 @@ public record SaveSnapshot(Host here, Path file, RunningCluster from, SnapshotTa
     }
 
     @Override
+    public List<String> details() {
+        return notes();
+    }
+
+    @Override
     public List<String> notes() {
         return List.of("a snapshot from before the change is saved in " + file);
     }

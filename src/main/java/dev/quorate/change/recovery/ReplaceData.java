@@ -63,6 +63,11 @@ final class ReplaceData implements DestructiveStep {
     }
 
     @Override
+    public List<String> details() {
+        return notes();
+    }
+
+    @Override
     public List<String> notes() {
         return parked.stream().map(path -> "the old data was moved to " + path).toList();
     }

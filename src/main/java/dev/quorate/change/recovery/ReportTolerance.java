@@ -37,6 +37,11 @@ final class ReportTolerance implements Step {
     }
 
     @Override
+    public List<String> details() {
+        return notes();
+    }
+
+    @Override
     public List<String> notes() {
         return notes;
     }

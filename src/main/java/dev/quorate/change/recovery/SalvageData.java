@@ -5,6 +5,7 @@ import dev.quorate.backup.salvage.LossList;
 import dev.quorate.backup.salvage.SalvageReport;
 import dev.quorate.backup.snapshot.HostRestoreTools;
 import dev.quorate.format.datadir.UsablePart;
+import dev.quorate.kernel.plan.Change;
 import dev.quorate.kernel.plan.InformedStep;
 import dev.quorate.kernel.plan.StepLabel;
 import dev.quorate.kernel.plan.StepState;
@@ -26,6 +27,7 @@ final class SalvageData extends InformedStep<Survivors> {
     private final Consumer<Survivors> seen;
 
     private List<String> result = List.of();
+    private String limit = "";
 
     /** @param seen receives what is left of the cluster */
     SalvageData(SurvivorChoice choice, SurvivingData data, HostRestoreTools tools, Consumer<Survivors> seen) {
@@ -57,11 +59,17 @@ final class SalvageData extends InformedStep<Survivors> {
             return refusal.get();
         }
         Survivor best = survivors.found().getFirst();
-        List<String> changes = new ArrayList<>(survivors.losses());
-        Optional<UsablePart> part = best.data().part();
-        if (part.isPresent() && survivors.salvaged().isEmpty()) {
-            changes.addAll(knownLoss(best));
+        List<Change> changes = new ArrayList<>(Change.all(survivors.losses()));
+        if (best.data().part().isPresent() && survivors.salvaged().isEmpty()) {
+            knownLoss(best).forEach(loss -> changes.add(new Change.LosingChange(loss)));
         }
+        changes.addAll(Change.all(procedure(best)));
+        return StepState.needed(best.described() + "; later writes are lost", changes);
+    }
+
+    private List<String> procedure(Survivor best) {
+        List<String> changes = new ArrayList<>();
+        Optional<UsablePart> part = best.data().part();
         changes.add("copy the %sdata of %s on its host"
                 .formatted(part.isPresent() ? "undamaged " : "", best.node().name()));
         part.flatMap(UsablePart::other).ifPresent(other -> changes.add("copy " + other.text() + " there"));
@@ -73,7 +81,7 @@ final class SalvageData extends InformedStep<Survivors> {
                 data.staysOn(best.node())
                         ? "keep the result on that host"
                         : "save the result as the snapshot " + data.file());
-        return StepState.needed(best.described() + "; later writes are lost", changes);
+        return changes;
     }
 
     /** What the damaged files of {@code best} show that the data which is used lacks. */
@@ -101,10 +109,16 @@ final class SalvageData extends InformedStep<Survivors> {
                 .or(() -> LogReplay.regained(best.data(), revision))
                 .ifPresent(notes::add);
         if (best.data().part().isPresent() && survivors.salvaged().isEmpty()) {
-            notes.add(SalvageReport.limitOf(best.data()));
+            limit = SalvageReport.limitOf(best.data());
+            notes.add(limit);
             knownLoss(best).forEach(loss -> notes.add("warning: " + loss));
         }
         result = notes;
+    }
+
+    @Override
+    public List<String> details() {
+        return List.of(limit, data.savedNote());
     }
 
     @Override

@@ -38,6 +38,9 @@ final class VerifyNewCluster implements Step {
     private boolean verified;
     private String note = "";
 
+    /** The note, as long as nothing unusual has been added. */
+    private String routine = "";
+
     /** @param serving called after the verification; returns what else the operator is told then */
     VerifyNewCluster(
             RunningCluster cluster, List<Node> nodes, RestoredData restored, Supplier<Optional<String>> serving) {
@@ -72,6 +75,7 @@ final class VerifyNewCluster implements Step {
             long revision = revision(client);
             note = "cluster %x, revision %d%s"
                     .formatted(id, revision, revision >= RAISED ? " (raised so that clients notice the new data)" : "");
+            routine = note;
             disarmOldAlarms(client);
             restored.compareKeys(client).ifPresent(warnings::add);
             new WriteReadCheck(cluster.name(), nodes, cluster.clients(), cluster.settings()).apply();
@@ -141,6 +145,11 @@ final class VerifyNewCluster implements Step {
                             .formatted(String.join(", ", found), String.join(", ", expected)),
                     "run member list to see the members");
         }
+    }
+
+    @Override
+    public List<String> details() {
+        return List.of(routine);
     }
 
     @Override

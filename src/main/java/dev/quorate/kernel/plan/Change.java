@@ -88,6 +88,9 @@ public sealed interface Change {
      */
     record VotingChange(String text, int healthy, int voters, int needed) implements Change {}
 
+    /** A loss that the step has found, which even the summary of a plan shows. */
+    record LosingChange(String text) implements Change {}
+
     /** A risk of the step, which even the summary of a plan shows. */
     record WarningChange(String warning) implements Change {
 

@@ -49,6 +49,11 @@ public interface ForwardingStep extends Step {
     }
 
     @Override
+    default List<String> details() {
+        return wrapped().details();
+    }
+
+    @Override
     default boolean exposesSecrets() {
         return wrapped().exposesSecrets();
     }

@@ -60,6 +60,11 @@ public interface Step {
         return List.of();
     }
 
+    /** Those of its notes and warnings that a terminal omits, because they repeat the plan or need no action. Never a loss. */
+    default List<String> details() {
+        return List.of();
+    }
+
     /** Whether the last inspection found a secret that others can read. */
     default boolean exposesSecrets() {
         return false;

@@ -89,6 +89,11 @@ public final class MoveDataAside implements DestructiveStep {
     }
 
     @Override
+    public List<String> details() {
+        return notes();
+    }
+
+    @Override
     public List<String> notes() {
         return moved.stream().map(MemberStorage::parkingNote).toList();
     }
