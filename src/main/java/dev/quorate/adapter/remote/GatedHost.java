@@ -1,5 +1,6 @@
 package dev.quorate.adapter.remote;
 
+import dev.quorate.base.concurrent.Pending;
 import dev.quorate.base.concurrent.Pending.Work;
 import dev.quorate.base.failure.Failure;
 import java.nio.file.Path;
@@ -58,6 +59,11 @@ abstract sealed class GatedHost implements Host permits AuditedHost, ReadOnlyHos
         return command.access() != ShellCommand.Access.READS
                 ? changing(running(command), () -> host.stream(command, output), status -> status)
                 : host.stream(command, output);
+    }
+
+    @Override
+    public <T> T once(Object key, Pending.Work<T> query) throws InterruptedException {
+        return host.once(key, query);
     }
 
     @Override

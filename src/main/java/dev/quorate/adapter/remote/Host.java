@@ -50,6 +50,14 @@ public interface Host {
         return Pending.of(isDistant(), query);
     }
 
+    /**
+     * The result of a query of several reads, which is remembered as one: see {@link ReadMemory}. Those reads go to the host in their
+     * order, so that they fit each other.
+     */
+    default <T> T once(Object key, Pending.Work<T> query) throws InterruptedException {
+        return query.run();
+    }
+
     /** This host for a diagnosis or a dry run, which may refuse a look that could do harm. */
     default Host forInspection() {
         return this;

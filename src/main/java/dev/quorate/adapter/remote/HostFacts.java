@@ -3,7 +3,7 @@ package dev.quorate.adapter.remote;
 import java.util.List;
 
 /**
- * Facts about a host, gathered once.
+ * Facts about a host.
  *
  * @param kernel as {@code uname -s} prints it: {@code Linux}
  * @param architecture as {@code uname -m} prints it: {@code x86_64}

@@ -16,8 +16,10 @@ import java.util.stream.Stream;
  * @param input its standard input, never shown: the place for secrets
  * @param limit the time it may take
  * @param purpose what it does, shown to operators instead of its words
+ * @param remembered whether the {@link ReadMemory} may have what it reads or changes
  */
-public record ShellCommand(List<String> words, Access access, byte[] input, Duration limit, Optional<String> purpose) {
+public record ShellCommand(
+        List<String> words, Access access, byte[] input, Duration limit, Optional<String> purpose, boolean remembered) {
 
     /** Whether a command changes its host. */
     public enum Access {
@@ -37,6 +39,10 @@ public record ShellCommand(List<String> words, Access access, byte[] input, Dura
         }
     }
 
+    public ShellCommand(List<String> words, Access access, byte[] input, Duration limit, Optional<String> purpose) {
+        this(words, access, input, limit, purpose, true);
+    }
+
     /** A command that only reads. */
     public static ShellCommand reads(String program, Object... arguments) {
         return new ShellCommand(words(program, arguments), Access.READS, new byte[0], DEFAULT_LIMIT, Optional.empty());
@@ -49,20 +55,29 @@ public record ShellCommand(List<String> words, Access access, byte[] input, Dura
     }
 
     public ShellCommand withInput(byte[] newInput) {
-        return new ShellCommand(words, access, newInput, limit, purpose);
+        return new ShellCommand(words, access, newInput, limit, purpose, remembered);
     }
 
     /** The same change, which may be sent again if it is not known whether it has run. */
     public ShellCommand renewing() {
-        return new ShellCommand(words, Access.RENEWS, input, limit, purpose);
+        return new ShellCommand(words, Access.RENEWS, input, limit, purpose, remembered);
+    }
+
+    /** For a clock, a measurement or a lease: such a read always goes to the host, and such a change outdates no other read. */
+    public ShellCommand unremembered() {
+        return new ShellCommand(words, access, input, limit, purpose, false);
+    }
+
+    boolean isLong() {
+        return limit.compareTo(DEFAULT_LIMIT) > 0;
     }
 
     public ShellCommand within(Duration newLimit) {
-        return new ShellCommand(words, access, input, newLimit, purpose);
+        return new ShellCommand(words, access, input, newLimit, purpose, remembered);
     }
 
     public ShellCommand called(String newPurpose) {
-        return new ShellCommand(words, access, input, limit, Optional.of(newPurpose));
+        return new ShellCommand(words, access, input, limit, Optional.of(newPurpose), remembered);
     }
 
     /** The command as one line that a POSIX shell splits into exactly these words. */

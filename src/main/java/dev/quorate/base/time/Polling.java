@@ -1,5 +1,6 @@
 package dev.quorate.base.time;
 
+import dev.quorate.base.reading.ReadScope;
 import java.time.Duration;
 
 /**
@@ -21,14 +22,17 @@ public record Polling(Sleeper pause, Duration limit, Duration interval) {
         Duration waited = Duration.ZERO;
         while (true) {
             long begun = pause.nanoTime();
-            if (condition.holds()) {
-                return true;
+            try (var _ = ReadScope.afresh(condition)) {
+                if (condition.holds()) {
+                    return true;
+                }
             }
             if (waited.compareTo(limit) >= 0) {
                 return false;
             }
             waited = waited.plusNanos(pause.nanoTime() - begun).plus(interval);
             pause.sleep(interval);
+            ReadScope.forget();
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.quorate.base.time;
 
+import dev.quorate.base.reading.ReadScope;
 import java.time.Duration;
 
 /** Waits for a given time. In tests, it only advances a clock. */
@@ -19,6 +20,7 @@ public interface Sleeper {
             @Override
             public void sleep(Duration duration) throws InterruptedException {
                 Thread.sleep(duration);
+                ReadScope.afterSleep();
             }
 
             @Override

@@ -1,6 +1,7 @@
 package dev.quorate.base.time;
 
 import dev.quorate.base.job.JobLocal;
+import dev.quorate.base.reading.ReadScope;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,6 +33,7 @@ public final class WorkingClock extends Clock {
             return question.get();
         } finally {
             pauses.get().goOn();
+            ReadScope.forget();
         }
     }
 

@@ -37,7 +37,7 @@ record HostLock(Host host, Path root, String unit, LockOwner claim, Duration lea
 
     /** Changes nothing. A lock that the claim would take over counts as free. */
     Answer probe() throws InterruptedException {
-        return ask(SCRIPT.reads(arguments("look")));
+        return ask(SCRIPT.reads(arguments("look")).unremembered());
     }
 
     Answer take() throws InterruptedException {
@@ -46,7 +46,7 @@ record HostLock(Host host, Path root, String unit, LockOwner claim, Duration lea
 
     /** Also renews a lease that has ended, unless another console has had the lock since. */
     Answer renew() throws InterruptedException {
-        return ask(SCRIPT.changes(arguments("renew")).renewing());
+        return ask(SCRIPT.changes(arguments("renew")).renewing().unremembered());
     }
 
     /** Leaves the lock of another console as it is. */

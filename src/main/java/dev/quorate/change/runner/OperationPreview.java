@@ -6,6 +6,7 @@ import dev.quorate.adapter.remote.ReadOnlyHost;
 import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.reading.ReadScope;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.operation.OperationContext;
@@ -97,7 +98,8 @@ public record OperationPreview(ClusterServices access) {
             Checks checks,
             UnaryOperator<Host> view) {
         OperationTools tools = access.tools();
-        try (ClusterHosts.Hosts open = access.hosts().open(cluster.spec());
+        try (var _ = reads(operation);
+                ClusterHosts.Hosts open = access.hosts().open(cluster.spec());
                 CachedClients clients = CachedClients.forDryRun(tools.clients())) {
             Function<NodeSpec, Host> readOnly = member -> view.apply(open.of(member));
 
@@ -124,6 +126,11 @@ public record OperationPreview(ClusterServices access) {
             checks.unfinished().require(survey.fit(), reading, checks.forCommand());
             return survey.before(runner.preview(plan(operation, context), PlanListener.NONE));
         }
+    }
+
+    /** What the preview has read is read again in one request after the answer, and once more under the lock. */
+    static ReadScope reads(ClusterOperation operation) {
+        return ReadScope.about(operation.name());
     }
 
     /** The real run makes its plan in the same way. */

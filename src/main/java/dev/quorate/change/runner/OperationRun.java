@@ -5,6 +5,7 @@ import dev.quorate.adapter.remote.Host;
 import dev.quorate.base.concurrent.Lazy;
 import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.failure.FailureException;
+import dev.quorate.base.reading.ReadScope;
 import dev.quorate.change.clients.RefusalGate;
 import dev.quorate.change.identity.IdentityGate;
 import dev.quorate.change.journal.StepJournal;
@@ -12,6 +13,7 @@ import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.MemberAccess;
 import dev.quorate.change.operation.OperationContext;
 import dev.quorate.change.operation.OperationTools;
+import dev.quorate.change.operation.RecordUse;
 import dev.quorate.cluster.home.ClusterLock;
 import dev.quorate.cluster.home.KnownCluster;
 import dev.quorate.cluster.home.UnattendedRepair;
@@ -108,8 +110,7 @@ final class OperationRun implements AutoCloseable {
             Optional<PlanReport> settled =
                     operator.confirm(() -> new OperationPreview(access).of(cluster, operation, timestamp, checks));
             settled.ifPresent(operator::nothingToDo);
-            return settled.orElseGet(() -> runSteps(
-                    checkHosts(HostSurvey.reach(planRunner(), cluster, operation, members(), operator.listener()))));
+            return settled.orElseGet(() -> runSteps(checkHosts(reach(members()))));
         }
     }
 
@@ -134,11 +135,20 @@ final class OperationRun implements AutoCloseable {
     HostSurvey connectAndLockHosts() {
         MemberAccess.require(operation, cluster);
         Set<NodeSpec> spared = HostSurvey.spared(held.hosts(), cluster, operation);
-        HostSurvey reached = HostSurvey.reach(
-                planRunner(), cluster, operation, HostSurvey.except(spared, members()), operator.listener());
-        held.take(lock, copy, operation, member -> !spared.contains(member) && locks(member, reached));
-        copy.learnMembers(reached.fit());
+        HostSurvey reached = reach(HostSurvey.except(spared, members()));
+        try (var _ = OperationPreview.reads(operation)) {
+            held.take(lock, copy, operation, member -> !spared.contains(member) && locks(member, reached));
+            copy.learnMembers(reached.fit());
+        }
         return reached;
+    }
+
+    /** A host that has come back unnoticed would keep the old cluster running beside a recovered one. */
+    private HostSurvey reach(List<NodeLayout> members) {
+        boolean excludes = operation.isRecovery() || operation.recordUse() == RecordUse.FENCE;
+        try (var _ = excludes ? ReadScope.afresh(HostSurvey.class) : ReadScope.open()) {
+            return HostSurvey.reach(planRunner(), cluster, operation, members, operator.listener());
+        }
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.quorate.change.runner;
 import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
+import dev.quorate.base.reading.ReadScope;
 import dev.quorate.change.operation.ClusterOperation;
 import dev.quorate.change.operation.OperationTools;
 import dev.quorate.change.operation.RecordUse;
@@ -68,6 +69,12 @@ public final class OperationRunner {
      *     everything else is done
      */
     public PlanReport run(RunRequest request) throws Exception {
+        try (var _ = ReadScope.open()) {
+            return runPhases(request);
+        }
+    }
+
+    private PlanReport runPhases(RunRequest request) throws Exception {
         var run = new OperationRun(request, access);
         try (run) {
             run.announce();

@@ -4,6 +4,7 @@ import dev.quorate.adapter.remote.ServiceStatus;
 import dev.quorate.adapter.remote.ShellScript;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.reading.ReadScope;
 import dev.quorate.cluster.node.HostFact;
 import dev.quorate.cluster.node.HostFact.Kind;
 import dev.quorate.cluster.node.Node;
@@ -47,6 +48,17 @@ public record StartRequirements(Node node) {
 
     /** @param installed whether its configuration and its certificates are supposed to be on its host */
     public Result check(boolean installed) throws InterruptedException {
+        Result found = checkOnce(installed);
+        if (found.obstacles().stream().noneMatch(each -> each.kind() == Kind.LOCK || each.kind() == Kind.PORT)) {
+            return found;
+        }
+        // Only readings of the same moment show whether the holder is the member itself.
+        try (var _ = ReadScope.unremembered()) {
+            return checkOnce(installed);
+        }
+    }
+
+    private Result checkOnce(boolean installed) throws InterruptedException {
         ServiceStatus before = node.status();
         List<HostFact> obstacles = new ArrayList<>(storage());
         // Permissions say nothing on a disk that is missing or read-only.

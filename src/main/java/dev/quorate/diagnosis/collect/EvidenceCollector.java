@@ -9,6 +9,7 @@ import dev.quorate.adapter.x509.CertificateChain;
 import dev.quorate.adapter.x509.PemFiles;
 import dev.quorate.backup.snapshot.LastSnapshot;
 import dev.quorate.base.concurrent.Pending;
+import dev.quorate.base.reading.ReadScope;
 import dev.quorate.change.recovery.UnfinishedRecovery;
 import dev.quorate.change.recovery.V2Loss;
 import dev.quorate.change.runner.OperationRunner;
@@ -90,7 +91,8 @@ public record EvidenceCollector(
     }
 
     ClusterEvidence of(AssessedCluster assessed, Depth depth) throws InterruptedException {
-        try (var readings = new ReadingsProbe(sources, assessed, depth, clock, working)) {
+        try (var _ = ReadScope.about(EvidenceCollector.class);
+                var readings = new ReadingsProbe(sources, assessed, depth, clock, working)) {
             Collected found = assessed.known().isEmpty()
                     ? ofEndpoints(assessed, depth, readings)
                     : ofHosts(assessed, depth, readings);

@@ -92,7 +92,12 @@ public record HostEvidence(
     }
 
     private static List<String> room(Node node, Path directory) throws InterruptedException {
-        return node.host().run(ROOM.reads(directory)).orThrow().text().lines().toList();
+        return node.host()
+                .run(ROOM.reads(directory).unremembered())
+                .orThrow()
+                .text()
+                .lines()
+                .toList();
     }
 
     /** The host may have read its clock at any time during the request, so a slow answer is not a wrong clock. */

@@ -44,7 +44,8 @@ public record HostLoad(List<String> report) {
         long pid = node.status().process().map(ServiceStatus.Running::pid).orElse(0L);
 
         return new HostLoad(
-                node.run(SAMPLE.reads(pid, node.logDirectory(), period.toSeconds(), ClientConnection.ports(node)))
+                node.run(SAMPLE.reads(pid, node.logDirectory(), period.toSeconds(), ClientConnection.ports(node))
+                                .unremembered())
                         .orThrow()
                         .lines());
     }

@@ -34,12 +34,15 @@ public record SyncTimes(List<Double> seconds, HostLoad host) {
     }
 
     static List<Double> measure(Host host, Path directory) throws InterruptedException {
-        List<Double> seconds =
-                host.run(MEASURE.reads(directory, MAX_WRITES, MAX_TIME.toSeconds())).orThrow().lines().stream()
-                        .filter(line -> line.matches("\\d+(\\.\\d+)?(e-\\d+)?"))
-                        .map(Double::valueOf)
-                        .sorted()
-                        .toList();
+        List<Double> seconds = host
+                .run(MEASURE.reads(directory, MAX_WRITES, MAX_TIME.toSeconds()).unremembered())
+                .orThrow()
+                .lines()
+                .stream()
+                .filter(line -> line.matches("\\d+(\\.\\d+)?(e-\\d+)?"))
+                .map(Double::valueOf)
+                .sorted()
+                .toList();
         if (seconds.isEmpty()) {
             throw OperatorException.of(ExitCode.ERROR, "dd on " + host.name() + " does not report its time");
         }

@@ -6,6 +6,7 @@ import dev.quorate.adapter.remote.Host;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.reading.ReadScope;
 import dev.quorate.format.bolt.BoltDatabase;
 import dev.quorate.format.bolt.DamagedException;
 import dev.quorate.format.bolt.UnreadableBlockException;
@@ -270,7 +271,7 @@ public final class DataDirectories {
     }
 
     private static <T> T reading(Path dataDirectory, Attempt<T> attempt) throws InterruptedException {
-        try {
+        try (var _ = ReadScope.unremembered()) {
             return attempt.run();
         } catch (ClosedByInterruptException e) {
             throw interruption(e);

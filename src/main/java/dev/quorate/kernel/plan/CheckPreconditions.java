@@ -1,6 +1,7 @@
 package dev.quorate.kernel.plan;
 
 import dev.quorate.base.failure.Hint;
+import dev.quorate.base.failure.OperatorException;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,9 +29,9 @@ public record CheckPreconditions(String target, List<Stage> later) implements Ch
     /** A step may be unable to inspect its target until the steps before it have run, so a failure is no refusal. */
     @Override
     public StepState inspect() throws InterruptedException {
-        EarlyInspections early = inspectEarly();
+        StepReads.survey(later);
         for (Step step : steps()) {
-            if (stateOf(step, early).orElse(null) instanceof StepState.Blocked(String reason, Hint remedy)) {
+            if (stateOf(step).orElse(null) instanceof StepState.Blocked(String reason, Hint remedy)) {
                 return StepState.blocked(step.target().equals(target) ? reason : step.target() + ": " + reason, remedy);
             }
         }
@@ -39,9 +40,9 @@ public record CheckPreconditions(String target, List<Stage> later) implements Ch
 
     /** Whether the state of every step is known now, and none is refused. */
     public boolean areCertain() throws InterruptedException {
-        EarlyInspections early = inspectEarly();
+        StepReads.survey(later);
         for (Step step : steps()) {
-            if (stateOf(step, early)
+            if (stateOf(step)
                     .filter(state -> state instanceof StepState.Done || state instanceof StepState.Needed)
                     .isEmpty()) {
                 return false;
@@ -50,19 +51,16 @@ public record CheckPreconditions(String target, List<Stage> later) implements Ch
         return true;
     }
 
-    private EarlyInspections inspectEarly() throws InterruptedException {
-        EarlyInspections early = new EarlyInspections();
-        early.inspect(later);
-        return early;
-    }
-
     private List<Step> steps() {
         return later.stream().<Step>flatMap(stage -> stage.steps().stream()).toList();
     }
 
     /** Empty if the inspection fails. */
-    private static Optional<StepState> stateOf(Step step, EarlyInspections early) throws InterruptedException {
-        Optional<StepState> known = early.take(step);
-        return known.isPresent() ? known : EarlyInspections.stateOf(step);
+    private static Optional<StepState> stateOf(Step step) throws InterruptedException {
+        try {
+            return Optional.of(StepReads.inspect(step));
+        } catch (OperatorException _) {
+            return Optional.empty();
+        }
     }
 }

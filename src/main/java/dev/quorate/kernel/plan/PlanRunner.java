@@ -4,6 +4,7 @@ import dev.quorate.base.concurrent.ParallelWork;
 import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.reading.ReadScope;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -52,11 +53,11 @@ public final class PlanRunner {
     public PlanReport run(Plan plan, PlanListener listener, PlanQuestions operator, StepGate gate) {
         RunMode changing = new RunMode(_ -> run -> run.make(gate), StageFailure::of, true, operator);
         Reversal reversal = new Reversal();
-        try (PlanMeter meter = new PlanMeter()) {
+        try (PlanMeter meter = new PlanMeter();
+                var _ = ReadScope.open()) {
             return take(plan, new OneAtATime(listener, meter, reversal), changing);
         } catch (OperatorException e) {
-            throw reversal.after(
-                    e, parallel, step -> new StepRun(step, Optional.empty(), PlanListener.NONE, clock).make(gate));
+            throw reversal.after(e, parallel, step -> new StepRun(step, PlanListener.NONE, clock).make(gate));
         }
     }
 
@@ -76,7 +77,9 @@ public final class PlanRunner {
                 StageFailure::ofInterruption,
                 false,
                 PlanQuestions.NONE);
-        return take(plan, new OneAtATime(listener), looking);
+        try (var _ = ReadScope.open()) {
+            return take(plan, new OneAtATime(listener), looking);
+        }
     }
 
     private static Optional<String> lastOpen(List<StepOutcome> outcomes) {
@@ -118,7 +121,6 @@ public final class PlanRunner {
         List<StepOutcome> outcomes = new ArrayList<>();
         List<FailureException> failures = new ArrayList<>();
         Set<String> broken = new HashSet<>();
-        EarlyInspections early = new EarlyInspections();
         for (int index = 0; index < plan.stages().size(); index++) {
             Stage stage = plan.stages().get(index);
             if (stage.branch().filter(broken::contains).isPresent()) {
@@ -126,7 +128,7 @@ public final class PlanRunner {
             }
             Optional<FailureException> failure;
             try {
-                List<StepOutcome> taken = takeStage(plan, index, listener, mode.after(outcomes), early);
+                List<StepOutcome> taken = takeStage(plan, index, listener, mode.after(outcomes));
                 outcomes.addAll(taken);
                 failure = mode.failureRule().of(plan, taken);
             } catch (InterruptedException e) {
@@ -149,28 +151,24 @@ public final class PlanRunner {
         return report;
     }
 
-    private List<StepOutcome> takeStage(Plan plan, int index, PlanListener listener, Work work, EarlyInspections early)
+    private List<StepOutcome> takeStage(Plan plan, int index, PlanListener listener, Work work)
             throws InterruptedException {
         Stage stage = plan.stages().get(index);
         Instant start = clock.instant();
         listener.stageStarted(stage);
         // A stage that is not independent may make a change, or wait.
-        early.inspect(plan.stages().stream()
+        StepReads.survey(plan.stages().stream()
                 .skip(index)
                 .takeWhile(later -> later.independent() || !work.changes())
                 .toList());
-        List<StepOutcome> outcomes = outcomesOf(stage, listener, work, early);
-        if (work.changes() && !outcomes.stream().allMatch(outcome -> outcome.before() instanceof StepState.Done)) {
-            early.discard();
-        }
+        List<StepOutcome> outcomes = outcomesOf(stage, listener, work);
         listener.stageFinished(stage, outcomes, Duration.between(start, clock.instant()));
         return outcomes;
     }
 
-    private List<StepOutcome> outcomesOf(Stage stage, PlanListener listener, Work work, EarlyInspections early)
-            throws InterruptedException {
+    private List<StepOutcome> outcomesOf(Stage stage, PlanListener listener, Work work) throws InterruptedException {
         List<StepRun> runs = stage.steps().stream()
-                .map(step -> new StepRun(step, early.take(step), listener, clock))
+                .map(step -> new StepRun(step, listener, clock))
                 .toList();
         List<StepRun> inOrder = stage.order() == Stage.Order.PARALLEL ? runs : inTurn(runs);
         stage.question().ifPresent(question -> stopAt(question, inOrder, work.operator()));

@@ -4,6 +4,7 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Failure;
 import dev.quorate.base.failure.FailureException;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.reading.ReadScope;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,11 +19,8 @@ final class StepRun {
     private final Clock clock;
     private Checkpoint checkpoint = Checkpoint.NONE;
     private Instant start;
-    private Optional<StepState> inspected;
 
-    /** @param inspected the result of {@link EarlyInspections} */
-    StepRun(Step step, Optional<StepState> inspected, PlanListener listener, Clock clock) {
-        this.inspected = inspected;
+    StepRun(Step step, PlanListener listener, Clock clock) {
         this.step = step;
         this.listener = listener;
         this.clock = clock;
@@ -46,7 +44,9 @@ final class StepRun {
     /** Inspects the target, changes it if needed, and inspects it again. */
     StepOutcome make(StepGate gate) throws InterruptedException {
         start = clock.instant();
-        return finish(takeTo(state -> applied(state, gate)));
+        try (var _ = StepReads.forChange(step)) {
+            return finish(takeTo(state -> applied(state, gate)));
+        }
     }
 
     /**
@@ -100,8 +100,7 @@ final class StepRun {
     private StepOutcome takeTo(Answer answer) throws InterruptedException {
         StepState found = StepState.unknownUntil(step.title());
         try {
-            found = inspected.isPresent() ? inspected.get() : step.inspect();
-            inspected = Optional.empty();
+            found = StepReads.inspect(step);
             listener.stepInspected(step, found);
             return switch (found) {
                 case StepState.Done done -> StepOutcome.unchanged(step, done, took());
@@ -123,12 +122,17 @@ final class StepRun {
                             .orElseGet(() -> OperatorException.of(ExitCode.ERROR, stillOpen(later))));
         }
         if (checkpoint.heldUp()) {
+            ReadScope.forget();
             return takeTo(state -> applied(state, gate));
         }
         gate.before(step);
         listener.stepApplying(step);
-        step.apply();
-        return switch (step.inspect()) {
+        try {
+            step.apply();
+        } finally {
+            ReadScope.forget();
+        }
+        return switch (StepReads.inspect(step)) {
             case StepState.Done done when step.changes() -> StepOutcome.changed(step, open, took());
             case StepState.Done done -> StepOutcome.unchanged(step, done, took());
             case StepState.Needed(String why, var changes) ->

@@ -9,6 +9,7 @@ import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.Interruption;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
+import dev.quorate.base.reading.ReadScope;
 import dev.quorate.base.time.Sleeper;
 import io.grpc.Deadline;
 import io.grpc.Metadata;
@@ -63,6 +64,10 @@ record Calls(
             throw failures().explain(rpc, e);
         } catch (InterruptedException e) {
             throw new Interruption(e);
+        } finally {
+            if (rpc.effect() == Rpc.Effect.WRITE) {
+                ReadScope.forget();
+            }
         }
     }
 

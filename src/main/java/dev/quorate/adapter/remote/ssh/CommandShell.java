@@ -9,12 +9,15 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
 import java.util.concurrent.TimeoutException;
 
 /**
- * A shell on a host that runs one command after another, each in one round trip.
+ * A shell on a host that runs one command after another, each request in one round trip.
  *
- * <p>A request is one line of shell text that contains the command's input. It is in braces, so a request that arrives
+ * <p>A request is one line of shell text that contains its commands and their input. It is in braces, so a request that arrives
  * incomplete is a syntax error and runs nothing. After any failure the shell must be closed, because the rest of a reply
  * may still arrive.
  *
@@ -40,7 +43,8 @@ final class CommandShell implements AutoCloseable {
     private final Elevation elevation;
     private final MarkedStream output;
     private final MarkedStream errors;
-    private String definitions = SERVE.text();
+    private final Deque<String> marks = new ArrayDeque<>();
+    private final StringBuilder unsent = new StringBuilder(SERVE.text());
     private long answeredAt;
 
     private CommandShell(HostProcess process, Elevation elevation) {
@@ -66,14 +70,26 @@ final class CommandShell implements AutoCloseable {
     }
 
     int run(ShellCommand command, ProcessStreams streams) throws IOException, InterruptedException, TimeoutException {
-        String mark = MarkedStream.randomMark();
-        String request = "%s{ serve %s '%s' %s; }\n"
-                .formatted(definitions, mark, PrintfFormat.of(command.input()), HostSession.entering(command));
-        definitions = "";
-        int status = streams.transfer(
-                new Reply(mark, errors::status),
-                new ByteArrayInputStream(request.getBytes(StandardCharsets.UTF_8)),
-                command.limit());
+        queue(List.of(command));
+        return next(command.limit(), streams);
+    }
+
+    /** Makes one request of {@code commands}. The caller must call {@link #next} once for each. */
+    void queue(List<ShellCommand> commands) {
+        unsent.append("{ ");
+        for (ShellCommand command : commands) {
+            marks.add(MarkedStream.randomMark());
+            unsent.append("serve %s '%s' %s; "
+                    .formatted(marks.getLast(), PrintfFormat.of(command.input()), HostSession.entering(command)));
+        }
+        unsent.append("}\n");
+    }
+
+    /** Sends the request if that is still to do, and returns the exit status of its next command. */
+    int next(Duration limit, ProcessStreams streams) throws IOException, InterruptedException, TimeoutException {
+        var request = new ByteArrayInputStream(unsent.toString().getBytes(StandardCharsets.UTF_8));
+        unsent.setLength(0);
+        int status = streams.transfer(new Reply(marks.removeFirst(), errors::status), request, limit);
         answeredAt = System.nanoTime();
         return status;
     }

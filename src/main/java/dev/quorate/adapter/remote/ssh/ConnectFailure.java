@@ -111,6 +111,15 @@ final class ConnectFailure {
         return cause(failure, ConnectException.class).filter(e -> !isTimeout(e)).isPresent();
     }
 
+    /** Whether {@code failure} means that nothing has responded. A jump host reports that only in words. */
+    static boolean isSilence(OperatorException failure) {
+        return cause(failure, NoRouteToHostException.class).isPresent()
+                || (failure.getCause() instanceof IOException e
+                        && (e instanceof HandshakeTimeoutException
+                                || isTimeout(e)
+                                || String.valueOf(e.getMessage()).contains("No route to host")));
+    }
+
     /** A connect timeout is a ConnectException if the kernel gives up first. */
     private static boolean isTimeout(IOException e) {
         return cause(e, SocketTimeoutException.class).isPresent()

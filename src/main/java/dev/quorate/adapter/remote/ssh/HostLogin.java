@@ -1,6 +1,6 @@
 package dev.quorate.adapter.remote.ssh;
 
-import dev.quorate.base.concurrent.Pending;
+import dev.quorate.base.reading.ReadScope;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -8,13 +8,13 @@ import org.jspecify.annotations.Nullable;
 /** The connection that the commands and the tunnels of a host share. A tunnel may open it, so it knows nothing of sudo. */
 final class HostLogin implements AutoCloseable {
 
-    private final Pending.Work<LoginTransport> connector;
+    private final SshConnector connector;
     private final ReentrantLock connecting = new ReentrantLock();
     private volatile @Nullable Open open;
 
     record Open(Runner runner, SshHop end) {}
 
-    HostLogin(Pending.Work<LoginTransport> connector) {
+    HostLogin(SshConnector connector) {
         this.connector = connector;
     }
 
@@ -23,13 +23,13 @@ final class HostLogin implements AutoCloseable {
         return Optional.ofNullable(open).filter(each -> each.runner().isOpen());
     }
 
-    Open open() throws InterruptedException {
+    Open open(SshSettings settings) throws InterruptedException {
         connecting.lockInterruptibly();
         try {
             Open usable = ifOpen().orElse(null);
             if (usable == null) {
                 close();
-                LoginTransport connection = connector.run();
+                LoginTransport connection = connect(settings);
                 usable = new Open(new Runner(connection), connection.end());
                 open = usable;
             }
@@ -37,6 +37,19 @@ final class HostLogin implements AutoCloseable {
         } finally {
             connecting.unlock();
         }
+    }
+
+    private LoginTransport connect(SshSettings settings) throws InterruptedException {
+        Optional<ReadScope> scope = ReadScope.current();
+        if (scope.isEmpty()) {
+            return connector.connect(settings);
+        }
+        return scope.get()
+                .value(this, SilentHost.class, SilentHost::new)
+                .connect(
+                        scope.get(),
+                        () -> connector.connect(settings),
+                        () -> connector.unattended().probe(settings));
     }
 
     @Override

@@ -21,7 +21,9 @@ public final class ProgramHost implements AutoCloseable {
         host = new SshHost(
                 name,
                 "a local program",
-                () -> new SshHost.Access(new Runner(new ProgramTransport(name, program)), new Elevation.None()));
+                new HostAccess(),
+                () -> new HostAccess.Open(new Runner(new ProgramTransport(name, program)), new Elevation.None()),
+                false);
     }
 
     public Host host() {

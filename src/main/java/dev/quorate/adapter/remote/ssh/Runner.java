@@ -13,14 +13,24 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
-/** Runs commands on one connection. A command that is interrupted or takes too long is also ended on the host. */
-record Runner(Transport connection, ShellPool shells, AtomicBoolean closed) implements AutoCloseable {
+/**
+ * Runs commands on one connection. A command that is interrupted or takes too long is also ended on the host.
+ *
+ * @param host its name in messages
+ * @param fastestNanos the shortest time that a request has taken
+ */
+record Runner(String host, Transport connection, ShellPool shells, AtomicBoolean closed, AtomicLong fastestNanos)
+        implements AutoCloseable {
 
+    private static final Duration MAX_NEARBY_TIME = Duration.ofMillis(25);
     private static final int MAX_READINGS = 4;
     private static final Duration ENDING = Duration.ofSeconds(4);
 
@@ -28,14 +38,57 @@ record Runner(Transport connection, ShellPool shells, AtomicBoolean closed) impl
     private static final ShellScript END = ShellScript.file("end-command", "stop a command");
 
     Runner(Transport connection) {
-        this(connection, new ShellPool(connection), new AtomicBoolean());
+        this(
+                connection.host(),
+                connection,
+                new ShellPool(connection),
+                new AtomicBoolean(),
+                new AtomicLong(Long.MAX_VALUE));
+    }
+
+    Runner named(String name) {
+        return new Runner(name, connection, shells, closed, fastestNanos);
+    }
+
+    boolean isDistant() {
+        return fastestNanos.get() > MAX_NEARBY_TIME.toNanos();
     }
 
     /** Runs a command in a long-lived shell if there is one for it, else in a session of its own. */
     CommandResult run(ShellCommand command, Elevation elevation) throws InterruptedException {
+        long begun = System.nanoTime();
         var kept = new CollectedOutput();
         OptionalInt status = supervised(command, elevation, kept, streams -> inShell(command, elevation, streams));
-        return status.isPresent() ? result(command, status.getAsInt(), kept) : runInSession(command, elevation);
+        CommandResult result =
+                status.isPresent() ? result(command, status.getAsInt(), kept) : runInSession(command, elevation);
+        fastestNanos.accumulateAndGet(System.nanoTime() - begun, Math::min);
+        return result;
+    }
+
+    /** Sends {@code reads} in one request, and passes on their results in order. Without a shell, it runs only the first. */
+    void runAll(List<ShellCommand> reads, Elevation elevation, Consumer<CommandResult> results)
+            throws InterruptedException {
+        ShellCommand first = reads.getFirst();
+        Optional<CommandShell> shell = reads.size() == 1
+                ? Optional.empty()
+                : supervised(first, elevation, new CollectedOutput(), _ -> shells.take(first, elevation));
+        if (shell.isEmpty()) {
+            results.accept(run(first, elevation));
+            return;
+        }
+        boolean whole = false;
+        try {
+            shell.get().queue(reads);
+            for (ShellCommand read : reads) {
+                var kept = new CollectedOutput();
+                int status =
+                        supervised(read, elevation, kept, streams -> shell.get().next(read.limit(), streams));
+                results.accept(result(read, status, kept));
+            }
+            whole = true;
+        } finally {
+            shell.ifPresent(whole ? shells::keep : shells::discard);
+        }
     }
 
     /** Unlike a shell, a session closes its input, so sudo does not wait for another password after a wrong one. */
@@ -60,7 +113,7 @@ record Runner(Transport connection, ShellPool shells, AtomicBoolean closed) impl
     }
 
     private CommandResult result(ShellCommand command, int status, CollectedOutput kept) {
-        return new CommandResult(connection.host(), command, status, kept.output(), kept.errors());
+        return new CommandResult(host, command, status, kept.output(), kept.errors());
     }
 
     int stream(ShellCommand command, Elevation elevation, InputStream input, CommandOutput output)
@@ -112,7 +165,7 @@ record Runner(Transport connection, ShellPool shells, AtomicBoolean closed) impl
             throw OperatorException.of(
                     ExitCode.ERROR,
                     "'%s' did not finish within %d s on %s and was stopped"
-                            .formatted(command, command.limit().toSeconds(), connection.host()));
+                            .formatted(command, command.limit().toSeconds(), host));
         } catch (CollectedOutput.OutputLimitException e) {
             kill(streams, elevation);
             throw new OperatorException(tooMuch(command), e);
@@ -141,7 +194,7 @@ record Runner(Transport connection, ShellPool shells, AtomicBoolean closed) impl
     private Failure tooMuch(ShellCommand command) {
         return new Failure(
                 "'%s' wrote more than %d MiB on %s and was stopped"
-                        .formatted(command, CollectedOutput.LIMIT >> 20, connection.host()),
+                        .formatted(command, CollectedOutput.LIMIT >> 20, host),
                 "reduce the output, or redirect it to a file on the host; with a single host, host exec"
                         + " has no output limit",
                 ExitCode.ERROR);
@@ -150,7 +203,7 @@ record Runner(Transport connection, ShellPool shells, AtomicBoolean closed) impl
     private Failure lost(ShellCommand command, IOException e) {
         if (e instanceof SessionRefusedException) {
             return new Failure(
-                    "cannot start '%s' on %s: %s".formatted(command, connection.host(), e.getMessage()),
+                    "cannot start '%s' on %s: %s".formatted(command, host, e.getMessage()),
                     "raise MaxSessions in sshd_config on that host",
                     ExitCode.BAD_CONNECTION);
         }
@@ -168,7 +221,7 @@ record Runner(Transport connection, ShellPool shells, AtomicBoolean closed) impl
 
     private Failure notStarted(ShellCommand command, NoShellException e) {
         return new Failure(
-                "cannot start '%s' on %s: %s".formatted(command, connection.host(), e.getMessage()),
+                "cannot start '%s' on %s: %s".formatted(command, host, e.getMessage()),
                 "check that the user's login shell and sudo run commands on that host, and that no login script reads standard input",
                 ExitCode.ERROR);
     }
@@ -176,7 +229,7 @@ record Runner(Transport connection, ShellPool shells, AtomicBoolean closed) impl
     /** A transfer continues after a bad connection, so that exit code is only for output whose beginning is good. */
     private Failure broken(ShellCommand command, BrokenOutputException e) {
         return new Failure(
-                "the output of '%s' on %s %s".formatted(command, connection.host(), e.getMessage()),
+                "the output of '%s' on %s %s".formatted(command, host, e.getMessage()),
                 afterUnknownResult(command)
                         .plus("; ", "if the error repeats, check the host's login scripts, and log_output in sudoers"),
                 e.isResumable() ? ExitCode.BAD_CONNECTION : ExitCode.IO);

@@ -54,8 +54,7 @@ record SshConnector(Clients clients, Routes routes, JobLocal<SharedLogins> login
      */
     private SshLogin throughCheckedMaster(List<SshHop> route, ControlLink master) throws InterruptedException {
         try {
-            return new SshConnector(clients, routes, logins, nobody(), limits)
-                    .checkAndLogIn(route, Optional.of(master));
+            return unattended().checkAndLogIn(route, Optional.of(master));
         } catch (OperatorException e) {
             boolean unreached = e.getCause() instanceof LoginRefusedException || e.getCause() instanceof IOException;
             if (!unreached || e.failure().exitCode() != ExitCode.BAD_CONNECTION) {
@@ -65,6 +64,11 @@ record SshConnector(Clients clients, Routes routes, JobLocal<SharedLogins> login
             logins.get().at(route).keep(Optional.of(login));
             return login;
         }
+    }
+
+    /** The same, without questions to the operator. */
+    SshConnector unattended() {
+        return new SshConnector(clients, routes, logins, nobody(), limits);
     }
 
     private static Secrets nobody() {

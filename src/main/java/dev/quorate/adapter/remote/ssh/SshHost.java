@@ -5,46 +5,37 @@ import dev.quorate.adapter.remote.CommandResult;
 import dev.quorate.adapter.remote.Host;
 import dev.quorate.adapter.remote.HostFacts;
 import dev.quorate.adapter.remote.HostFiles;
+import dev.quorate.adapter.remote.QueuedRead;
+import dev.quorate.adapter.remote.ReadMemory;
 import dev.quorate.adapter.remote.Services;
 import dev.quorate.adapter.remote.ShellCommand;
+import dev.quorate.base.concurrent.ParallelWork;
+import dev.quorate.base.concurrent.Pending;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.trace.CommandTrace;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
-import java.time.Duration;
-import java.util.concurrent.atomic.AtomicLong;
-import org.jspecify.annotations.Nullable;
+import java.util.List;
 
 /** A host over SSH, or over another {@link Transport}. It connects on first use, and again if the connection was lost before a command started. */
 final class SshHost implements Host {
 
-    private static final Duration MAX_NEARBY_TIME = Duration.ofMillis(25);
-
-    private final AtomicLong fastestNanos = new AtomicLong(Long.MAX_VALUE);
     private final String name;
     private final String way;
-    private final Connector connector;
-    private @Nullable Access access;
-    private @Nullable HostFacts facts;
+    private final HostAccess access;
+    private final Pending.Work<HostAccess.Open> connector;
+    private final boolean remembers;
 
-    /** A connection, and how its commands become root. */
-    record Access(Runner runner, Elevation elevation) {
-        Transport connection() {
-            return runner.connection();
-        }
-    }
-
-    /** Opens a connection. */
-    @FunctionalInterface
-    interface Connector {
-        Access connect() throws InterruptedException;
-    }
-
-    /** @param way how the host is reached, for the trace: {@code SSH to root@10.0.0.1} */
-    SshHost(String name, String way, Connector connector) {
+    /**
+     * @param way how the host is reached, for the trace: {@code SSH to root@10.0.0.1}
+     * @param remembers false for a host that Quorate also changes in other ways than by its commands, such as a pod
+     */
+    SshHost(String name, String way, HostAccess access, Pending.Work<HostAccess.Open> connector, boolean remembers) {
         this.name = name;
         this.way = way;
+        this.access = access;
         this.connector = connector;
+        this.remembers = remembers;
     }
 
     @Override
@@ -54,15 +45,42 @@ final class SshHost implements Host {
 
     @Override
     public CommandResult run(ShellCommand command) throws InterruptedException {
-        long begun = System.nanoTime();
-        CommandResult result = onConnection(open -> open.runner().run(command, open.elevation()));
-        fastestNanos.accumulateAndGet(System.nanoTime() - begun, Math::min);
-        return result;
+        var source = new Commands(tracedAccess());
+        CommandResult found = remembers ? access.memory().run(command, source) : source.run(command);
+        return new CommandResult(name, command, found.status(), found.output(), found.errors());
+    }
+
+    private final class Commands implements ReadMemory.Source {
+
+        private final HostAccess.Open connection;
+
+        Commands(HostAccess.Open connection) {
+            this.connection = connection;
+        }
+
+        @Override
+        public CommandResult run(ShellCommand command) throws InterruptedException {
+            return onConnection(open -> open.runner().named(name).run(command, open.elevation()));
+        }
+
+        @Override
+        public void send(List<QueuedRead> reads) {
+            connection.reads().add(reads, connection.runner().named(name), connection.elevation());
+        }
+    }
+
+    @Override
+    public <T> T once(Object key, Pending.Work<T> query) throws InterruptedException {
+        if (!remembers) {
+            return query.run();
+        }
+        tracedAccess(); // the query would wait for a silent host again
+        return access.memory().once(key, query);
     }
 
     @Override
     public boolean isDistant() {
-        return fastestNanos.get() > MAX_NEARBY_TIME.toNanos();
+        return access.isDistant();
     }
 
     @Override
@@ -71,45 +89,37 @@ final class SshHost implements Host {
     }
 
     int stream(ShellCommand command, InputStream input, CommandOutput output) throws InterruptedException {
-        return onConnection(open -> open.runner().stream(command, open.elevation(), input, output));
-    }
-
-    /** Work on a connection. */
-    @FunctionalInterface
-    private interface Use<T> {
-        T of(Access open) throws InterruptedException;
+        return access.memory()
+                .during(
+                        command,
+                        () -> onConnection(
+                                open -> open.runner().named(name).stream(command, open.elevation(), input, output)));
     }
 
     /** Connects again if the connection turns out to be lost: after a reboot of the host, this shows only when it is used. */
-    private <T> T onConnection(Use<T> use) throws InterruptedException {
-        Access open = tracedAccess();
+    private <T> T onConnection(ParallelWork.Work<HostAccess.Open, T> use) throws InterruptedException {
+        HostAccess.Open open = tracedAccess();
         try {
-            return use.of(open);
+            return use.on(open);
         } catch (OperatorException e) {
             if (!(e.getCause() instanceof NotBegunException)) {
                 throw e;
             }
-            leave(open);
-            return use.of(access());
+            open.runner().close();
+            return use.on(access.open(connector));
         }
     }
 
     /** A host that cannot be reached is recorded too. */
-    private Access tracedAccess() throws InterruptedException {
+    private HostAccess.Open tracedAccess() throws InterruptedException {
         boolean local = false;
         try {
-            Access open = access();
-            local = open.connection() instanceof LocalShell;
+            HostAccess.Open open = access.open(connector);
+            local = open.runner().connection() instanceof LocalShell;
             return open;
         } finally {
             String taken = local ? "this machine" : way;
             CommandTrace.current().ifPresent(trace -> trace.host(name() + " (" + taken + ")"));
-        }
-    }
-
-    private synchronized void leave(Access lost) {
-        if (lost.equals(access)) {
-            close();
         }
     }
 
@@ -124,27 +134,11 @@ final class SshHost implements Host {
     }
 
     @Override
-    public synchronized HostFacts facts() throws InterruptedException {
-        if (facts == null) {
-            facts = HostFacts.of(this);
-        }
-        return facts;
+    public HostFacts facts() throws InterruptedException {
+        return HostFacts.of(this);
     }
 
-    private synchronized Access access() throws InterruptedException {
-        if (access != null && access.connection().alive()) {
-            return access;
-        }
-        close();
-        facts = null;
-        access = connector.connect();
-        return access;
-    }
-
-    synchronized void close() {
-        if (access != null) {
-            access.runner().close();
-            access = null;
-        }
+    void close() {
+        access.close();
     }
 }

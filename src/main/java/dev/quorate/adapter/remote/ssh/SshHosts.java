@@ -33,27 +33,36 @@ public final class SshHosts implements AutoCloseable {
     }
 
     public Host host(SshSettings settings) {
-        return entry(settings).host();
+        Entry entry = entry(settings);
+        return entry.names()
+                .computeIfAbsent(
+                        settings.name(),
+                        name -> new SshHost(
+                                name,
+                                "SSH to " + settings.destination(),
+                                entry.access(),
+                                () -> elevate(entry.login().open(settings), settings, entry.ports()),
+                                true));
     }
 
     public HostPorts ports(SshSettings settings) {
         return entry(settings).ports();
     }
 
+    /** A host is known by its address until its member is found, and that needs no other login. */
     private Entry entry(SshSettings settings) {
-        return hosts.get().computeIfAbsent(settings, _ -> {
-            var login = new HostLogin(() -> connector.connect(settings));
-            var ports = new SshPorts(login, settings, connector);
-            var host = new SshHost(
-                    settings.name(), "SSH to " + settings.destination(), () -> elevate(login.open(), settings, ports));
-            return new Entry(login, host, ports);
+        return hosts.get().computeIfAbsent(settings.named(settings.destination()), _ -> {
+            var login = new HostLogin(connector);
+            return new Entry(
+                    login, new HostAccess(), new SshPorts(login, settings, connector), new ConcurrentHashMap<>());
         });
     }
 
-    private SshHost.Access elevate(HostLogin.Open login, SshSettings settings, SshPorts ports)
+    private HostAccess.Open elevate(HostLogin.Open login, SshSettings settings, SshPorts ports)
             throws InterruptedException {
         try {
-            return new SshHost.Access(login.runner(), elevator.elevation(login.runner(), login.end(), settings.sudo()));
+            return new HostAccess.Open(
+                    login.runner(), elevator.elevation(login.runner(), login.end(), settings.sudo()));
         } catch (OperatorException e) {
             // A new login would see a group that the user has been added to for sudo, but must not cut a tunnel.
             if (!ports.areInUse()) {
@@ -94,10 +103,10 @@ public final class SshHosts implements AutoCloseable {
         hosts.clear();
     }
 
-    private record Entry(HostLogin login, SshHost host, SshPorts ports) {
+    private record Entry(HostLogin login, HostAccess access, SshPorts ports, Map<String, Host> names) {
         void close() {
             ports.close();
-            host.close();
+            access.close();
             login.close();
         }
     }

@@ -56,7 +56,7 @@ final class SshPorts implements HostPorts, AutoCloseable {
     @Override
     public void logIn() throws InterruptedException {
         inUse = true;
-        login.open();
+        login.open(settings);
     }
 
     boolean areInUse() {
@@ -89,7 +89,7 @@ final class SshPorts implements HostPorts, AutoCloseable {
 
     @Override
     public ForwardedConnection open(String address, int port) throws IOException, InterruptedException {
-        Runner runner = login.open().runner();
+        Runner runner = login.open(settings).runner();
         inUse = true;
         return inTime(() -> forward(runner, address, port, () -> relay(forRelay(runner), address, port)));
     }
@@ -97,7 +97,7 @@ final class SshPorts implements HostPorts, AutoCloseable {
     /** This relay is as short as a command, so it needs no connection of its own. */
     @Override
     public void probe(String address, int port) throws IOException, InterruptedException {
-        Runner runner = login.open().runner();
+        Runner runner = login.open(settings).runner();
         discard(inTime(() -> forward(runner, address, port, () -> relay(runner, address, port))));
     }
 

@@ -27,7 +27,7 @@ public record CheckClocks(String cluster, List<Host> hosts, Clock clock) impleme
 
     private static final Duration WORTH_A_WARNING = Duration.ofSeconds(1);
     public static final Duration TOO_MUCH = Duration.ofMinutes(1);
-    static final ShellCommand NOW = ShellCommand.reads("date", "+%s.%N");
+    static final ShellCommand NOW = ShellCommand.reads("date", "+%s.%N").unremembered();
 
     public CheckClocks {
         hosts = List.copyOf(hosts);

@@ -17,7 +17,8 @@ record CatchUp(long copied, long total) {
 
     /** Empty if the cluster has no leader now, or the learner has written nothing yet. */
     static Optional<CatchUp> of(Node learner, ClusterState state) throws InterruptedException {
-        String size = learner.run(ShellCommand.reads("du", "-sk", learner.data().resolve("snap")))
+        String size = learner.run(ShellCommand.reads("du", "-sk", learner.data().resolve("snap"))
+                        .unremembered())
                 .text()
                 .split("\\s", 2)[0];
         return state.leader()

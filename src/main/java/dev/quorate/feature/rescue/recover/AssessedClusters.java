@@ -6,6 +6,7 @@ import dev.quorate.adoption.Adoption;
 import dev.quorate.adoption.StatefulSetChoice;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.reading.ReadScope;
 import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.cluster.home.KnownCluster;
@@ -67,9 +68,11 @@ final class AssessedClusters {
             shared.clusterAccess().join(invocation, choice.cluster(invocation));
         }
         Optional<StatefulSetChoice.Chosen> statefulSet = shared.statefulSets().find(invocation, route(invocation));
-        return statefulSet.isPresent()
-                ? inKubernetes(invocation, statefulSet.get(), work)
-                : elsewhere(invocation, work);
+        try (var _ = ReadScope.open()) {
+            return statefulSet.isPresent()
+                    ? inKubernetes(invocation, statefulSet.get(), work)
+                    : elsewhere(invocation, work);
+        }
     }
 
     /** The cluster that a repair changes. The endpoints of one that must first be found are not known yet. */

@@ -5,6 +5,7 @@ import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.base.failure.Refusal;
+import dev.quorate.base.reading.ReadScope;
 import dev.quorate.base.time.PointInTime;
 import dev.quorate.cluster.home.ClusterChoice;
 import dev.quorate.diagnosis.collect.AssessedCluster;
@@ -109,7 +110,9 @@ record RecoverCommands(
                     "--snapshot prints manual steps, so it cannot be combined with --repair",
                     "omit --repair; to let Quorate restore an adopted cluster, run 'recover restore FILE'");
         } else {
-            repairs.run(invocation);
+            try (var _ = ReadScope.open()) {
+                repairs.run(invocation);
+            }
         }
     }
 
