@@ -81,6 +81,10 @@ public record Failure(String what, Hint next, ExitCode exitCode, Refusal refusal
         return withHint(Hint.fix(newHint));
     }
 
+    public Failure withRefusal(Refusal kind) {
+        return new Failure(what, next, exitCode, kind);
+    }
+
     public Failure withWhat(String newWhat) {
         return new Failure(newWhat, next, exitCode, refusal);
     }

@@ -53,7 +53,9 @@ public abstract sealed class FailureException extends RuntimeException permits I
         return describedAs(failureAt(place));
     }
 
+    /** No report has said where a script stopped. */
     Failure failureAt(String place) {
-        return failure.withWhat(place + ": " + failure.what());
+        Failure placed = failure.withWhat(place + ": " + failure.what());
+        return failure.refusal() == Refusal.DIAGNOSED ? placed.withRefusal(Refusal.NONE) : placed;
     }
 }

@@ -25,7 +25,7 @@ public enum Refusal {
     /** Not a refusal by etcd: another command holds the lock on the cluster. */
     LOCKED,
 
-    /** Not a refusal: a diagnosis has worked, and has shown a person that the cluster is not healthy. */
+    /** Not a refusal: a report has already shown a person this verdict, and the next step. */
     DIAGNOSED,
     /** Not a refusal by etcd: the operator could not be asked for a confirmation. */
     NOT_ASKED,

@@ -96,9 +96,15 @@ public record AdviceText(Advice advice) {
                 .replace("{members}", names(precondition.members()));
     }
 
+    /** The question whose yes confirms a precondition of this {@code kind} about {@code members}. */
+    public static String question(Precondition.Kind kind, List<String> members) {
+        return inNumber(kind.question(), members).replace("{members}", names(members));
+    }
+
     private static String inNumber(String template, List<String> members) {
         return members.size() == 1
                 ? template.replace("hosts of {members} are", "host of {members} is")
+                        .replace("Are the hosts", "Is the host")
                         .replace("hosts of {members}", "host of {members}")
                 : template;
     }

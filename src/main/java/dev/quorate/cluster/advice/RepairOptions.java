@@ -64,6 +64,11 @@ public record RepairOptions(List<Option> all) {
                 .or(alternatives());
     }
 
+    /** Without the options before the one that has these {@code steps}. */
+    public RepairOptions beginningWith(List<Advice> steps) {
+        return new RepairOptions(all.subList(Math.max(0, all.indexOf(new Option(steps))), all.size()));
+    }
+
     /** All options but the first. */
     public RepairOptions alternatives() {
         return new RepairOptions(all.stream().skip(1).toList());

@@ -46,6 +46,7 @@ public final class CommandInvocation implements Invocation, ParsedValues {
     private final Streams streams;
     private final OperatorInput answers;
     private final ViewWriter views;
+    private final boolean inner = InnerCommandRunner.isRunning();
     private final List<DryRunResult> dryRunResults = new ArrayList<>();
 
     /** @param guard checks lines that are part of {@code parsed} */
@@ -170,6 +171,18 @@ public final class CommandInvocation implements Invocation, ParsedValues {
     @Override
     public void note(String message) {
         streams.error().line(message);
+    }
+
+    @Override
+    public boolean inner() {
+        return inner;
+    }
+
+    @Override
+    public boolean showsReport() {
+        return format() == OutputFormat.AUTO
+                && !options.expand()
+                && parsed.pipeline().filters().isEmpty();
     }
 
     @Override

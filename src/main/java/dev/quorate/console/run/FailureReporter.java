@@ -75,17 +75,16 @@ public final class FailureReporter {
 
     /**
      * Prints {@code failure} and its hint on separate lines. An interruption by Ctrl-C is only reported with {@code debug}.
-     * A declined confirmation, a planned pause and the result of a diagnosis are not called errors.
+     * A declined confirmation and a planned pause are not called errors, and the verdict of a report is not repeated.
      */
     public void report(FailureException failure, Streams.Talk error, boolean debug) {
-        if (Interruption.isSilent(failure) && !debug) {
+        boolean shown = failure.failure().refusal() == Refusal.DIAGNOSED && error.terminal();
+        if ((shown || Interruption.isSilent(failure)) && !debug) {
             return;
         }
         String what = failure.failure().what();
         if (failure.failure().refusal() == Refusal.PAUSED) {
             error.line("Paused: " + what);
-        } else if (failure.failure().refusal() == Refusal.DIAGNOSED) {
-            error.line("Result: " + what);
         } else {
             error.line(failure.declined() ? "Cancelled: " + what + "." : "Error: " + what);
         }

@@ -30,10 +30,17 @@ record InnerCommandRunner(CommandInvocation outer, CommandExecutor executor, Bin
     private static final List<SettingName> LOGIN =
             List.of(SettingName.USER, SettingName.PASSWORD, SettingName.PASSWORD_FILE, SettingName.AUTH_JWT_TOKEN);
 
+    private static final ScopedValue<Boolean> RUNNING = ScopedValue.newInstance();
+
+    /** Whether this thread runs an inner command. */
+    static boolean isRunning() {
+        return RUNNING.isBound();
+    }
+
     @Override
     public void run(String command) {
         ParsedCommand parsed = inheriting(bind(command));
-        executor.runInner(parsed, guard(parsed), streams());
+        ScopedValue.where(RUNNING, true).run(() -> executor.runInner(parsed, guard(parsed), streams()));
     }
 
     @Override
@@ -60,7 +67,7 @@ record InnerCommandRunner(CommandInvocation outer, CommandExecutor executor, Bin
     @Override
     public void show(View view) {
         Streams streams = streams().withoutPager();
-        new ViewWriter(streams.out(), streams.surface())
+        new ViewWriter(streams.out(), outer.full() ? streams.surface().inFull() : streams.surface())
                 .write(view, sharesOutput() ? outer.format() : OutputFormat.SIMPLE);
     }
 

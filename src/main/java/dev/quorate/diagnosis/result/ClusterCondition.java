@@ -71,7 +71,8 @@ public enum ClusterCondition {
             Optional<Subject> rememberedUntil,
             String promptWord,
             String runbook,
-            String text) {
+            String text,
+            String headline) {
 
         static final Map<String, Row> ALL = BundledFile.rows(Row.class, "conditions.txt")
                 .map(line -> line.split(" \\| ", -1))
@@ -86,7 +87,8 @@ public enum ClusterCondition {
                     check,
                     cells[5],
                     cells[6],
-                    cells[7]);
+                    cells[7],
+                    cells[8]);
         }
     }
 
@@ -111,6 +113,11 @@ public enum ClusterCondition {
 
     public String text() {
         return row().text();
+    }
+
+    /** The first line of a report, without its full stop. */
+    String headline(String cluster) {
+        return row().headline().replace("{}", cluster);
     }
 
     /** The name of the runbook that explains it; empty if there is none. */

@@ -57,6 +57,14 @@ public record Diagnosis(
                 + (healthy() && concernsClients() ? ", but clients may be affected by the following" : "");
     }
 
+    /** The {@link #verdict} as a sentence about {@code cluster}, without its full stop. */
+    public String headline(String cluster) {
+        if (explainsSilence()) {
+            return cluster + " is down: " + verdict();
+        }
+        return healthy() ? cluster + " is " + verdict() : condition.headline(cluster);
+    }
+
     public boolean concernsClients() {
         return !steps().isEmpty()
                 || advice().stream()

@@ -91,6 +91,11 @@ public record Observation(Subject subject, String member, Answer answer, String 
         return answer == Answer.UNKNOWN && subject.essential;
     }
 
+    /** Whether the cluster might not have been called healthy if this had been checked. */
+    public boolean mayHideFault() {
+        return !known() && (subject.essential || subject == Subject.MEMBERS);
+    }
+
     public Tree tree() {
         Tree.Builder fields = Tree.fields().put("subject", subject.id());
         if (!member.isEmpty()) {

@@ -1,5 +1,7 @@
 package dev.quorate.kernel.command;
 
+import dev.quorate.base.failure.OperatorException;
+import dev.quorate.base.failure.Refusal;
 import dev.quorate.kernel.output.LiveScreen;
 import dev.quorate.kernel.output.OutputFormat;
 import dev.quorate.kernel.output.Report;
@@ -44,6 +46,20 @@ public interface Invocation extends CheckedCommand {
     /** Writes {@code report} as notes. */
     default void tell(Report report) {
         report.lines(!brief()).forEach(this::note);
+    }
+
+    /** Whether a {@link dev.quorate.kernel.output.ReportView} that is printed appears as its report. */
+    default boolean showsReport() {
+        return false;
+    }
+
+    /** Runs {@code check}, which fails if the result just printed is bad. After a report, that only sets the exit status. */
+    default void conclude(Runnable check) {
+        try {
+            check.run();
+        } catch (OperatorException e) {
+            throw showsReport() ? e.describedAs(e.failure().withRefusal(Refusal.DIAGNOSED)) : e;
+        }
     }
 
     /** Whether this command is a step of another one, which gives the verdict. */

@@ -3,19 +3,16 @@ package dev.quorate.kernel.finding;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 import dev.quorate.kernel.output.Foldable;
-import dev.quorate.kernel.output.FoldedView;
 import dev.quorate.kernel.output.LineSink;
+import dev.quorate.kernel.output.Report;
+import dev.quorate.kernel.output.ReportView;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.Tree;
 import dev.quorate.kernel.output.View;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -29,7 +26,7 @@ import java.util.stream.Stream;
  * @param ids the ID of each finding, in the same order; empty if the findings have no IDs
  */
 public record FindingsView(String file, List<Finding> findings, String textIfEmpty, List<String> ids)
-        implements Foldable {
+        implements ReportView, Foldable {
 
     public FindingsView {
         findings = List.copyOf(findings);
@@ -48,7 +45,7 @@ public record FindingsView(String file, List<Finding> findings, String textIfEmp
         return new FindingsView(file, findings, textIfEmpty, inOrder);
     }
 
-    private Optional<String> id(int index) {
+    Optional<String> id(int index) {
         return ids.isEmpty() ? Optional.empty() : Optional.of(ids.get(index));
     }
 
@@ -128,84 +125,18 @@ public record FindingsView(String file, List<Finding> findings, String textIfEmp
         return file.isEmpty() && !findings.isEmpty() ? table : table.withCaption(summary());
     }
 
-    /** Two columns, so that sentences have room. Findings that differ only in their location are shown once. */
-    @Override
-    public Table forPerson(Table table) {
-        List<List<String>> rows = new ArrayList<>();
-        merged().forEach((shared, where) -> {
-            if (!rows.isEmpty()) {
-                rows.add(List.of("", ""));
-            }
-            rows.addAll(shared.rows(where));
-        });
-        return Table.leftAligned(List.of("severity", "finding"), rows).withCaption(table.caption());
+    private FindingsReport asReport() {
+        return new FindingsReport(findings.isEmpty() ? textIfEmpty : "Found " + summary() + ".", this, Report.empty());
     }
 
-    /**
-     * Without the frame, and then with fewer and fewer findings. The most serious one and all blockers stay. If even
-     * these scroll, they are reversed, so that the first stays on the screen.
-     */
+    @Override
+    public Report report() {
+        return asReport().report();
+    }
+
     @Override
     public Stream<View> shorter() {
-        List<Map.Entry<Shared, List<String>>> all = merged().entrySet().stream()
-                .sorted(Map.Entry.comparingByKey(
-                        Comparator.comparing(Shared::severity).reversed()))
-                .toList();
-        long blockers = all.stream()
-                .filter(each -> each.getKey().severity == Severity.BLOCKER)
-                .count();
-        Stream<View> fewer = IntStream.iterate(all.size(), shown -> shown >= Math.max(1, blockers), shown -> shown - 1)
-                .mapToObj(shown -> only(all.subList(0, shown)));
-        return blockers < 2
-                ? fewer
-                : Stream.concat(
-                        fewer, Stream.of(only(all.subList(0, (int) blockers).reversed())));
-    }
-
-    private View only(List<Map.Entry<Shared, List<String>>> shown) {
-        List<String> lines = new ArrayList<>();
-        shown.stream()
-                .flatMap(each -> each.getKey().rows(each.getValue()).stream())
-                .forEach(row -> lines.add((row.getFirst().isEmpty() ? "  " : row.getFirst() + ": ") + row.getLast()));
-        lines.add(summary());
-        int omitted = findings.size()
-                - shown.stream().mapToInt(each -> each.getValue().size()).sum();
-        if (omitted > 0) {
-            lines.add(FoldedView.omits(omitted == 1 ? "1 more finding" : omitted + " more findings"));
-        }
-        return FoldedView.of(lines);
-    }
-
-    private Map<Shared, List<String>> merged() {
-        Map<Shared, List<String>> locations = new LinkedHashMap<>();
-        for (int index = 0; index < findings.size(); index++) {
-            Finding finding = findings.get(index);
-            locations
-                    .computeIfAbsent(
-                            new Shared(finding.severity(), finding.message(), finding.remedy(), id(index)),
-                            _ -> new ArrayList<>())
-                    .add(
-                            finding.location() instanceof Position
-                                    ? "line " + finding.location()
-                                    : finding.location().toString());
-        }
-        return locations;
-    }
-
-    private record Shared(Severity severity, String message, String remedy, Optional<String> id) {
-        List<List<String>> rows(List<String> locations) {
-            String where = locations.stream()
-                    .filter(name -> !name.isEmpty())
-                    .distinct()
-                    .collect(Collectors.joining(", "));
-            String text = (where.isEmpty() ? "" : where + ": ")
-                    + message
-                    + id.map(word -> " [" + word + "]").orElse("");
-            List<String> finding = List.of(severity.word(), text);
-            return remedy.isEmpty()
-                    ? List.of(finding)
-                    : List.of(finding, List.of("", "What to do: " + (remedy.contains(" ") ? "" : "run ") + remedy));
-        }
+        return asReport().shorter();
     }
 
     private static List<String> withId(List<String> cells, Optional<String> id) {

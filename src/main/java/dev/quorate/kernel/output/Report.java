@@ -18,7 +18,8 @@ import java.util.function.Consumer;
  */
 public final class Report {
 
-    private static final String NEXT = "Next: ";
+    /** The one label of advice. */
+    public static final String NEXT = "Next: ";
 
     private sealed interface Part {}
 

@@ -41,6 +41,9 @@ public final class ViewWriter {
     public void write(View result, OutputFormat format) {
         View whole = result.as(compat);
         boolean folds = format == OutputFormat.AUTO && surface.terminal() && !surface.full() && !surface.expands();
+        if (folds && whole instanceof ReportView && whole.tabular()) {
+            columns = whole.table().columns();
+        }
         View view = folds && whole instanceof Foldable foldable ? fitted(foldable) : whole;
         try {
             if (out instanceof VisibleOutput terminal && !view.live()) {

@@ -62,8 +62,8 @@ class SmallScreenTest {
     void omitsTheLeastSeriousFindingsButNoBlocker() {
         assertThat(findings(2).lines())
                 .hasSizeLessThan(22)
-                .startsWith("blocker: fault 0")
-                .endsWith("2 blockers, 30 warnings", "Add --full to see 23 more findings.");
+                .startsWith("Found 2 blockers, 30 warnings.", "blocker: fault 0")
+                .endsWith("Next: check it", "Add --full to see 15 more findings.");
         assertThat(findings(30).lines().filter(line -> line.startsWith("blocker: ")))
                 .hasSize(30);
         assertThat(findings(30).lines().toList().reversed().subList(0, 4)).contains("blocker: fault 0");

@@ -63,7 +63,7 @@ class EndpointAdviceTest {
             Diagnosis diagnosis = DiagnosisRules.assess(evidence).diagnosis();
             lines.add(
                     "== " + String.join(", ", MemberEvidence.names(evidence.members())) + ": " + diagnosis.condition());
-            lines.addAll(AdviceLines.of(diagnosis.options(), false));
+            lines.addAll(AdviceLines.of(diagnosis.options()));
             assertThat(diagnosis.steps())
                     .noneMatch(step -> step.conditional() || step.loss().writes());
         }

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FindingsAtTerminalTest {
     @ParameterizedTest
     @ValueSource(ints = {80, 100})
-    void staysATableAndShowsAFindingOfSeveralMembersOnce(int width) {
+    void beginsWithTheVerdictAndShowsAFindingOfSeveralMembersOnce(int width) {
         String path = "/var/lib/" + "long-directory/".repeat(6) + "server.crt";
         List<Finding> findings = Stream.of("etcd1", "etcd2", "etcd3")
                 .map(member -> new Finding(Severity.WARNING, new Location.Named(member), "it is slow", "renew " + path))
@@ -24,7 +24,7 @@ class FindingsAtTerminalTest {
         FindingsView view = new FindingsView(findings, "fine").withIds(List.of("slow", "slow", "slow"));
 
         assertThat(written(view, Surface.terminal(width)).lines())
-                .allMatch(line -> line.startsWith("|") || line.startsWith("+"))
+                .startsWith("Found 3 warnings.")
                 .anyMatch(line -> line.contains(path))
                 .filteredOn(line -> line.contains("it is slow"))
                 .singleElement()

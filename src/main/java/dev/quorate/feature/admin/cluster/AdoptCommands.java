@@ -195,7 +195,7 @@ public record AdoptCommands(
     private void derive(Invocation invocation, NewCluster newCluster, ClusterJoin join, Adoption adoption)
             throws IOException, InterruptedException {
         String name = join.name();
-        adoption.remarks().forEach(invocation::note);
+        noteRemarks(invocation, adoption);
         dropped(adoption.spec()).ifPresent(invocation::note);
         newCluster.write(invocation, adoption.spec(), "The cluster " + name + ", as found on its hosts.");
         if (!invocation.get(ClusterFlags.PRINT) && !invocation.dryRun()) {
@@ -205,6 +205,11 @@ public record AdoptCommands(
             recordRevision(name);
             advise(invocation, () -> rehearse(adoption), next(invocation, name));
         }
+    }
+
+    /** During a repair they can wait: its diagnosis says what is wrong, and which hosts could not be read. */
+    private static void noteRemarks(Invocation invocation, Adoption adoption) {
+        adoption.remarks().forEach(invocation.inner() ? invocation::detail : invocation::note);
     }
 
     /** A member that has split off lists only itself, and the others would be forgotten. */
@@ -253,7 +258,7 @@ public record AdoptCommands(
         invocation.note("found the " + found.described());
         Adoption adoption = statefulSets.adopt(chosen, name);
         statefulSets.noteSecrets(invocation, Optional.of(found.route()));
-        adoption.remarks().forEach(invocation::note);
+        noteRemarks(invocation, adoption);
         return adoption;
     }
 

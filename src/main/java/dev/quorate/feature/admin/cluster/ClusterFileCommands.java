@@ -96,7 +96,7 @@ public record ClusterFileCommands(ClusterChoice choice, NewCluster newCluster, N
         FindingsView report =
                 report(invocation, choice.read(invocation), invocation.get(OFFLINE) ? NameResolver.OFF : resolver);
         invocation.print(report);
-        report.requireNoBlocker();
+        invocation.conclude(report::requireNoBlocker);
     }
 
     private FindingsView report(Invocation invocation, ClusterDocument document, NameResolver names)

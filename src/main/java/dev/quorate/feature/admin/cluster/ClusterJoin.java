@@ -19,6 +19,7 @@ import dev.quorate.session.StateDirectory;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * What {@code cluster adopt} does with the record that colleagues have left on the hosts.
@@ -67,8 +68,9 @@ record ClusterJoin(Invocation invocation, StateDirectory stateDirectory, Optiona
         KnownCluster cluster = KnownCluster.of(ClusterDocument.parse(directory().file(), file.text()), stateDirectory);
         new LocalCopy(cluster).update(record, file);
         found.get().hosts().copyIdentity(cluster);
-        invocation.note("joined %s with the record on its hosts. The latest changes:".formatted(name));
-        CopyComparison.listed(found.get().hosts().changes()).forEach(invocation::note);
+        Consumer<String> history = invocation.inner() ? invocation::detail : invocation::note;
+        history.accept("joined %s with the record on its hosts. The latest changes:".formatted(name));
+        CopyComparison.listed(found.get().hosts().changes()).forEach(history);
         UnfinishedOperations.of(directory()).forEach(operation -> invocation.note("warning: " + operation.statement()));
         return cluster.reread();
     }

@@ -89,7 +89,7 @@ record NewCluster(ClusterFiles files, Supplier<String> tokens) {
             return document;
         }
         ClusterFile.write(file, text, invocation.get(ClusterFlags.FORCE));
-        invocation.note("wrote " + file);
+        invocation.note(invocation.inner() && invocation.brief() ? "The cluster file is now " + file : "wrote " + file);
         return document;
     }
 }

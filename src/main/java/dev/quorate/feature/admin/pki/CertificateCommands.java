@@ -193,7 +193,7 @@ record CertificateCommands(
         FindingsView findings = verification.of(
                 invocation.get(CERTIFICATE), invocation.get(KEY), () -> trusted(invocation), invocation.get(PROFILE));
         invocation.print(findings);
-        findings.requireNoBlocker();
+        invocation.conclude(findings::requireNoBlocker);
     }
 
     /** The given CA, or else the PKI's own CA with the certificates it revoked. */
@@ -224,7 +224,7 @@ record CertificateCommands(
         LintView result = new Lint(store, onHosts, stores.clock().instant()).check(learned);
         invocation.print(result);
         learned.notes().forEach(invocation::note);
-        result.findings().requireNoBlocker();
+        invocation.conclude(result.findings()::requireNoBlocker);
     }
 
     private StoredCertificates stored(Values values) {

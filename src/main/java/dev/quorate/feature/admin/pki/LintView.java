@@ -3,9 +3,11 @@ package dev.quorate.feature.admin.pki;
 import dev.quorate.feature.admin.pki.LintTarget.Need;
 import dev.quorate.kernel.finding.Finding;
 import dev.quorate.kernel.finding.FindingsView;
+import dev.quorate.kernel.output.Caption;
 import dev.quorate.kernel.output.Foldable;
-import dev.quorate.kernel.output.FoldedView;
 import dev.quorate.kernel.output.LineSink;
+import dev.quorate.kernel.output.Report;
+import dev.quorate.kernel.output.ReportView;
 import dev.quorate.kernel.output.RowLayout;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.Tree;
@@ -16,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The matrix of hosts and certificates, followed by the findings. */
-record LintView(List<Row> rows, FindingsView findings) implements Foldable {
+record LintView(List<Row> rows, FindingsView findings) implements ReportView, Foldable {
 
     private static final RowLayout<Row> COLUMNS = new RowLayout<Row>()
             .text("member", Row::member)
@@ -47,13 +49,6 @@ record LintView(List<Row> rows, FindingsView findings) implements Foldable {
 
         private String name() {
             return certificate.orElse("none");
-        }
-
-        private String summary() {
-            if (certificate.isEmpty()) {
-                return "no certificate";
-            }
-            return !covered && need == Need.NO ? "not needed" : answer() + " (" + name() + ")";
         }
 
         private String answer() {
@@ -121,29 +116,14 @@ record LintView(List<Row> rows, FindingsView findings) implements Foldable {
         return true;
     }
 
-    /** Without the settings that name each host: they are many, and matter only if a certificate lacks the name. */
+    /** The matrix is a detail, because a name that a certificate lacks is also a finding. */
     @Override
-    public Table forPerson(Table table) {
-        return new RowLayout<Row>()
-                .text("member", Row::member)
-                .text("name or address", Row::host)
-                .text("in the server certificate", row -> row.server().summary())
-                .text("in the peer certificate", row -> row.peer().summary())
-                .table(rows)
-                .withCaption(table.caption());
+    public Report report() {
+        return findings.report().gap().details(full -> full.table(table().withCaption(Caption.NONE)));
     }
 
-    /** A name that a certificate lacks is also a finding. */
     @Override
     public Stream<View> shorter() {
-        Stream<String> texts = Stream.concat(
-                Stream.of(caption()),
-                findings.shorter().map(form -> form.table().caption().text()));
-        return texts.map(text -> FoldedView.of(List.of(text, FoldedView.omits("the names that were checked"))));
-    }
-
-    @Override
-    public Table inFull(Table table) {
-        return table;
+        return findings.shorter();
     }
 }

@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Says in a few lines what {@code doctor} has checked, what it has not checked, and what was muted. */
@@ -22,7 +23,17 @@ final class CheckSummary {
         if (report.diagnosis().healthy()) {
             lines.add("Checked: " + String.join(", ", checkedTopics(report.outcomes())) + ".");
         }
-        lines.addAll(notChecked(report));
+        lines.addAll(limits(report, _ -> true));
+        return lines;
+    }
+
+    /** Without the checks that have passed. Those that were skipped limit only the verdict that a cluster is healthy. */
+    static List<String> essential(DoctorReport report) {
+        return limits(report, gap -> !gap.skipped() || report.diagnosis().healthy());
+    }
+
+    private static List<String> limits(DoctorReport report, Predicate<CheckGap> wanted) {
+        List<String> lines = notChecked(report, wanted);
         if (!report.hidden().isEmpty()) {
             lines.add(report.hidden().stream()
                     .map(DoctorReport.Entry::id)
@@ -41,11 +52,12 @@ final class CheckSummary {
     }
 
     /** One line for each reason. */
-    private static List<String> notChecked(DoctorReport report) {
+    private static List<String> notChecked(DoctorReport report, Predicate<CheckGap> wanted) {
         Map<String, Set<String>> ids = new LinkedHashMap<>();
         Map<String, Set<String>> members = new LinkedHashMap<>();
         for (CheckOutcome outcome : report.outcomes()) {
-            for (CheckGap gap : report.muted().contains(outcome.id()) ? List.<CheckGap>of() : outcome.gaps()) {
+            List<CheckGap> gaps = outcome.gaps().stream().filter(wanted).toList();
+            for (CheckGap gap : report.muted().contains(outcome.id()) ? List.<CheckGap>of() : gaps) {
                 ids.computeIfAbsent(gap.reason(), _ -> new LinkedHashSet<>()).add(outcome.id());
                 members.computeIfAbsent(gap.reason(), _ -> new LinkedHashSet<>())
                         .add(gap.member());

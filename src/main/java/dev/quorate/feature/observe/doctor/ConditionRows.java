@@ -34,7 +34,7 @@ record ConditionRows(Assessment assessment) {
         return steps.isEmpty() ? recover() : steps.stream().map(Advice::text).collect(Collectors.joining(", then "));
     }
 
-    private String recover() {
+    String recover() {
         return assessment.evidence().target().advise(Action.DIAGNOSE, List.of()).command();
     }
 

@@ -107,19 +107,17 @@ public record DoctorCommands(SharedServices shared, AssessmentSource assessments
         return shared.sessions().current().etcd().timeouts();
     }
 
-    private static void show(Invocation invocation, DoctorView full, Assessment diagnosed) {
-        boolean shortened = invocation.mayShorten();
-        var shorter = new ShortReport(full.report());
-        DoctorView view = shortened ? new DoctorView(full.report(), full.metrics(), shorter.entries()) : full;
-        invocation.print(view);
-        if (shortened) {
-            shorter.omitted().ifPresent(invocation::note);
+    private void show(Invocation invocation, DoctorView view, Assessment diagnosed) {
+        if (invocation.showsReport()) {
+            invocation.print(new DoctorScreen(clusterName(), diagnosed, view.report()).view(invocation.full()));
+        } else {
+            invocation.print(view);
+            if (diagnosed.isEmpty()) {
+                invocation.note("Note: " + Assessment.EMPTY + ".");
+            }
+            CheckSummary.of(view.report()).forEach(invocation::note);
         }
-        if (diagnosed.isEmpty()) {
-            invocation.note("Note: " + Assessment.EMPTY + ".");
-        }
-        CheckSummary.of(view.report()).forEach(invocation::note);
-        view.findings().requireNoBlocker();
+        invocation.conclude(view.findings()::requireNoBlocker);
     }
 
     private void requireHostsToMeasure(Invocation invocation) {

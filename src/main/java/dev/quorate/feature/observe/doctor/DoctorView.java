@@ -4,27 +4,20 @@ import dev.quorate.diagnosis.check.CheckGap;
 import dev.quorate.diagnosis.check.CheckOutcome;
 import dev.quorate.kernel.finding.Finding;
 import dev.quorate.kernel.finding.FindingsView;
-import dev.quorate.kernel.output.Foldable;
 import dev.quorate.kernel.output.LineSink;
-import dev.quorate.kernel.output.Surface;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.Tree;
 import dev.quorate.kernel.output.View;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** The findings of {@code doctor}, each with its ID. */
-record DoctorView(DoctorReport report, DoctorMetrics metrics, List<DoctorReport.Entry> entries) implements Foldable {
-
-    DoctorView(DoctorReport report, DoctorMetrics metrics) {
-        this(report, metrics, report.shown());
-    }
+record DoctorView(DoctorReport report, DoctorMetrics metrics) implements View {
 
     FindingsView findings() {
-        return view(entries);
+        return view(report.shown());
     }
 
-    private static FindingsView view(List<DoctorReport.Entry> entries) {
+    static FindingsView view(List<DoctorReport.Entry> entries) {
         List<Finding> findings =
                 entries.stream().map(DoctorReport.Entry::finding).toList();
         return new FindingsView(findings, "no problems were found")
@@ -63,24 +56,6 @@ record DoctorView(DoctorReport report, DoctorMetrics metrics, List<DoctorReport.
     @Override
     public Table table() {
         return findings().table();
-    }
-
-    @Override
-    public Table forPerson(Table table) {
-        return findings().forPerson(table);
-    }
-
-    @Override
-    public Stream<View> shorter() {
-        return findings().shorter();
-    }
-
-    @Override
-    public int rowsAfter(Surface surface) {
-        return Foldable.super.rowsAfter(surface)
-                + Stream.concat(new ShortReport(report).omitted().stream(), CheckSummary.of(report).stream())
-                        .mapToInt(surface::rowsOf)
-                        .sum();
     }
 
     @Override

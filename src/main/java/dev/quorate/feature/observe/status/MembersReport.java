@@ -32,8 +32,8 @@ record MembersReport(
         implements StatusReport {
 
     @Override
-    public View view() {
-        return new StatusView(this, rows());
+    public View view(List<String> warnings) {
+        return new StatusView(this, rows(), warnings);
     }
 
     private List<MemberRow> rows() {

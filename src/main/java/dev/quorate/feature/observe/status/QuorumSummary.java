@@ -1,6 +1,10 @@
 package dev.quorate.feature.observe.status;
 
 import dev.quorate.adapter.etcd.Quorum;
+import dev.quorate.diagnosis.result.ClusterCondition;
+import dev.quorate.diagnosis.result.Diagnosis;
+import dev.quorate.kernel.finding.Severity;
+import dev.quorate.kernel.output.Report;
 import dev.quorate.session.health.ClusterState;
 
 /** The votes of a cluster in one sentence. */
@@ -28,7 +32,7 @@ final class QuorumSummary {
                     .formatted(votes.healthy(), votes.voters(), votes.needed());
         }
         if (votes.present() && !state.partlyHidden()) {
-            return "quorum: " + counted(votes) + ". " + room(votes);
+            return "quorum: " + counted(votes) + ". The cluster " + room(votes);
         }
         if (state.quorum()) {
             return "quorum: the cluster has a working leader, but from this machine only " + counted(votes);
@@ -39,6 +43,37 @@ final class QuorumSummary {
                 + (leaderless ? " A member without a leader does not count as healthy." : "");
     }
 
+    /** The verdict for a person. It never says "healthy" of the cluster, because the members' data was not compared. */
+    static Report headline(String cluster, ClusterState state, Diagnosis diagnosis) {
+        String votes = votes(state, diagnosis.severity() == Severity.BLOCKER);
+        if (diagnosis.healthy()) {
+            return Report.of(cluster + " has a quorum: " + votes);
+        }
+        if (diagnosis.condition() == ClusterCondition.NO_QUORUM) {
+            return Report.of(diagnosis.headline(cluster) + ": " + votes);
+        }
+        return Report.of(diagnosis.headline(cluster) + ".").fact(votes);
+    }
+
+    /** Without a quorum, it counts the members that respond, as the prompt does. */
+    private static String votes(ClusterState state, boolean blocked) {
+        Quorum votes = state.votes();
+        if (state.split().isPresent()) {
+            return "";
+        }
+        if (state.behindProxy()) {
+            return "a gRPC proxy hides its members.";
+        }
+        if (state.quorum() && !blocked && votes.present() && !state.partlyHidden()) {
+            return counted(votes) + ". It " + room(votes);
+        }
+        long responding = state.members().stream()
+                .filter(member -> member.votes() && member.status().isPresent())
+                .count();
+        return "%d of %d voting members %s (%d needed)."
+                .formatted(responding, votes.voters(), responding == 1 ? "responds" : "respond", votes.needed());
+    }
+
     private static String counted(Quorum votes) {
         String members = votes.voters() == 1 ? " voting member is healthy" : " voting members are healthy";
         return votes.healthy() + " of " + votes.voters() + members + " (" + votes.needed() + " needed)";
@@ -46,9 +81,9 @@ final class QuorumSummary {
 
     private static String room(Quorum votes) {
         return switch (votes.tolerance()) {
-            case 0 -> "The cluster cannot tolerate a failure.";
-            case 1 -> "The cluster can tolerate 1 failure.";
-            default -> "The cluster can tolerate " + votes.tolerance() + " failures.";
+            case 0 -> "cannot tolerate a failure.";
+            case 1 -> "can tolerate 1 failure.";
+            default -> "can tolerate " + votes.tolerance() + " failures.";
         };
     }
 }

@@ -1,6 +1,7 @@
 package dev.quorate.feature.observe.status;
 
 import dev.quorate.cluster.records.RecordWarnings;
+import dev.quorate.diagnosis.result.Outage;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
 import dev.quorate.kernel.command.ConsoleFlags;
@@ -8,6 +9,7 @@ import dev.quorate.kernel.command.Invocation;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberState;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,7 +25,7 @@ public record StatusCommands(ClusterStatus status, RecordWarnings records) imple
                         .answeredByMembers()
                         .flags(ConsoleFlags.LIVE)
                         .details("""
-                    Shows one row for each member: role, version, database size and space in use, lag behind the leader, latency, alarms, and days until its certificate expires. The lines below the table show whether there is a quorum, and what to do next.
+                    Shows one row for each member: role, version, database size and space in use, lag behind the leader, latency, alarms, and days until its certificate expires. It also says whether there is a quorum, and what to do next.
                     The command also shows the age of the last snapshot on this machine, and the snapshot schedule as last seen by doctor or snapshot schedule status. For each continuous backup, it shows how far the backup is behind. SSH is used only to read a continuous backup on a host.
 
                     The exit status is 0 if the cluster has quorum, and 2 if no endpoint responds. It is 1 if there is no quorum, writes hang, the endpoints belong to different clusters, the revision has decreased, or a continuous backup has stopped.""")
@@ -33,15 +35,23 @@ public record StatusCommands(ClusterStatus status, RecordWarnings records) imple
     private void show(Invocation invocation) throws InterruptedException {
         Instant asked = records.clock().instant();
         StatusReport report = status.probe();
-        invocation.print(report.view());
-        status.warning().ifPresent(invocation::note);
-        report.problems().forEach(invocation::note);
-        records.unfinished().forEach(operation -> invocation.note(operation.note()));
-        if (report instanceof MembersReport found) {
-            status.nonMembers(found.state()).forEach(invocation::note);
-            againstRecords(found.state(), asked).ifPresent(invocation::note);
+        report.print(invocation, warnings(report, asked));
+        if (report.diagnosis().outage() == Outage.NONE) {
+            report.requireWorking();
+        } else {
+            invocation.conclude(report::requireWorking);
         }
-        report.requireWorking();
+    }
+
+    private List<String> warnings(StatusReport report, Instant asked) throws InterruptedException {
+        List<String> warnings = new ArrayList<>();
+        status.warning().ifPresent(warnings::add);
+        records.unfinished().forEach(operation -> warnings.add(operation.note()));
+        if (report instanceof MembersReport found) {
+            warnings.addAll(status.nonMembers(found.state()));
+            againstRecords(found.state(), asked).ifPresent(warnings::add);
+        }
+        return warnings;
     }
 
     private Optional<String> againstRecords(ClusterState state, Instant asked) {

@@ -25,11 +25,11 @@ public record StatusFeature(SharedServices shared, BiFunction<String, Long, Opti
         return List.of(new StatusCommands(status(), shared.diagnosis().records()));
     }
 
-    /** Prints the status of the cluster that later lines will use. */
+    /** Prints the status of the cluster that later lines will use. A repair ends with its own verdict instead. */
     public void print(Invocation invocation) throws Exception {
-        StatusReport report = status().probeFromNowOn();
-        invocation.print(report.view());
-        report.problems().forEach(invocation::note);
+        if (!invocation.inner() || !invocation.brief()) {
+            status().probeFromNowOn().print(invocation, List.of());
+        }
     }
 
     private ClusterStatus status() {

@@ -2,6 +2,7 @@ package dev.quorate.feature.observe.status;
 
 import dev.quorate.diagnosis.result.Cause;
 import dev.quorate.diagnosis.result.Diagnosis;
+import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.output.View;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +15,27 @@ sealed interface StatusReport permits MembersReport, UnreachableReport {
     Set<Cause.Kind> PRINTED_AS_WARNINGS =
             Set.of(Cause.Kind.BLOCKER, Cause.Kind.WARNING, Cause.Kind.REVISION_FELL, Cause.Kind.RECOVERY_OPEN);
 
-    View view();
+    /** @param warnings what its report shows before the next step */
+    View view(List<String> warnings);
+
+    default View view() {
+        return view(List.of());
+    }
+
+    /** Prints it. Unless the {@link #problems} and the {@code warnings} are part of a report, they are notes. */
+    default void print(Invocation invocation, List<String> warnings) {
+        invocation.print(view(warnings));
+        if (!invocation.showsReport()) {
+            problems().forEach(invocation::note);
+            warnings.forEach(invocation::note);
+        }
+    }
+
+    default List<Cause> causes() {
+        return diagnosis().causes().stream()
+                .filter(cause -> !PRINTED_AS_WARNINGS.contains(cause.kind()))
+                .toList();
+    }
 
     Diagnosis diagnosis();
 
@@ -25,9 +46,7 @@ sealed interface StatusReport permits MembersReport, UnreachableReport {
         if (!found.healthy()) {
             lines.add(found.severity().word() + ": " + found.condition().text());
         }
-        found.causes().stream()
-                .filter(cause -> !PRINTED_AS_WARNINGS.contains(cause.kind()))
-                .forEach(cause -> lines.add("  " + cause.text()));
+        causes().forEach(cause -> lines.add("  " + cause.text()));
         if (!found.next().isEmpty()) {
             lines.add("next: " + found.next());
         }

@@ -4,12 +4,16 @@ import dev.quorate.adapter.etcd.Alarm;
 import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.Quorum;
 import dev.quorate.diagnosis.reading.MemberReadings;
+import dev.quorate.diagnosis.result.Cause;
+import dev.quorate.diagnosis.result.Outage;
 import dev.quorate.kernel.output.ByteSize;
+import dev.quorate.kernel.output.Caption;
 import dev.quorate.kernel.output.GoText;
 import dev.quorate.kernel.output.LineSink;
+import dev.quorate.kernel.output.Report;
+import dev.quorate.kernel.output.ReportView;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.Tree;
-import dev.quorate.kernel.output.View;
 import dev.quorate.session.health.ClusterState;
 import dev.quorate.session.health.MemberState;
 import dev.quorate.session.health.QuotaUse;
@@ -21,30 +25,68 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-record StatusView(MembersReport report, List<MemberRow> rows) implements View {
+record StatusView(MembersReport found, List<MemberRow> rows, List<String> warnings) implements ReportView {
+
+    @Override
+    public Report report() {
+        Report report = QuorumSummary.headline(found.cluster().orElse("etcd"), found.state(), found.diagnosis())
+                .table(table().withCaption(Caption.NONE));
+        Cause.merged(found.causes()).forEach(report::fact);
+        for (MemberRow row : rows) {
+            boolean followsFromVerdict =
+                    !found.state().quorum() && row.state().status().isPresent();
+            row.problem().ifPresent(followsFromVerdict ? report::detail : report::fact);
+        }
+        addBackground(report);
+        warnings.forEach(report::fact);
+        boolean split = found.diagnosis().outage() == Outage.TWO_CLUSTERS;
+        return report.next((split ? "stop your clients, then run " : "")
+                + found.diagnosis().next());
+    }
+
+    private void addBackground(Report report) {
+        StorageFormat format = StorageFormat.of(found.state());
+        boolean said = found.causes().stream().anyMatch(cause -> cause.kind() == Cause.Kind.QUOTA);
+        DatabaseSpace.of(found).ifPresent(space -> {
+            if (said && space.unknown().isEmpty()) {
+                report.detail(space.text());
+            } else {
+                report.fact(space.text());
+            }
+        });
+        if (format.members().size() > 1 || format.target().isPresent()) {
+            report.fact(format.text());
+        } else {
+            report.detail(format.text());
+        }
+        ClusterVersions.urgent(found.state()).ifPresent(report::fact);
+        found.backups().lines().forEach(report::fact);
+        found.recentStarts().ifPresent(report::detail);
+        found.uncompared().ifPresent(report::detail);
+    }
 
     @Override
     public Tree tree() {
         Tree.Builder fields = Tree.fields();
-        report.cluster().ifPresent(name -> fields.put("cluster", name));
-        fields.put("cluster_id", Long.toHexString(report.state().clusterId()))
+        found.cluster().ifPresent(name -> fields.put("cluster", name));
+        fields.put("cluster_id", Long.toHexString(found.state().clusterId()))
                 .put("quorum", quorum())
-                .put("verdict", report.verdict());
-        fields.putUnlessEmpty("next", report.diagnosis().next());
-        fields.put("diagnosis", report.diagnosis().tree());
-        DatabaseSpace.of(report).ifPresent(space -> fields.put("revision", space.revision()));
-        ClusterVersions.worst(report.state()).ifPresent(text -> fields.put("advisory", text));
-        report.state().downgradeTarget().ifPresent(target -> fields.put("downgrade_target", target));
-        report.state().leader().ifPresent(leader -> fields.put("leader", leader.name()));
-        report.backups().putInto(fields);
+                .put("verdict", found.verdict());
+        fields.putUnlessEmpty("next", found.diagnosis().next());
+        fields.put("diagnosis", found.diagnosis().tree());
+        DatabaseSpace.of(found).ifPresent(space -> fields.put("revision", space.revision()));
+        ClusterVersions.worst(found.state()).ifPresent(text -> fields.put("advisory", text));
+        found.state().downgradeTarget().ifPresent(target -> fields.put("downgrade_target", target));
+        found.state().leader().ifPresent(leader -> fields.put("leader", leader.name()));
+        found.backups().putInto(fields);
         return fields.put("members", Tree.array(rows.stream().map(this::member).toList()))
                 .build();
     }
 
     private Tree quorum() {
-        Quorum votes = report.state().votes();
+        Quorum votes = found.state().votes();
         return Tree.fields()
-                .put("present", report.state().quorum())
+                .put("present", found.state().quorum())
                 .put("voters", votes.voters())
                 .put("healthy", votes.healthy())
                 .put("needed", votes.needed())
@@ -63,7 +105,7 @@ record StatusView(MembersReport report, List<MemberRow> rows) implements View {
                 .put("healthy", state.healthy());
         state.status().ifPresent(status -> put(status, row, fields));
         row.readings().quota().ifPresent(quota -> fields.put("db_quota", quota));
-        row.readings().uptime(report.now()).ifPresent(time -> fields.put("uptime_seconds", time.toSeconds()));
+        row.readings().uptime(found.now()).ifPresent(time -> fields.put("uptime_seconds", time.toSeconds()));
         row.readings().readiness().problem().ifPresent(why -> fields.put("not_ready", why));
         row.certificateDays().ifPresent(days -> fields.put("certificate_days", days));
         state.failure().ifPresent(failure -> fields.put("error", failure.what()));
@@ -104,7 +146,7 @@ record StatusView(MembersReport report, List<MemberRow> rows) implements View {
      */
     private List<String> expendable() {
         List<String> expendable = new ArrayList<>();
-        if (report.state().alarms().isEmpty()) {
+        if (found.state().alarms().isEmpty()) {
             expendable.add("alarms");
         }
         if (rows.stream().allMatch(row -> row.certificateDays().isEmpty())) {
@@ -120,23 +162,21 @@ record StatusView(MembersReport report, List<MemberRow> rows) implements View {
 
     private String caption() {
         String space = space().map(text -> text + "\n").orElse("")
-                + ClusterVersions.urgent(report.state())
-                        .map(text -> text + "\n")
-                        .orElse("");
+                + ClusterVersions.urgent(found.state()).map(text -> text + "\n").orElse("");
         String backups =
-                report.backups().lines().stream().map(text -> text + "\n").collect(Collectors.joining());
-        String next = report.diagnosisLines().stream().map(text -> "\n" + text).collect(Collectors.joining());
-        return report.recentStarts().map(text -> text + "\n").orElse("")
+                found.backups().lines().stream().map(text -> text + "\n").collect(Collectors.joining());
+        String next = found.diagnosisLines().stream().map(text -> "\n" + text).collect(Collectors.joining());
+        return found.recentStarts().map(text -> text + "\n").orElse("")
                 + space
                 + backups
-                + report.uncompared().map(text -> text + "\n").orElse("")
-                + report.verdict()
+                + found.uncompared().map(text -> text + "\n").orElse("")
+                + found.verdict()
                 + next;
     }
 
     private Optional<String> space() {
-        String format = StorageFormat.of(report.state()).text();
-        return DatabaseSpace.of(report).map(space -> space.text() + (format.isEmpty() ? "" : "; " + format));
+        String format = StorageFormat.of(found.state()).text();
+        return DatabaseSpace.of(found).map(space -> space.text() + (format.isEmpty() ? "" : "; " + format));
     }
 
     @Override
@@ -154,10 +194,10 @@ record StatusView(MembersReport report, List<MemberRow> rows) implements View {
     public void fields(LineSink out) {
         table().writeFields(out);
         space().ifPresent(text -> out.line("\"space\" : " + GoText.quote(text)));
-        ClusterVersions.worst(report.state()).ifPresent(text -> out.line("\"advisory\" : " + GoText.quote(text)));
-        report.backups().lines().forEach(text -> out.line("\"backup\" : " + GoText.quote(text)));
-        out.line("\"verdict\" : " + GoText.quote(report.verdict()));
-        out.line("\"next\" : " + GoText.quote(report.diagnosis().next()));
+        ClusterVersions.worst(found.state()).ifPresent(text -> out.line("\"advisory\" : " + GoText.quote(text)));
+        found.backups().lines().forEach(text -> out.line("\"backup\" : " + GoText.quote(text)));
+        out.line("\"verdict\" : " + GoText.quote(found.verdict()));
+        out.line("\"next\" : " + GoText.quote(found.diagnosis().next()));
     }
 
     /**
@@ -171,11 +211,11 @@ record StatusView(MembersReport report, List<MemberRow> rows) implements View {
     private record DatabaseSpace(long revision, Optional<QuotaUse> fullest, List<String> unknown, boolean exceeded) {
 
         /** Empty if no member answers. */
-        static Optional<DatabaseSpace> of(MembersReport report) {
-            ClusterState state = report.state();
+        static Optional<DatabaseSpace> of(MembersReport found) {
+            ClusterState state = found.state();
             Optional<QuotaUse> fullest =
-                    QuotaUse.fullest(state, report.readings().quotas());
-            List<String> unknown = report.readings().members().stream()
+                    QuotaUse.fullest(state, found.readings().quotas());
+            List<String> unknown = found.readings().members().stream()
                     .filter(member ->
                             member.status().isPresent() && member.quota().isEmpty())
                     .map(MemberReadings::name)

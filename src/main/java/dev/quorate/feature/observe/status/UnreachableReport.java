@@ -9,6 +9,8 @@ import dev.quorate.diagnosis.result.ClusterCondition;
 import dev.quorate.diagnosis.result.Diagnosis;
 import dev.quorate.kernel.output.GoText;
 import dev.quorate.kernel.output.LineSink;
+import dev.quorate.kernel.output.Report;
+import dev.quorate.kernel.output.ReportView;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.Tree;
 import dev.quorate.kernel.output.View;
@@ -57,8 +59,8 @@ record UnreachableReport(
     }
 
     @Override
-    public View view() {
-        return new UnreachableView(this);
+    public View view(List<String> warnings) {
+        return new UnreachableView(this, warnings);
     }
 
     /** Empty, because the view already shows them. */
@@ -69,22 +71,41 @@ record UnreachableReport(
 
     @Override
     public void requireWorking() {
+        throw OperatorException.of(diagnosis.outage().exitCode(), failure(), hint());
+    }
+
+    private Hint hint() {
         Hint hint = ClientEvidence.silenceOf(new ProbeResult.Nothing(replies))
                 .map(Failure::next)
                 .filter(next -> !next.isEmpty())
                 .orElse(Hint.fix("check the endpoints; to see where they are configured, run context explain"));
-        throw OperatorException.of(
-                diagnosis.outage().exitCode(),
-                failure(),
-                expired.map(time -> Hint.diagnose(
-                                "your client certificate expired at " + AdviceText.time(time) + "; run recover"))
-                        .orElse(hint));
+        return expired.map(time ->
+                        Hint.diagnose("your client certificate expired at " + AdviceText.time(time) + "; run recover"))
+                .orElse(hint);
     }
 
-    private record UnreachableView(UnreachableReport report) implements View {
+    private record UnreachableView(UnreachableReport found, List<String> warnings) implements ReportView {
+
+        @Override
+        public Report report() {
+            Report report = Report.of(
+                    "The state of %s is unknown: %s.".formatted(found.cluster().orElse("etcd"), found.failure()));
+            found.replies().forEach(reply -> report.fact("  " + withEndpoint(reply)));
+            warnings.forEach(report::fact);
+            return report.next(found.hint().text())
+                    .fact(
+                            found.expired().isPresent()
+                                    ? ""
+                                    : "  or: " + found.diagnosis().next());
+        }
+
+        private static String withEndpoint(Reply<?> reply) {
+            String address = reply.endpoint().authority();
+            return why(reply).contains(address) ? why(reply) : address + ": " + why(reply);
+        }
 
         private List<List<String>> rows() {
-            return report.replies().stream()
+            return found.replies().stream()
                     .map(reply -> List.of(reply.endpoint().text(), Role.UNREACHABLE.toString(), why(reply)))
                     .toList();
         }
@@ -96,14 +117,14 @@ record UnreachableReport(
         @Override
         public Tree tree() {
             Tree.Builder fields = Tree.fields();
-            report.cluster().ifPresent(name -> fields.put("cluster", name));
+            found.cluster().ifPresent(name -> fields.put("cluster", name));
             return fields.put("quorum", Tree.fields().put("present", false).build())
-                    .put("verdict", report.verdict())
-                    .put("next", report.diagnosis().next())
-                    .put("diagnosis", report.diagnosis().tree())
+                    .put("verdict", found.verdict())
+                    .put("next", found.diagnosis().next())
+                    .put("diagnosis", found.diagnosis().tree())
                     .put(
                             "endpoints",
-                            Tree.array(report.replies().stream()
+                            Tree.array(found.replies().stream()
                                     .map(UnreachableView::endpoint)
                                     .toList()))
                     .build();
@@ -120,7 +141,7 @@ record UnreachableReport(
         @Override
         public Table table() {
             return Table.leftAligned(List.of("endpoint", "role", "error"), rows())
-                    .withCaption(report.verdict() + "\n" + next());
+                    .withCaption(found.verdict() + "\n" + next());
         }
 
         @Override
@@ -131,12 +152,12 @@ record UnreachableReport(
         @Override
         public void lines(LineSink out) {
             rows().forEach(row -> out.line(String.join(", ", row)));
-            out.words(report.verdict());
+            out.words(found.verdict());
             out.line(next());
         }
 
         private String next() {
-            return "next: " + report.diagnosis().next();
+            return "next: " + found.diagnosis().next();
         }
 
         @Override
@@ -147,8 +168,8 @@ record UnreachableReport(
                 out.line("\"error\" : " + GoText.quote(row.get(2)));
                 out.line("");
             }
-            out.line("\"verdict\" : " + GoText.quote(report.verdict()));
-            out.line("\"next\" : " + GoText.quote(report.diagnosis().next()));
+            out.line("\"verdict\" : " + GoText.quote(found.verdict()));
+            out.line("\"next\" : " + GoText.quote(found.diagnosis().next()));
         }
     }
 }

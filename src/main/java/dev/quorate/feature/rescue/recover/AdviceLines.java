@@ -5,52 +5,100 @@ import dev.quorate.cluster.advice.Advice;
 import dev.quorate.cluster.advice.AdviceText;
 import dev.quorate.cluster.advice.Option;
 import dev.quorate.cluster.advice.RepairOptions;
+import dev.quorate.kernel.output.Report;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Lays out advice for a person. An option in which the operator runs other programs or sets variables has numbered steps. */
 public final class AdviceLines {
 
-    /** After a semicolon that is not in parentheses. */
-    private static final Pattern CLAUSE_END = Pattern.compile("(?<=;) (?![^()]*\\))");
+    private static final String THEN = "then: ";
+    private static final String INDENT = " ".repeat(Report.NEXT.length());
 
     private AdviceLines() {}
 
-    /** @param spaced for a terminal: an empty line precedes each option, each clause has its own line, and a long fallback is folded */
-    public static List<String> of(RepairOptions options, boolean spaced) {
+    /** The lines for a pipe. */
+    public static List<String> of(RepairOptions options) {
         List<String> lines = new ArrayList<>();
-        Optional<Advice> adoption = options.steps().stream()
-                .filter(step -> step.afterAdoption().isPresent())
-                .findFirst();
         for (Option each : options.all()) {
-            List<Advice> option = each.steps();
             String lead = lines.isEmpty() ? "do: " : "or: ";
-            boolean procedure = each.isProcedure();
-            if (spaced) {
-                lines.add("");
-            }
-            if (procedure && spaced && isFallback(each, options)) {
-                lines.add(lead + new AdviceText(each.first()).condition() + ":");
-                lines.add("    a procedure of %d manual steps; to see them, run this command with --full"
-                        .formatted(option.size()));
-                continue;
-            }
-            lines.addAll(procedure ? numbered(lead, option) : plain(lead, option, adoption, spaced));
+            lines.addAll(
+                    each.isProcedure() ? numbered(lead, each.steps()) : plain(lead, each.steps(), adoption(options)));
         }
         return lines;
     }
 
-    /** The first step again, with its condition and its loss, for the end of a long screen. */
-    static List<String> reminder(RepairOptions options) {
-        Option first = options.all().getFirst();
-        if (first.isProcedure()) {
-            return List.of("Follow the numbered steps above.");
+    /** The only step that is shown as the adoption of the cluster. */
+    private static Optional<Advice> adoption(RepairOptions options) {
+        return options.steps().stream()
+                .filter(step -> step.afterAdoption().isPresent())
+                .findFirst();
+    }
+
+    /** For a terminal. The steps of a long fallback are a detail. */
+    static Report report(RepairOptions options) {
+        Report report = Report.empty();
+        List<String> commands = commands(options.steps());
+        String lead = Report.NEXT;
+        for (Option each : options.all()) {
+            Report steps = Report.empty();
+            for (String line : each.isProcedure() ? numbered(lead, each.steps()) : explained(lead, each.steps())) {
+                steps.append(
+                        commands.stream().anyMatch(line::endsWith)
+                                ? Report.empty().verbatim(line)
+                                : Report.of(line));
+            }
+            if (each.isProcedure() && isFallback(each, options)) {
+                String folded = "%s%s: a procedure of %d manual steps; to see them, add --full"
+                        .formatted(
+                                lead,
+                                new AdviceText(each.first()).condition(),
+                                each.steps().size());
+                report.summary(brief -> brief.fact(folded)).details(full -> full.append(steps));
+            } else {
+                report.append(steps);
+            }
+            lead = "  or: ";
         }
-        List<String> lines = plain("do: ", List.of(first.first()), Optional.of(first.first()), true);
-        lines.add("Read the causes and the complete advice above first.");
+        return report;
+    }
+
+    /** What is left to do on a healthy cluster, in a line each. The facts above it give the reasons. */
+    static Report remaining(List<Advice> steps) {
+        Report report = Report.empty();
+        for (Advice step : withAdoption(steps)) {
+            if (step.isManual() || step.loss().writes()) {
+                report.next(step.text());
+            } else {
+                report.nextCommand(step.command());
+            }
+            if (!step.shell().isEmpty()) {
+                report.verbatim(INDENT + "$ " + step.shell());
+            }
+        }
+        return report;
+    }
+
+    /** The adoption becomes a step of its own, before the first one that needs it. */
+    private static List<Advice> withAdoption(List<Advice> steps) {
+        Optional<Advice> adoption = adoption(RepairOptions.of(steps));
+        return steps.stream()
+                .flatMap(step -> Stream.concat(
+                        adoption.filter(step::equals).stream(),
+                        Stream.of(step.afterAdoption().orElse(step))))
+                .toList();
+    }
+
+    private static List<String> explained(String lead, List<Advice> option) {
+        List<String> lines = new ArrayList<>();
+        for (Advice step : withAdoption(option)) {
+            lines.add((lines.isEmpty() ? lead : THEN) + step.instruction());
+            if (!step.isManual() && step.afterAdoption().isEmpty()) {
+                lines.add(INDENT + step.effect());
+            }
+        }
         return lines;
     }
 
@@ -61,21 +109,16 @@ public final class AdviceLines {
                 && option.steps().stream().noneMatch(step -> step.action() == Action.COPY_SNAPSHOT);
     }
 
-    /** @param adoption the only step that is shown as the adoption of the cluster */
-    private static List<String> plain(String lead, List<Advice> option, Optional<Advice> adoption, boolean spaced) {
+    private static List<String> plain(String lead, List<Advice> option, Optional<Advice> adoption) {
         List<String> lines = new ArrayList<>();
         for (Advice given : option) {
             Optional<Advice> later = adoption.equals(Optional.of(given)) ? Optional.empty() : given.afterAdoption();
             Advice step = later.orElse(given);
-            String start = (lines.isEmpty() ? lead : "then: ") + (later.isPresent() ? "(after the adoption) " : "");
-            List<String> effect = spaced ? clauses(step) : List.of(step.effect());
-            boolean manual = step.isManual();
-            if (manual) {
-                lines.add(start + "(manually) " + (spaced ? effect.getFirst() : step.instruction()));
-            } else {
-                lines.add(start + step.instruction());
-            }
-            effect.stream().skip(manual ? 1 : 0).forEach(clause -> lines.add("    " + clause));
+            String start = (lines.isEmpty() ? lead : THEN) + (later.isPresent() ? "(after the adoption) " : "");
+            lines.addAll(
+                    step.isManual()
+                            ? List.of(start + "(manually) " + step.instruction())
+                            : List.of(start + step.instruction(), "    " + step.effect()));
         }
         return lines;
     }
@@ -86,14 +129,6 @@ public final class AdviceLines {
                 .flatMap(step -> Stream.concat(Stream.of(step), step.afterAdoption().stream()))
                 .flatMap(step -> Stream.of(step.command(), step.shell()))
                 .filter(command -> !command.isEmpty())
-                .toList();
-    }
-
-    private static List<String> clauses(Advice step) {
-        var text = new AdviceText(step);
-        return Stream.concat(
-                        step.conditional() ? Stream.of(text.condition() + ":") : Stream.empty(),
-                        CLAUSE_END.splitAsStream(text.outcome()))
                 .toList();
     }
 

@@ -17,8 +17,10 @@ import dev.quorate.format.datadir.DataDirectory;
 import dev.quorate.kernel.output.ByteSize;
 import dev.quorate.kernel.output.Caption;
 import dev.quorate.kernel.output.Foldable;
-import dev.quorate.kernel.output.FoldedView;
 import dev.quorate.kernel.output.LineSink;
+import dev.quorate.kernel.output.Report;
+import dev.quorate.kernel.output.ReportView;
+import dev.quorate.kernel.output.Surface;
 import dev.quorate.kernel.output.Table;
 import dev.quorate.kernel.output.TableView;
 import dev.quorate.kernel.output.Tree;
@@ -29,12 +31,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** What is wrong with a cluster and what to do, then its members in a table, then what was checked. */
-public record AssessmentView(Assessment assessment) implements TableView, Foldable {
+/**
+ * What is wrong with a cluster and what to do, then its members in a table, then what was checked.
+ *
+ * @param repairable whether to mention {@code --repair}
+ */
+public record AssessmentView(Assessment assessment, boolean repairable) implements TableView, ReportView, Foldable {
 
     private static final List<String> COLUMNS =
             List.of("member", "condition", "process", "revision", "log term", "log index", "free disk", "version");
@@ -42,6 +47,10 @@ public record AssessmentView(Assessment assessment) implements TableView, Foldab
     private static final List<String> EXPENDABLE = List.of("version", "free disk", "log index", "log term", "process");
 
     private static final int CHANGES_SHOWN = 3;
+
+    public AssessmentView(Assessment assessment) {
+        this(assessment, false);
+    }
 
     private Diagnosis diagnosis() {
         return assessment.diagnosis();
@@ -106,49 +115,39 @@ public record AssessmentView(Assessment assessment) implements TableView, Foldab
                         rows.stream()
                                 .map(row -> used.stream().map(row::get).toList())
                                 .toList())
-                .withCaption(caption(false))
+                .withCaption(caption())
                 .withExpendable(EXPENDABLE.stream()
                         .filter(name -> used.contains(COLUMNS.indexOf(name)))
                         .toList());
     }
 
     @Override
-    public Table forPerson(Table table) {
-        return table.withCells("condition", text -> text.replaceFirst("^serves", "serving"))
-                .withCaption(caption(true));
+    public Report report() {
+        var parts = new DiagnosisReport(assessment);
+        return Report.of(parts.verdict())
+                .append(parts.facts())
+                .gap()
+                .append(parts.advice())
+                .gap()
+                .fact(repairable ? "Add --repair to have Quorate carry out the repair. It asks before each step." : "");
     }
 
-    @Override
-    public Table inFull(Table table) {
-        return forPerson(table).withCaption(caption(false));
-    }
-
-    /** No cause and no advice is omitted. If they alone are too long, all is shown, and the verdict is repeated at the end. */
+    /** No cause and no advice is omitted. If they are too long, the verdict is repeated at the end. */
     @Override
     public Stream<View> shorter() {
-        Table whole = forPerson(table());
-        List<String> again = new ArrayList<>(List.of("", verdict()));
-        if (!diagnosis().steps().isEmpty()) {
-            again.addAll(AdviceLines.reminder(diagnosis().options()));
-        }
-        return Stream.of(
-                FoldedView.of(ending(details(false, true), List.of(FoldedView.omits("the table of members")))),
-                FoldedView.of(ending(
-                        details(false, false), List.of(FoldedView.omits("the table of members and more details")))),
-                new FoldedView(whole.withCaption(ending(details(), again))));
+        return Stream.of(ReportView.of(report().gap()
+                .fact(new DiagnosisReport(assessment).verdict())
+                .fact("Scroll up for the causes and the next step.")));
     }
 
-    private Caption ending(List<String> details, List<String> last) {
-        Caption usual = caption(true);
-        return new Caption(
-                usual.above(),
-                Stream.concat(details.stream(), last.stream()).collect(Collectors.joining("\n")),
-                usual.commands());
+    @Override
+    public int rowsAfter(Surface surface) {
+        return 1;
     }
 
-    private Caption caption(boolean spaced) {
+    private Caption caption() {
         return new Caption(
-                String.join("\n", summary(spaced)) + (spaced ? "\n\n" : ""),
+                String.join("\n", summary()),
                 String.join("\n", details()),
                 AdviceLines.commands(diagnosis().advice()));
     }
@@ -169,7 +168,7 @@ public record AssessmentView(Assessment assessment) implements TableView, Foldab
     }
 
     /** The revision that the member reports, or else that of a running member which has applied exactly the same log. */
-    private Optional<Long> reportedRevision(MemberEvidence member) {
+    Optional<Long> reportedRevision(MemberEvidence member) {
         return member.state()
                 .flatMap(MemberState::status)
                 .or(() -> member.data()
@@ -223,37 +222,31 @@ public record AssessmentView(Assessment assessment) implements TableView, Foldab
         return evidence().cluster() + ": " + diagnosis().verdict();
     }
 
-    private List<String> summary(boolean spaced) {
+    private List<String> summary() {
         List<String> lines = new ArrayList<>();
         lines.add(verdict());
         new CauseLines(assessment).first().forEach(reason -> lines.add("  " + reason));
         if (assessment.isEmpty()) {
             lines.add("  " + Assessment.EMPTY);
         }
-        lines.addAll(AdviceLines.of(diagnosis().options(), spaced));
+        lines.addAll(AdviceLines.of(diagnosis().options()));
         return lines;
     }
 
-    private List<String> details() {
-        return details(true, true);
-    }
-
-    private List<String> details(boolean belowTable, boolean background) {
+    List<String> details() {
         List<String> lines = new ArrayList<>();
-        if (background) {
-            new CauseLines(assessment).background().forEach(reason -> lines.add("  " + reason));
-        }
+        new CauseLines(assessment).background().forEach(reason -> lines.add("  " + reason));
         if (diagnosis().healthy()) {
             lines.add("  checked, without writing a key: " + String.join(", ", assessment.passed()));
             if (!diagnosis().concernsClients()) {
                 ClientRequirements.of(evidence()).ifPresent(text -> lines.add("  " + text));
             }
         }
-        Observation.notChecked(worthMentioning(diagnosis().unchecked())).forEach(text -> lines.add("  " + text));
-        if (belowTable && evidence().members().stream().anyMatch(this::hasRevisionRange)) {
+        Observation.notChecked(unchecked()).forEach(text -> lines.add("  " + text));
+        if (evidence().members().stream().anyMatch(this::hasRevisionRange)) {
             lines.add("  (a revision is shown as a range if the exact one is known only after etcd has started)");
         }
-        List<RecordedChange> changes = background ? evidence().records().changes() : List.of();
+        List<RecordedChange> changes = evidence().records().changes();
         changes.stream()
                 .skip(Math.max(0, changes.size() - CHANGES_SHOWN))
                 .forEach(change -> lines.add("  recent change: " + change.text()));
@@ -262,10 +255,10 @@ public record AssessmentView(Assessment assessment) implements TableView, Foldab
     }
 
     /** Whether keys were deleted is not the question while the database is too full. */
-    private List<Observation> worthMentioning(List<Observation> unchecked) {
+    List<Observation> unchecked() {
         boolean full = Set.of(ClusterCondition.NO_SPACE, ClusterCondition.ALMOST_FULL)
                 .contains(diagnosis().condition());
-        return unchecked.stream()
+        return diagnosis().unchecked().stream()
                 .filter(each -> !full || each.subject() != Observation.Subject.DELETIONS)
                 .toList();
     }
@@ -285,14 +278,14 @@ public record AssessmentView(Assessment assessment) implements TableView, Foldab
 
     @Override
     public void lines(LineSink out) {
-        summary(false).forEach(out::line);
+        summary().forEach(out::line);
         table().writeLines(out);
         details().forEach(out::line);
     }
 
     @Override
     public void fields(LineSink out) {
-        summary(false).forEach(out::line);
+        summary().forEach(out::line);
         table().writeFields(out);
         details().forEach(out::line);
     }

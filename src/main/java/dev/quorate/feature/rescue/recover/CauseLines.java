@@ -58,6 +58,13 @@ record CauseLines(Assessment assessment) {
         return Cause.merged(causes(Rank.BACKGROUND).toList());
     }
 
+    /** The part of the background that says what could not be checked. */
+    List<String> unchecked() {
+        return Cause.merged(causes(Rank.BACKGROUND)
+                .filter(cause -> cause.kind() == Kind.START_UNCHECKED)
+                .toList());
+    }
+
     private Stream<Cause> causes(Rank rank) {
         Stream<Cause> stated = assessment.diagnosis().causes().stream().filter(cause -> rank(cause) == rank);
         return Stream.concat(

@@ -4,7 +4,6 @@ import dev.quorate.adoption.StatefulSetChoice;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.Hint;
 import dev.quorate.base.failure.OperatorException;
-import dev.quorate.base.failure.Refusal;
 import dev.quorate.base.reading.ReadScope;
 import dev.quorate.base.time.PointInTime;
 import dev.quorate.cluster.home.ClusterChoice;
@@ -23,7 +22,6 @@ import dev.quorate.kernel.command.OnProtected;
 import dev.quorate.kernel.command.ValueType;
 import dev.quorate.kernel.command.ValueTypes;
 import dev.quorate.kernel.command.Values;
-import dev.quorate.kernel.output.OutputFormat;
 import dev.quorate.session.passphrase.SudoFlags;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -119,14 +117,15 @@ record RecoverCommands(
     private void assess(Invocation invocation) throws Exception {
         Assessment assessment = clusters.with(
                 invocation, cluster -> assessments.apply(invocation).of(cluster, invocation.get(SNAPSHOT)));
-        invocation.print(new AssessmentView(assessment));
+        boolean possible = !assessment.diagnosis().healthy()
+                && !invocation.given(SNAPSHOT)
+                && new NextStep(assessment.diagnosis().options()).exists();
+        invocation.print(new AssessmentView(assessment, possible));
         if (!assessment.diagnosis().healthy()) {
-            boolean possible = !invocation.given(SNAPSHOT)
-                    && new NextStep(assessment.diagnosis().options()).exists();
             throw RepairLoop.notHealthy(
+                    invocation,
                     assessment,
-                    possible ? Hint.fix("to carry out the repair step by step, add --repair") : Hint.NONE,
-                    invocation.format() == OutputFormat.AUTO ? Refusal.DIAGNOSED : Refusal.NONE);
+                    possible ? Hint.fix("to carry out the repair step by step, add --repair") : Hint.NONE);
         }
     }
 

@@ -32,6 +32,11 @@ enum RepairEnd {
         return hint;
     }
 
+    /** Why the advice was not followed; empty if that is obvious. */
+    String explanation() {
+        return hint.isEmpty() || this == MANUAL ? "" : "Stopped: " + hint.text() + ".";
+    }
+
     String id() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

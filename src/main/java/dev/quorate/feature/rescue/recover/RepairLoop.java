@@ -23,6 +23,7 @@ import dev.quorate.kernel.command.InnerCommands;
 import dev.quorate.kernel.command.Invocation;
 import dev.quorate.kernel.guard.Confirmation;
 import dev.quorate.kernel.guard.Risk;
+import dev.quorate.session.health.MemberState;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -42,6 +43,7 @@ final class RepairLoop {
     private final Invocation invocation;
     private final InnerCommands commands;
     private final RepairTarget target;
+    private final RepairScreen screen;
     private final List<Run> runs = new ArrayList<>();
     private final List<Advice> tried = new ArrayList<>();
 
@@ -49,16 +51,16 @@ final class RepairLoop {
     private final Map<Precondition, Boolean> answers = new HashMap<>();
 
     private Assessment latest;
-    private boolean shown;
 
     /** That of the last command, until it has been reported. */
     private Optional<OperatorException> failure = Optional.empty();
 
-    private RepairLoop(Invocation invocation, InnerCommands commands, RepairTarget target, Assessment first) {
+    private RepairLoop(Invocation invocation, InnerCommands commands, RepairTarget target) throws Exception {
         this.invocation = invocation;
         this.commands = commands;
         this.target = target;
-        this.latest = first;
+        this.screen = new RepairScreen(invocation, commands);
+        this.latest = target.diagnose();
     }
 
     /** @throws OperatorException unless the cluster is healthy in the end, or a dry run has shown its step */
@@ -70,7 +72,7 @@ final class RepairLoop {
 
     private static void repairAndReport(Invocation invocation, InnerCommands commands, RepairTarget target)
             throws Exception {
-        var loop = new RepairLoop(invocation, commands, target, target.diagnose());
+        var loop = new RepairLoop(invocation, commands, target);
         RepairEnd end = RepairEnd.INTERRUPTED;
         try {
             end = loop.repair();
@@ -81,11 +83,12 @@ final class RepairLoop {
             throw loop.failure.get();
         }
         if (end != RepairEnd.HEALTHY && end != RepairEnd.DRY_RUN) {
-            throw notHealthy(loop.latest, end.hint(), Refusal.NONE);
+            throw notHealthy(invocation, loop.latest, end.hint());
         }
     }
 
-    static OperatorException notHealthy(Assessment assessment, Hint hint, Refusal kind) {
+    static OperatorException notHealthy(Invocation invocation, Assessment assessment, Hint hint) {
+        Refusal kind = invocation.showsReport() ? Refusal.DIAGNOSED : Refusal.NONE;
         return new OperatorException(
                 new Failure(assessment.evidence().cluster() + " is not healthy", hint, ExitCode.ERROR, kind));
     }
@@ -136,15 +139,27 @@ final class RepairLoop {
     }
 
     private boolean ask(Precondition precondition) {
-        show();
-        String statement = AdviceText.statement(precondition);
+        screen.beforeQuestion(latest, precondition);
         if (invocation.dryRun()) {
-            invocation.note("dry run: would ask whether " + statement);
+            invocation.note("dry run: would ask whether " + AdviceText.statement(precondition));
             return true;
         }
-        invocation.note("");
-        invocation.note("The repair depends on something that Quorate cannot check: " + statement + ".");
-        return Confirmation.isYes(invocation.readLine("Is that true? (yes/no) "));
+        List<String> members =
+                precondition.members().stream().map(this::nameOrAddress).toList();
+        return Confirmation.isYes(
+                invocation.readLine(AdviceText.question(precondition.kind(), members) + " (yes/no) "));
+    }
+
+    /** A member that has never started has no name, and the advice has only its ID. */
+    private String nameOrAddress(String name) {
+        return latest.evidence().state().stream()
+                .flatMap(state -> state.members().stream())
+                .map(MemberState::member)
+                .filter(member -> member.hexId().equals(name))
+                .flatMap(member -> member.peerUrls().stream())
+                .findFirst()
+                .map(url -> "the member at " + url)
+                .orElse(name);
     }
 
     private Optional<RepairEnd> take(Advice step) throws Exception {
@@ -204,7 +219,7 @@ final class RepairLoop {
     private Optional<RepairEnd> change(Advice step) throws Exception {
         String before = FailedRepair.fingerprint(latest.evidence());
         attempt(step, () -> {
-            if (!commands.declaration(step.command()).flags().contains(PlanHash.APPROVE)) {
+            if (!hasPlan(step)) {
                 confirm(step); // it has no plan, and may not ask by itself
             }
             commands.run(step.command());
@@ -216,12 +231,15 @@ final class RepairLoop {
             return Optional.of(RepairEnd.DECLINED);
         }
         answers.keySet().removeIf(precondition -> precondition.members().isEmpty());
-        invocation.note("");
-        invocation.note("checking the cluster again");
+        screen.changed();
         Optional<RepairEnd> end = diagnose();
         // A start can succeed for some members and report an error about another, which the next step repairs.
         boolean stuck = failure.isPresent() && before.equals(FailedRepair.fingerprint(latest.evidence()));
         return stuck ? Optional.of(RepairEnd.FAILED) : end;
+    }
+
+    private boolean hasPlan(Advice step) {
+        return commands.declaration(step.command()).flags().contains(PlanHash.APPROVE);
     }
 
     private static boolean wasStopped(OperatorException failure) {
@@ -235,11 +253,10 @@ final class RepairLoop {
     }
 
     private void attempt(Advice step, Runnable command) {
-        show();
-        invocation.note("");
-        invocation.note("step %d: %s".formatted(runs.size() + 1, step.command()));
+        screen.diagnosis(latest);
         Result result = Result.INTERRUPTED;
         try {
+            screen.step(runs.size() + 1, step, hasPlan(step));
             command.run();
             result = Result.DONE;
         } catch (OperatorException e) {
@@ -254,15 +271,7 @@ final class RepairLoop {
 
     private Optional<RepairEnd> diagnose() throws Exception {
         latest = target.diagnose();
-        shown = false;
         return Optional.empty();
-    }
-
-    private void show() {
-        if (!shown) {
-            commands.show(new AssessmentView(latest));
-            shown = true;
-        }
     }
 
     private void reportFailure() {
@@ -291,13 +300,6 @@ final class RepairLoop {
         if (end == RepairEnd.INTERRUPTED) {
             reportFailure();
         }
-        var view = new RepairView(new AssessmentView(latest), runs, remaining(), end);
-        if (commands.sharesOutput()) {
-            show();
-        } else {
-            invocation.print(view);
-        }
-        invocation.note("");
-        view.summary().forEach(invocation::note);
+        screen.end(new RepairView(new AssessmentView(latest), runs, remaining(), end));
     }
 }

@@ -2,6 +2,7 @@ package dev.quorate.feature.rescue.recover;
 
 import dev.quorate.cluster.advice.Advice;
 import dev.quorate.cluster.advice.AdviceText;
+import dev.quorate.cluster.advice.RepairOptions;
 import dev.quorate.diagnosis.result.Diagnosis;
 import dev.quorate.kernel.output.LineSink;
 import dev.quorate.kernel.output.Table;
@@ -38,7 +39,33 @@ record RepairView(AssessmentView last, List<Run> runs, List<Advice> left, Repair
         }
     }
 
-    /** What was done and what remains, for a person. */
+    /** The repairs that have ended with {@code result}. An adoption is none, unless it went wrong. */
+    List<String> commands(Result result) {
+        return runs.stream()
+                .filter(run -> run.result() == result)
+                .filter(run ->
+                        result != Result.DONE || run.step().afterAdoption().isEmpty())
+                .map(run -> run.step().command())
+                .toList();
+    }
+
+    /** The advice of the last diagnosis, from the option that the operator's answers lead to. */
+    RepairOptions options() {
+        return last.assessment().diagnosis().options().beginningWith(left).mapSteps(this::asOfNow);
+    }
+
+    /** The last diagnosis may be older than the adoption. */
+    private Advice asOfNow(Advice step) {
+        return adopted() && !step.target().isOutdated() ? step.afterAdoption().orElse(step) : step;
+    }
+
+    private boolean adopted() {
+        return runs.stream()
+                .anyMatch(run -> run.result() == Result.DONE
+                        && run.step().afterAdoption().isPresent());
+    }
+
+    /** What was done and what remains, for a log. */
     List<String> summary() {
         List<String> lines = new ArrayList<>();
         runs.forEach(run -> lines.add(run.result().id() + ": " + run.step().command()));
@@ -54,16 +81,12 @@ record RepairView(AssessmentView last, List<Run> runs, List<Advice> left, Repair
             return "unknown, because the cluster was not checked again";
         }
         Diagnosis diagnosis = last.assessment().diagnosis();
-        boolean adopted = runs.stream()
-                .anyMatch(run -> run.result() == Result.DONE
-                        && run.step().afterAdoption().isPresent());
-
         if (left.isEmpty()) {
             return diagnosis.healthy() ? "nothing" : diagnosis.verdict();
         }
         return left.stream()
                 .flatMap(step -> step.afterAdoption()
-                        .map(later -> adopted ? Stream.of(later) : Stream.of(step, later))
+                        .map(later -> adopted() ? Stream.of(later) : Stream.of(step, later))
                         .orElseGet(() -> Stream.of(step)))
                 .map(step -> step.conditional() && !step.isManual()
                         ? "%s (%s)".formatted(step.command(), new AdviceText(step).condition())

@@ -18,7 +18,7 @@ class AdviceLinesTest {
         RepairOptions advice = RepairOptions.of(target.advise(Action.REPLACE_MEMBER, List.of("etcd3")))
                 .or(target.advise(Action.REBUILD_MEMBER, List.of("etcd3")));
 
-        assertThat(AdviceLines.of(advice, false))
+        assertThat(AdviceLines.of(advice))
                 .filteredOn(line -> !line.startsWith(" "))
                 .containsExactly(
                         "do: cluster adopt etcd --hosts 10.0.0.1", "or: (after the adoption) recover member etcd3");
@@ -32,9 +32,9 @@ class AdviceLinesTest {
                         target.advise(Action.CLEAR_DATA, List.of("a")).onlyIf(Precondition.Kind.RESTORE_WANTED),
                         target.advise(Action.RESTORE_MEMBER, List.of("a"), "etcdutl snapshot restore"));
 
-        assertThat(String.join("\n", AdviceLines.of(advice, true)))
+        assertThat(String.join("\n", AdviceLines.report(advice).lines(false)))
                 .contains("a procedure of 2 manual steps")
                 .doesNotContain("etcdutl");
-        assertThat(String.join("\n", AdviceLines.of(advice, false))).contains("$ etcdutl snapshot restore");
+        assertThat(String.join("\n", AdviceLines.of(advice))).contains("$ etcdutl snapshot restore");
     }
 }
