@@ -1,5 +1,6 @@
 package dev.quorate.session.health;
 
+import java.util.stream.Stream;
 import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.base.files.AtomicFile;
 import dev.quorate.base.files.PrivateFiles;
@@ -69,21 +70,24 @@ public final class SizeLog {
      * written.
      */
     public void add(ClusterState state) {
-        Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
+        present(state).filter(entry -> !isRecent(state.clusterId(), entry.time())).ifPresent(entry -> write(file(state.clusterId()), entry));
+}
+
+/** The entries of the cluster, followed by {@code state}, because the last of them can be five minutes old. */
+public List<Entry> upTo(ClusterState state) { return Stream.concat(of(state.clusterId()).stream(), present(state).stream()).toList(); }
+
+private Optional<Entry> present(ClusterState state) {
+Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
         List<EndpointStatus> statuses = state.members().stream()
                 .flatMap(member -> member.status().stream())
                 .toList();
         Optional<EndpointStatus> largest = statuses.stream().max(Comparator.comparingLong(EndpointStatus::dbSize));
-        if (largest.isEmpty() || isRecent(state.clusterId(), now)) {
-            return;
-        }
+        
         long revision = statuses.stream()
                 .mapToLong(status -> status.header().revision())
                 .max()
                 .orElse(0);
-        write(
-                file(state.clusterId()),
-                new Entry(now, revision, largest.get().dbSize(), largest.get().dbSizeInUse()));
+        return largest.map(status -> new Entry(now, revision, status.dbSize(), status.dbSizeInUse()));
     }
 
     private static void write(Path file, Entry entry) {

@@ -1,5 +1,8 @@
 package dev.quorate.feature.admin.space;
 
+import dev.quorate.adapter.etcd.Alarm;
+import dev.quorate.base.time.Sleeper;
+import dev.quorate.session.health.ClusterState;
 import dev.quorate.change.runner.ApiOperationRunner;
 import dev.quorate.change.view.PlanHash;
 import dev.quorate.kernel.command.CommandGroup;
@@ -39,7 +42,7 @@ record DefragCommands(
 
                         With --rolling, the plan is shown first. The leader transfers its leadership before it is defragmented. Each member must catch up before the next member starts. Quorate refuses to defragment a member if its disk has no room for the new file, if the cluster would lose its quorum, or if defragmentation can corrupt data in its version of etcd.
 
-                        Members with 10% free space or less are skipped. Use --when to specify another rule. A rule can compare fragmented and full (in %), and free, used and size (in kB, MB, GB, KiB, MiB or GiB). Combine comparisons with &&, || and parentheses. Space freed by a compaction is counted only after the next write.
+                        Members with 10% free space or less are skipped. Use --when to specify another rule. A rule can compare fragmented and full (in %), and free, used and size (in kB, MB, GB, KiB, MiB or GiB). Combine comparisons with &&, || and parentheses. etcd counts the space freed by a compaction only after further writes, so Quorate first grants and revokes two empty leases. A dry run does not, and may show less free space.
 
                           defrag --rolling --dry-run
                           defrag --when 'fragmented > 40% || free > 200MiB'
@@ -51,8 +54,7 @@ record DefragCommands(
 
     private void defragment(Invocation invocation) throws Exception {
         if (invocation.get(ROLLING) || invocation.get(WHEN).isPresent()) {
-            DefragRule rule = invocation.get(WHEN).orElse(DefragRule.DEFAULT);
-            operations.get().run(invocation, new DefragmentCluster(policies.policy(invocation, survey.state(), rule)));
+            rolling(invocation);
             return;
         }
         PlanHash.requireNone(invocation, ROLLING);
@@ -64,4 +66,11 @@ record DefragCommands(
         invocation.print(new DefragView(done));
         done.report(invocation);
     }
+
+private void rolling(Invocation invocation) throws Exception {
+ClusterState state = survey.state();
+DefragRule rule = new SizeRefresh(survey.connections().client().leases(), Sleeper.real())
+.prepare(invocation, state.raised(Alarm.Type.NOSPACE), invocation.get(WHEN).orElse(DefragRule.DEFAULT));
+operations.get().run(invocation, new DefragmentCluster(policies.policy(invocation, state, rule)));
+}
 }

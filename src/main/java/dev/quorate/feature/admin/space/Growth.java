@@ -52,11 +52,10 @@ record Growth(SizeLog.Entry since, SizeLog.Entry now) {
 
     String text() {
         long bytes = bytesPerDay();
-        return "the database %s %s and gains %,d revisions per day, measured since %s"
-                .formatted(
-                        bytes < 0 ? "shrinks by" : "grows by",
-                        ByteSize.text(Math.abs(bytes)),
-                        revisionsPerDay(),
-                        since.time());
+        if (bytes < 0) {
+// A compaction frees space at once, so this is no rate.
+return "the database uses %s less than at %s".formatted(ByteSize.text(since.inUse() - now.inUse()), since.time());
+}
+return "the database grows by %s and gains %,d revisions per day, measured since %s".formatted(ByteSize.text(bytes), revisionsPerDay(), since.time());
     }
 }

@@ -79,7 +79,7 @@ record SpaceSurvey(Sessions sessions, Connections connections, SizeLog sizes) {
                 stored -> SpaceReport.historyBytes(members, leases, stored).isPresent();
         KeySample keys =
                 permitted(client -> KeySample.of(client.keys(), hasMuchHistory)).orElse(KeySample.NONE);
-        return new SpaceReport(state, members, silent, keys, leases, Growth.of(sizes.of(state.clusterId())));
+        return new SpaceReport(state, members, silent, keys, leases, Growth.of(sizes.upTo(state)));
     }
 
     /** Asks the cluster; empty if that fails, for example because the user may not read all keys or there is no quorum. */
