@@ -1,5 +1,6 @@
 package dev.quorate.feature.admin.member;
 
+import dev.quorate.session.Sessions;
 import dev.quorate.adapter.etcd.EndpointStatus;
 import dev.quorate.adapter.etcd.EtcdVersion;
 import dev.quorate.adapter.etcd.MemberList;
@@ -23,7 +24,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** The commands {@code member …}. */
-record MemberCommands(Connections connections, boolean asEtcdctl, ManualStart start, RemovedMember file)
+record MemberCommands(Sessions sessions, Connections connections, boolean asEtcdctl, ManualStart start, RemovedMember file)
         implements CommandGroup {
 
     private static final String GROUP = "Membership";
@@ -108,7 +109,7 @@ record MemberCommands(Connections connections, boolean asEtcdctl, ManualStart st
     private void add(Invocation invocation) throws Exception {
         PeerUrls urls = PeerUrls.parse(invocation.get(PEER_URLS));
         boolean learner = invocation.get(LEARNER);
-        new VoteGuard(connections).beforeAdding(invocation, invocation.get(NEW_NAME), learner, urls);
+        new VoteGuard(connections).beforeAdding(invocation, invocation.get(NEW_NAME), learner, urls, sessions.atPrompt());
         Compat release = asEtcdctl && learner ? releaseOfServers() : Compat.AUTO;
         var added = new MemberAddedView(
                 connected().change(() -> membership().add(urls, learner)),

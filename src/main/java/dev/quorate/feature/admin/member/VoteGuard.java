@@ -24,8 +24,12 @@ import java.util.Optional;
  */
 record VoteGuard(Connections connections) {
 
-    /** Checks the quorum, because a new voter counts from the moment it is added, whether it ever starts or not. */
-    void beforeAdding(Invocation invocation, String name, boolean learner, PeerUrls urls) throws InterruptedException {
+    /**
+ * Checks the quorum, because a new voter counts from the moment it is added, whether it ever starts or not.
+ *
+ * @param atPrompt whether to ask also if the cluster keeps its quorum, but could no longer lose a member
+ */
+void beforeAdding(Invocation invocation, String name, boolean learner, PeerUrls urls, boolean atPrompt) throws InterruptedException {
         Optional<ClusterState> state = probed();
         state.ifPresent(seen -> refuseTaken(urls, seen, 0));
         if (state.isEmpty() || learner || !invocation.interactive()) {
@@ -33,13 +37,13 @@ record VoteGuard(Connections connections) {
         }
         Quorum now = state.get().votes();
         Quorum after = QuorumPolicy.mayJoin(state.get(), false).votes();
-        if (now.survives(after)) {
-            invocation.note("Until " + name + " has started, " + counted(after));
-            return;
-        }
-        String consequence = "Until " + name + " has started, " + counted(after)
-                + " It will not accept writes during that time. To avoid this, use --learner.";
-        new Confirmation(invocation).of(new Risk.Loss(consequence, name));
+        String consequence = "Until " + name + " has started, " + counted(after);
+String safer = " To avoid this, use --learner.";
+if (!now.survives(after)) {
+new Confirmation(invocation).of(new Risk.Loss(consequence + " It will not accept writes during that time." + safer, name));
+} else if (atPrompt && now.tolerance() > 0 && after.tolerance() == 0) {
+new Confirmation(invocation).of(new Risk.Disruption(consequence + safer));
+} else { invocation.note(consequence); }
     }
 
     /**

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * Compacts the history up to a given revision, or to one that is computed from how much history to keep. If neither is given
  * at a prompt, the error message names the newest revision.
  */
-record Compaction(Connections connections, Sessions sessions, SizeLog sizes) {
+record Compaction(Connections connections, Sessions sessions, SizeLog sizes, CompactionGuard guard) {
 
     static final Argument<Optional<Long>> REVISION = Argument.optional(
             "revision",
@@ -39,7 +39,7 @@ record Compaction(Connections connections, Sessions sessions, SizeLog sizes) {
             Flag.bool("physical", "wait until the old revisions have been removed from the database");
 
     static final String DETAILS = """
-            After a compaction, old values of keys can no longer be read. Current values are kept. The space becomes available for new data, but the database file does not shrink until you run defrag.
+            After a compaction, old values of keys can no longer be read. Current values are kept. The space becomes available for new data, but the database file does not shrink until you run defrag. At the prompt, Quorate asks for confirmation.
 
               compaction 5000          # revision 5000 is the oldest to keep
               compaction --keep 1000   # keeps the newest 1000 revisions
@@ -93,7 +93,7 @@ record Compaction(Connections connections, Sessions sessions, SizeLog sizes) {
     void run(Invocation invocation) throws InterruptedException {
         requireOneExtent(invocation);
         Optional<Long> named = invocation.get(REVISION);
-        if (named.isPresent()) {
+        if (named.isPresent()) { guard.before(invocation, named.get());
             invocation.print(compact(named.get(), invocation.get(PHYSICAL)));
             return;
         }
@@ -106,7 +106,7 @@ record Compaction(Connections connections, Sessions sessions, SizeLog sizes) {
             invocation.note("would compact up to revision " + revision);
             return;
         }
-        compactUnlessDone(invocation, revision);
+        guard.before(invocation, revision); compactUnlessDone(invocation, revision);
     }
 
     private CompactionView compact(long revision, boolean physical) {

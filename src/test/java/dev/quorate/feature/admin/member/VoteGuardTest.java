@@ -164,17 +164,24 @@ class VoteGuardTest {
     void asksBeforeAnAddedVoterHaltsTheCluster() {
         FakeInvocation invocation = line().atTerminal().typing("no");
 
-        assertThatThrownBy(() -> guard().beforeAdding(invocation, "etcd5", false, ELSEWHERE))
+        assertThatThrownBy(() -> guard().beforeAdding(invocation, "etcd5", false, ELSEWHERE, false))
                 .hasMessage("nothing was changed");
         assertThat(invocation.notes().getFirst())
                 .contains("2 of 4 voting members will be healthy (3 needed), so the cluster will have NO QUORUM");
     }
 
-    @Test
+    @Test void asksOnlyAtThePromptBeforeAnAddedVoterEndsTheTolerance() {
+cluster.answering("m3", 3, 1, 9);
+
+assertThatThrownBy(() -> guard().beforeAdding(line().atTerminal().typing("no"), "etcd5", false, ELSEWHERE, true)).hasMessage("nothing was changed");
+assertThatCode(() -> guard().beforeAdding(line().atTerminal().typing("no"), "etcd5", false, ELSEWHERE, false)).doesNotThrowAnyException();
+}
+
+@Test
     void letsALearnerIn() {
         FakeInvocation invocation = line().atTerminal();
 
-        assertThatCode(() -> guard().beforeAdding(invocation, "etcd5", true, ELSEWHERE))
+        assertThatCode(() -> guard().beforeAdding(invocation, "etcd5", true, ELSEWHERE, false))
                 .doesNotThrowAnyException();
     }
 
@@ -218,7 +225,7 @@ class VoteGuardTest {
 
         assertThatThrownBy(() -> guard().beforeUpdating(line(), 2, taken))
                 .hasMessage("https://PEER1:2380 is already the peer URL of etcd1; nothing was changed");
-        assertThatThrownBy(() -> guard().beforeAdding(line(), "etcd5", true, taken))
+        assertThatThrownBy(() -> guard().beforeAdding(line(), "etcd5", true, taken, false))
                 .hasMessage("https://PEER1:2380 is already the peer URL of etcd1; nothing was changed");
     }
 

@@ -1,5 +1,10 @@
 package dev.quorate.feature.data.kv;
 
+import java.util.List;
+import dev.quorate.session.SettingValues;
+import dev.quorate.session.ContextStore;
+import java.util.Map;
+import dev.quorate.session.SessionResolver;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -91,7 +96,9 @@ class CompactionIT {
             Program program = new Program(home)
                     .withEndpoints(etcd.endpoints().getFirst().text())
                     .withTimeouts("30s", "60s");
-            program.scriptSucceeds("put a 1; put a 2; user add root:pw; auth enable");
+            program.scriptSucceeds("put a 1; put a 2");
+asksAtThePrompt(etcd);
+program.scriptSucceeds("user add root:pw; auth enable");
             EtcdSettings root = etcd.longTimeoutSettings().withCredentials(new EtcdSettings.Credentials("root", "pw"));
             EtcdSettings hurried =
                     root.withTimeouts(new EtcdSettings.Timeouts(Duration.ofMillis(1), Duration.ofMinutes(1)));
@@ -143,4 +150,19 @@ class CompactionIT {
         invocation.command().handler().run(invocation);
         return invocation;
     }
+
+private void asksAtThePrompt(EtcdCluster etcd) {
+StateDirectory state = new StateDirectory(home);
+var resolver = new SessionResolver(Map.of("ETCDCTL_ENDPOINTS", etcd.endpoints().getFirst().text(), "ETCDCTL_DIAL_TIMEOUT", "30s"), new ContextStore(state));
+Sessions sessions = new Sessions(resolver.forConsole(SettingValues.NONE));
+try (Connections connections = new Connections(sessions, new GrpcClients())) {
+var commands = new KvCommands(connections, sessions, new SizeLog(state, clock), new UndoJournal(state, sessions, clock), false);
+for (String extent : List.of("3", "--keep=1")) {
+var declining = new FakeInvocation(Lines.bind(commands, "compaction", extent), OutputFormat.SIMPLE).atTerminal().typing("no");
+
+assertThatThrownBy(() -> declining.command().handler().run(declining)).hasMessage("nothing was changed");
+assertThat(String.join(" ", declining.notes())).contains("All history", "kv revert --last");
+}
+}
+}
 }
