@@ -28,7 +28,7 @@ final class HostHelp {
           on etcd1,etcd2 --rolling 'df -h /'""";
 
     static final String LOGS = """
-        Times are in UTC, according to each host's clock. The log of a static pod is read from the kubelet's files. If your user is not allowed to read those files or the journal, Quorate tries again with sudo on the hosts of members; for other hosts, and with -f, add --sudo. With -f, Quorate reconnects to a host that becomes unreachable, and continues after its last entry.
+        Times are in UTC, according to each host's clock. A terminal shows the level and the message of each entry; --full and pipes get etcd's own lines. The log of a static pod is read from the kubelet's files. If your user is not allowed to read those files or the journal, Quorate tries again with sudo on the hosts of members; for other hosts, and with -f, add --sudo. With -f, Quorate reconnects to a host that becomes unreachable, and continues after its last entry.
 
         Examples:
           host logs --since 10m

@@ -128,7 +128,7 @@ record Journals(Invocation invocation, List<Host> hosts, List<Host> withSudo) {
     /** Follows the journals until interrupted, or until every host has failed. */
     void follow(Request request, int width) throws InterruptedException {
         JournalMerger merging =
-                new JournalMerger(entries -> invocation.print(new LogsView(entries, nameWidth(), true)));
+                new JournalMerger(entries -> invocation.print(new LogsView(entries, nameWidth(), true, invocation.mayShorten())));
         int all = Math.max(width, hosts.size());
         List<HostReply<Integer>> answers = merging.during(() -> HostReplies.ofHosts(
                 hosts, all, host -> new JournalTail(host, request, merging, invocation::note).run()));
@@ -137,7 +137,7 @@ record Journals(Invocation invocation, List<Host> hosts, List<Host> withSudo) {
 
     /** The entries without explanations. */
     View plain(List<LogEntry> entries) {
-        return new LogsView(entries, nameWidth(), false);
+        return new LogsView(entries, nameWidth(), false, invocation.mayShorten());
     }
 
     private int nameWidth() {

@@ -11,8 +11,9 @@ import java.util.List;
  *
  * @param width the length of the longest host name
  * @param live whether the journals are followed
+ * @param brief whether to show the level and the message in place of the line that etcd has written
  */
-record LogsView(List<LogEntry> rows, int width, boolean live) implements RowView<LogEntry> {
+record LogsView(List<LogEntry> rows, int width, boolean live, boolean brief) implements RowView<LogEntry> {
 
     private static final int MILLISECONDS = "2026-11-20T13:46:57.123".length();
 
@@ -27,9 +28,13 @@ record LogsView(List<LogEntry> rows, int width, boolean live) implements RowView
 
     @Override
     public void lines(LineSink out) {
-        rows.forEach(entry -> out.line(time(entry) + "  " + entry.host()
-                + " ".repeat(width - entry.host().length()) + "  " + entry.message()));
-    }
+        for (LogEntry entry : rows) {
+String origin = time(entry) + "  " + entry.host() + " ".repeat(width - entry.host().length()) + "  ";
+if (brief) {
+ShownMessage shown = ShownMessage.of(entry.message());
+"%s%-5s  %s".formatted(origin, shown.level(), shown.text()).lines().forEach(out::words);
+} else { out.line(origin + entry.message()); }
+} }
 
     private static String time(LogEntry entry) {
         return entry.time().substring(0, MILLISECONDS).replace('T', ' ');

@@ -34,7 +34,7 @@ class LogEntryTest {
         StringBuilder written = new StringBuilder();
         LineSink sink = bytes -> written.append(new String(bytes, StandardCharsets.UTF_8));
 
-        new LogsView(entries, 5, false).lines(sink);
+        new LogsView(entries, 5, false, false).lines(sink);
 
         assertThat(written).hasToString("2026-11-20 13:46:57.123  a      one\n2026-11-20 13:46:57.223  etcd1  two\n");
     }
