@@ -1,5 +1,6 @@
 package dev.quorate.backup.snapshot;
 
+import dev.quorate.base.time.DurationText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -41,4 +42,7 @@ public record Retention(int newest, Duration age) {
         }
         return expired;
     }
+
+/** What is kept, for a message. */
+public String text() { return "the newest " + newest + (age.isPositive() ? ", and all of the last " + DurationText.text(age) : ""); }
 }

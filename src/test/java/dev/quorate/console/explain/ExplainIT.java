@@ -110,7 +110,7 @@ class ExplainIT {
                         .runScript("lease keep-alive 1f --once --dry-run")
                         .error()
                         .getFirst())
-                .contains("stopped before the first change, which is to renew the lease 1f");
+                .contains("first change would be to renew the lease 1f");
     }
 
     @Test

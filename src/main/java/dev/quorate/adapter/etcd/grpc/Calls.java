@@ -75,7 +75,7 @@ record Calls(
     <Q> void refuseInDryRun(Rpc<Q, ?> rpc, Q request) {
         TracedRequests.withhold(rpc, request);
         if (settings.readOnly()) {
-            String what = "dry run: stopped before the first change, which is to "
+            String what = "dry run: this command's first change would be to "
                     + new RequestDescription((MessageOrBuilder) request).of(rpc.name());
             throw new OperatorException(new Failure(what, Hint.NONE, ExitCode.INVALID_INPUT, Refusal.DRY_RUN));
         }

@@ -1,5 +1,6 @@
 package dev.quorate.feature.admin.access;
 
+import dev.quorate.kernel.output.OutputFormat;
 import dev.quorate.adapter.etcd.Access;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandGroup;
@@ -16,7 +17,9 @@ public record AccessCommands(Connections connections) implements CommandGroup {
             Argument.required("right", ValueTypes.choice(Right.class), "type of access to check");
     private static final PermittedKeys KEYS = PermittedKeys.named("checks");
 
-    @Override
+    private static final String NOT_ENFORCED = "authentication is disabled, so every client has full access; this answer applies once it is enabled";
+
+@Override
     public List<CommandSpec> commands() {
         return List.of(AccessWords.command(
                         "access can", "Checks whether a user may read or write keys, and shows which role allows it")
@@ -36,10 +39,10 @@ public record AccessCommands(Connections connections) implements CommandGroup {
         var query = new AccessQuery(invocation.get(AccessWords.USER), invocation.get(RIGHT), KEYS.of(invocation));
         AccessDecision decision = AccessDecision.on(query, access);
         if (decision.idle()) {
-            invocation.note(
-                    "authentication is disabled, so every client has full access; this answer applies once it is enabled");
+            invocation.note(NOT_ENFORCED);
         }
-        invocation.print(new AccessDecisionView(decision));
-        decision.requireAllowed();
+        var view = new AccessDecisionView(decision);
+if (invocation.format() == OutputFormat.AUTO) { decision.requireAllowed(view.why()); }
+invocation.print(view); decision.requireAllowed("");
     }
 }

@@ -67,14 +67,17 @@ record AccessDecision(
         }
     }
 
-    /** @throws OperatorException if it is refused, so that scripts can use the exit status */
-    void requireAllowed() {
+    /**
+ * @param why ends the message if that is the only answer, as at a terminal
+ * @throws OperatorException if it is refused, so that scripts can use the exit status
+ */
+void requireAllowed(String why) {
         if (allowed) {
             return;
         }
         String role = roles.isEmpty() ? "ROLE" : roles.getFirst();
         String hint = "to allow the access, run: role grant-permission " + role + " "
                 + query.right().verb() + " KEY";
-        throw OperatorException.of(ExitCode.ERROR, query.user() + " is not allowed to " + query.deed(), hint);
+        throw OperatorException.of(ExitCode.ERROR, query.user() + " is not allowed to " + query.deed() + why, hint);
     }
 }

@@ -1,5 +1,7 @@
 package dev.quorate.feature.admin.access;
 
+import dev.quorate.session.SettingName;
+import dev.quorate.session.Session;
 import dev.quorate.adapter.etcd.EtcdClientFactory;
 import dev.quorate.feature.Feature;
 import dev.quorate.feature.SharedServices;
@@ -23,14 +25,20 @@ public record AccessFeature(SharedServices shared, List<String> watchdog) implem
         return List.of(
                 new AuthCommands(
                         shared.connections(),
-                        new AuthGuard(shared.sessions(), shared.connections(), shared.clients(), watchdog),
+                        new AuthGuard(shared.sessions(), shared.connections(), shared.clients(), watchdog, this::logInAsRoot),
                         notice::beforeEnabling),
                 new UserCommands(shared.connections(), notice, EtcdctlMode.isOn(shared.environment())),
                 new RoleCommands(shared.connections()),
                 new AccessCommands(shared.connections()));
     }
 
-    /** Does the work of the process that {@code watchdog} starts. */
+    private void logInAsRoot(String password) {
+Session root = shared.resolver().with(shared.sessions().standing(), SettingName.USER, RootUser.NAME);
+shared.connections().rememberPassword(root, password);
+shared.sessions().change(root);
+}
+
+/** Does the work of the process that {@code watchdog} starts. */
     public static void runWatchdog(EtcdClientFactory clients, InputStream fromConsole, OutputStream toConsole)
             throws IOException, InterruptedException {
         AuthWatchdog.serve(clients, fromConsole, toConsole);

@@ -71,8 +71,13 @@ record RoleView(String role, Permissions permissions) implements View {
                 .toList();
     }
 
-    @Override
+    @Override public boolean tabular() { return !role.equals(ROOT) && !permissions.permissions().isEmpty(); }
+
+@Override
     public void lines(LineSink out) {
+if (out.decodes() && !tabular()) {
+out.line("Role " + role + (role.equals(ROOT) ? " may do everything" : " has no permissions"));
+return; }
         out.line("Role " + role);
         out.line("KV Read:");
         lines(Permission.Type.READ, out);

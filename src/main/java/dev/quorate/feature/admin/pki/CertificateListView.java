@@ -24,6 +24,8 @@ import java.util.stream.Stream;
  */
 record CertificateListView(List<Row> rows, Instant now, Set<String> pending) implements TableView, Foldable {
 
+private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "::1", "0:0:0:0:0:0:0:1");
+
     /**
      * @param name in the store, or that of the member that serves it
      * @param profile its profile, or the role in which it is served
@@ -43,7 +45,14 @@ record CertificateListView(List<Row> rows, Instant now, Set<String> pending) imp
             return certificate.names().stream().map(form).toList();
         }
 
-        private String authority() {
+        /** Nearly every certificate has the loopback names, so they are shown only if it has no other. */
+private List<String> ownNames() {
+List<String> all = names(AlternativeName::value);
+List<String> own = all.stream().filter(name -> !LOOPBACK.contains(name)).toList();
+return own.isEmpty() ? all : own;
+}
+
+private String authority() {
             return certificate.issuer().commonName().orElseGet(certificate.issuer()::toString);
         }
     }
@@ -105,14 +114,18 @@ record CertificateListView(List<Row> rows, Instant now, Set<String> pending) imp
 
     /** Without empty columns, and without the subject, the key, the serial number and the paths, which {@code -w table} has. */
     @Override
-    public Table forPerson(Table table) {
+    public Table forPerson(Table table) { return summary(Row::ownNames); }
+
+@Override public Table inFull(Table table) { return summary(row -> row.names(AlternativeName::value)); }
+
+private Table summary(Function<Row, List<String>> hosts) {
         if (rows.isEmpty()) {
             return Table.leftAligned(List.of(), List.of());
         }
         List<String> issuers = rows.stream().map(Row::authority).distinct().toList();
         RowLayout<Row> layout = new RowLayout<Row>().text("name", Row::name).text("profile", Row::profile);
         if (rows.stream().anyMatch(row -> !row.certificate().names().isEmpty())) {
-            layout = layout.texts("hosts (sans)", ", ", row -> row.names(AlternativeName::value));
+            layout = layout.texts("hosts (sans)", ", ", hosts);
         }
         layout = layout.number("days left", row -> row.certificate().validity().daysLeft(now))
                 .text("state", Row::state);

@@ -1,5 +1,6 @@
 package dev.quorate.feature.admin.pki;
 
+import java.util.Set;
 import dev.quorate.cluster.node.UsableHints;
 import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.model.spec.ClusterSpec;
@@ -16,7 +17,12 @@ final class RevocationAdvice {
 
     private RevocationAdvice() {}
 
-    /** @param cluster empty if the PKI belongs to no known cluster */
+    /** An empty list matters only to members that already read the list. */
+static List<String> afterRefresh(Path list, Optional<ClusterSpec> cluster, Set<String> revoked) {
+return revoked.isEmpty() && cluster.filter(RevocationAdvice::readsList).isEmpty() ? List.of("no certificate has been revoked, so the list is empty") : of(list, cluster);
+}
+
+/** @param cluster empty if the PKI belongs to no known cluster */
     static List<String> of(Path list, Optional<ClusterSpec> cluster) {
         String copy = "copy %s to each member's %s".formatted(list, OPTION);
         if (cluster.isEmpty()) {
@@ -26,9 +32,7 @@ final class RevocationAdvice {
                             .formatted(OPTION));
         }
         ConfigurationSpec configuration = cluster.get().configuration();
-        if (hasOption(configuration.options())
-                || cluster.get().members().stream()
-                        .allMatch(member -> hasOption(member.overrides().options()))) {
+        if (readsList(cluster.get())) {
             return List.of(copy);
         }
         boolean yaml = configuration.form() == ConfigurationSpec.Form.YAML;
@@ -46,4 +50,6 @@ final class RevocationAdvice {
     private static boolean hasOption(Map<Setting, String> options) {
         return options.keySet().stream().anyMatch(setting -> setting.flag().equals(OPTION));
     }
+
+private static boolean readsList(ClusterSpec cluster) { return hasOption(cluster.configuration().options()) || cluster.members().stream().allMatch(member -> hasOption(member.overrides().options())); }
 }

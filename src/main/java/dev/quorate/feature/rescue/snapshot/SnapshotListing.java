@@ -1,5 +1,7 @@
 package dev.quorate.feature.rescue.snapshot;
 
+import dev.quorate.backup.snapshot.LocalStorage;
+import dev.quorate.cluster.home.ClusterDirectory;
 import dev.quorate.backup.destination.BackupDestination;
 import dev.quorate.backup.destination.ContinuousBackups;
 import dev.quorate.backup.destination.DestinationSurvey;
@@ -44,6 +46,7 @@ record SnapshotListing(ContinuousBackups backups) {
             ScheduledSnapshots scheduled = backups.locations().scheduled();
             scheduled.problems().forEach(problem -> invocation.note("warning: " + problem));
             snapshots.addAll(scheduled.found());
+savedElsewhere().filter(found -> snapshots.stream().map(SnapshotLocations.Found::location).noneMatch(found.location()::equals)).ifPresent(snapshots::add);
             snapshots.sort(Comparator.comparing(SnapshotLocations.Found::snapshot, StoredSnapshot.NEWEST_FIRST));
             for (String known : backups.known().all()) {
                 caption.addAll(known.equals(storage.location("")) ? List.of() : spansOf(known));
@@ -106,4 +109,10 @@ record SnapshotListing(ContinuousBackups backups) {
                     + e.failure().what());
         }
     }
+
+private Optional<SnapshotLocations.Found> savedElsewhere() {
+return backups.locations().directoryPath().sessions().current().cluster()
+.flatMap(name -> new SavedElsewhere(new ClusterDirectory(backups.stateDirectory().cluster(name))).stillOf(name))
+.map(found -> new SnapshotLocations.Found(new LocalStorage(found.file().resolveSibling("")), found));
+}
 }

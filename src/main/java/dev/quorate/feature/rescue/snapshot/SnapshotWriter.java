@@ -1,5 +1,6 @@
 package dev.quorate.feature.rescue.snapshot;
 
+import dev.quorate.kernel.output.ByteSize;
 import dev.quorate.backup.snapshot.SnapshotCompression;
 import dev.quorate.backup.snapshot.WorkDirectory;
 import dev.quorate.base.failure.OperatorException;
@@ -108,7 +109,8 @@ record SnapshotWriter(
 
         @Override
         public void lines(LineSink out) {
-            out.line("Snapshot saved at " + file);
+            if (out.decodes()) { out.line("Snapshot saved at %s (%s of data)", file, ByteSize.text(saved.size())); return; }
+out.line("Snapshot saved at " + file);
             if (!saved.storageVersion().isEmpty() && out.compat() != Compat.V3_5) {
                 out.line("Server version " + saved.storageVersion());
             }

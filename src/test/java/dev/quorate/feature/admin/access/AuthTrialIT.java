@@ -95,7 +95,7 @@ class AuthTrialIT {
             Values values = Lines.bind(
                     new AuthCommands(
                                     connections,
-                                    new AuthGuard(sessions, connections, CLIENTS, List.of("false")),
+                                    new AuthGuard(sessions, connections, CLIENTS, List.of("false"), _ -> {}),
                                     _ -> {})
                             .commands(),
                     Stream.concat(Stream.of("auth", "enable"), Stream.of(flags)).toList());

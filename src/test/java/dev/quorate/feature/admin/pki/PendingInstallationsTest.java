@@ -48,7 +48,7 @@ class PendingInstallationsTest {
         "pki import PKI/etcd1-peer.crt PKI/etcd1-peer.key --name etcd1-server, pki renew --install",
         "pki init --replace, only on this machine",
         "pki revoke client, to every host",
-        "pki crl, to every host"
+        "pki crl, no certificate has been revoked"
     })
     void aChangeOnThisMachineEndsWithWhatTheHostsNeed(String command, String advice) {
         assertThat(run(command).notes()).last().asString().contains(advice);
