@@ -361,18 +361,19 @@ _quorate_at() { # what may stand at a place among the command words
         ;;
     status)
         flags=(--live)
+        kinds=('1=live')
         ;;
     doctor)
         flags=(--period --no-hosts --measure-disk --mute --sudo-password-file --sudo-password-env)
-        kinds=('--period=' '--mute=:degraded damaged-member partly-hidden member-tls-failed serves-on-full-disk writes-hang writes-slow no-space disk-full corrupt locked-out certificates-expired certificates-rejected network-split mixed-versions slow-disk overloaded misconfigured cannot-start moved leaderless stopped rolled-back no-quorum login-needs-quorum quorum-lost all-damaged data-lost older-data replaced-data disk-missing split recovering not-created never-formed not-adopted removed new-cluster unreadable not-permitted unanswered tls-failed unknown almost-full clock-wrong force-new-cluster-flag votes-differ joining at-risk peer-unreachable client-port-closed unverified load client-paths quorum-margin cluster-id member-list unstarted-member wildcard-client-url learner even-voters not-ready raft-lag unfinished-operation settings quota database-growth fragmentation history no-backup backup-age continuous-backup v2-keys snapshot-schedule unused-leases certificate-expiry refused-clients patroni-paused client-no-tls peer-no-tls known-bug downgrade metrics-unreadable slow-fsync slow-commit slow-peer slow-requests failed-proposals failed-requests peer-send-failures leader-changes auth-revision open-files host-unreachable disk-space host-clock stray-files temporary-storage container-volume empty-start repair drift measured-disk' '--sudo-password-file=file' '--sudo-password-env=')
+        kinds=('--period=' '--mute=:degraded damaged-member partly-hidden member-tls-failed serves-on-full-disk writes-hang writes-slow no-space disk-full corrupt locked-out certificates-expired certificates-rejected network-split mixed-versions slow-disk overloaded misconfigured cannot-start moved leaderless stopped rolled-back no-quorum login-needs-quorum quorum-lost all-damaged data-lost older-data replaced-data disk-missing split recovering not-created never-formed not-adopted removed new-cluster unreadable not-permitted unanswered tls-failed unknown almost-full clock-wrong force-new-cluster-flag votes-differ joining at-risk peer-unreachable client-port-closed unverified load client-paths quorum-margin cluster-id member-list unstarted-member wildcard-client-url learner even-voters not-ready raft-lag unfinished-operation settings quota database-growth fragmentation history no-backup backup-age continuous-backup v2-keys snapshot-schedule unused-leases certificate-expiry refused-clients patroni-paused client-no-tls peer-no-tls known-bug downgrade metrics-unreadable slow-fsync slow-commit slow-peer slow-requests failed-proposals failed-requests peer-send-failures leader-changes auth-revision open-files host-unreachable disk-space host-clock stray-files temporary-storage container-volume empty-start repair drift measured-disk' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
         ;;
     top)
         flags=(--batch --count --interval)
-        kinds=('--count=' '-n=' '--interval=')
+        kinds=('--count=' '-n=' '--interval=' '1=live')
         ;;
     clients)
         flags=(--no-hosts --sudo-password-file --sudo-password-env)
-        kinds=('--sudo-password-file=file' '--sudo-password-env=')
+        kinds=('--sudo-password-file=file' '--sudo-password-env=' '1=live')
         ;;
     endpoint)
         words=(status health hashkv)
@@ -552,6 +553,7 @@ _quorate_at() { # what may stand at a place among the command words
         ;;
     space)
         words=(recover)
+        kinds=('1=live')
         ;;
     'space recover')
         flags=(--snapshot --no-snapshot --keep --allow-outage --force --approve)
@@ -735,10 +737,10 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('1=:bash zsh fish')
         ;;
     wait)
-        kinds=('*=')
+        kinds=('*=live')
         ;;
     assert)
-        kinds=('*=')
+        kinds=('*=live')
         ;;
     record)
         words=(start stop)

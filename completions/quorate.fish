@@ -263,15 +263,16 @@ function __quorate_at # what may stand at a place among the command words
             set -a __quorate_kinds '--up-to='
         case status
             set -a __quorate_flags --live\t'repeats the command every second and highlights changes, until you press q or Ctrl-C'
+            set -a __quorate_kinds '1=live'
         case doctor
             set -a __quorate_flags --period\t'how long to observe the members\' metrics' --no-hosts\t'skip the checks that require SSH' --measure-disk\t'measure fdatasync next to each WAL, for up to 5 s, in a temporary file' --mute\t'hide the findings with these IDs; they do not affect the exit status' --sudo-password-file\t'read the sudo password for the hosts from the first line of this file' --sudo-password-env\t'read the sudo password for the hosts from this environment variable'
-            set -a __quorate_kinds '--period=' '--mute=:degraded damaged-member partly-hidden member-tls-failed serves-on-full-disk writes-hang writes-slow no-space disk-full corrupt locked-out certificates-expired certificates-rejected network-split mixed-versions slow-disk overloaded misconfigured cannot-start moved leaderless stopped rolled-back no-quorum login-needs-quorum quorum-lost all-damaged data-lost older-data replaced-data disk-missing split recovering not-created never-formed not-adopted removed new-cluster unreadable not-permitted unanswered tls-failed unknown almost-full clock-wrong force-new-cluster-flag votes-differ joining at-risk peer-unreachable client-port-closed unverified load client-paths quorum-margin cluster-id member-list unstarted-member wildcard-client-url learner even-voters not-ready raft-lag unfinished-operation settings quota database-growth fragmentation history no-backup backup-age continuous-backup v2-keys snapshot-schedule unused-leases certificate-expiry refused-clients patroni-paused client-no-tls peer-no-tls known-bug downgrade metrics-unreadable slow-fsync slow-commit slow-peer slow-requests failed-proposals failed-requests peer-send-failures leader-changes auth-revision open-files host-unreachable disk-space host-clock stray-files temporary-storage container-volume empty-start repair drift measured-disk' '--sudo-password-file=file' '--sudo-password-env='
+            set -a __quorate_kinds '--period=' '--mute=:degraded damaged-member partly-hidden member-tls-failed serves-on-full-disk writes-hang writes-slow no-space disk-full corrupt locked-out certificates-expired certificates-rejected network-split mixed-versions slow-disk overloaded misconfigured cannot-start moved leaderless stopped rolled-back no-quorum login-needs-quorum quorum-lost all-damaged data-lost older-data replaced-data disk-missing split recovering not-created never-formed not-adopted removed new-cluster unreadable not-permitted unanswered tls-failed unknown almost-full clock-wrong force-new-cluster-flag votes-differ joining at-risk peer-unreachable client-port-closed unverified load client-paths quorum-margin cluster-id member-list unstarted-member wildcard-client-url learner even-voters not-ready raft-lag unfinished-operation settings quota database-growth fragmentation history no-backup backup-age continuous-backup v2-keys snapshot-schedule unused-leases certificate-expiry refused-clients patroni-paused client-no-tls peer-no-tls known-bug downgrade metrics-unreadable slow-fsync slow-commit slow-peer slow-requests failed-proposals failed-requests peer-send-failures leader-changes auth-revision open-files host-unreachable disk-space host-clock stray-files temporary-storage container-volume empty-start repair drift measured-disk' '--sudo-password-file=file' '--sudo-password-env=' '1=live'
         case top
             set -a __quorate_flags --batch\t'print one result after another instead of a live view' --count\t'number of results to print; implies --batch' --interval\t'how often to query each member; metrics are read at most every 5s'
-            set -a __quorate_kinds '--count=' '-n=' '--interval='
+            set -a __quorate_kinds '--count=' '-n=' '--interval=' '1=live'
         case clients
             set -a __quorate_flags --no-hosts\t'shows only what etcd\'s API gives, without SSH' --sudo-password-file\t'read the sudo password for the hosts from the first line of this file' --sudo-password-env\t'read the sudo password for the hosts from this environment variable'
-            set -a __quorate_kinds '--sudo-password-file=file' '--sudo-password-env='
+            set -a __quorate_kinds '--sudo-password-file=file' '--sudo-password-env=' '1=live'
         case endpoint
             set -a __quorate_words status\t'Shows the status of each endpoint' health\t'Checks the health of each endpoint' hashkv\t'Shows the hash of each endpoint\'s key history'
         case 'endpoint status'
@@ -402,6 +403,7 @@ function __quorate_at # what may stand at a place among the command words
             set -a __quorate_kinds '--when=' '--approve='
         case space
             set -a __quorate_words recover\t'Makes a cluster with a full database writable again'
+            set -a __quorate_kinds '1=live'
         case 'space recover'
             set -a __quorate_flags --snapshot\t'file to save the snapshot to (default: a file in the cluster\'s state directory)' --no-snapshot\t'does not save a snapshot before compacting' --keep\t'number of recent revisions to keep' --allow-outage\t'continues even if the cluster has no quorum during defragmentation' --force\t'continues even if defragmentation can corrupt data in this version of etcd' --approve\t'runs without confirmation, but only if the plan matches this hash from --dry-run'
             set -a __quorate_kinds '--snapshot=live' '--keep=' '--approve='
@@ -533,9 +535,9 @@ function __quorate_at # what may stand at a place among the command words
         case completion
             set -a __quorate_kinds '1=:bash zsh fish'
         case wait
-            set -a __quorate_kinds '*='
+            set -a __quorate_kinds '*=live'
         case assert
-            set -a __quorate_kinds '*='
+            set -a __quorate_kinds '*=live'
         case record
             set -a __quorate_words start\t'Starts recording the commands that you type to a script' stop\t'Stops recording commands'
         case 'record start'

@@ -361,18 +361,19 @@ _quorate_at() { # what may stand at a place among the command words
         ;;
     status)
         flags=('--live:repeats the command every second and highlights changes, until you press q or Ctrl-C')
+        kinds=('1=live')
         ;;
     doctor)
         flags=('--period:how long to observe the members'\'' metrics' '--no-hosts:skip the checks that require SSH' '--measure-disk:measure fdatasync next to each WAL, for up to 5 s, in a temporary file' '--mute:hide the findings with these IDs; they do not affect the exit status' '--sudo-password-file:read the sudo password for the hosts from the first line of this file' '--sudo-password-env:read the sudo password for the hosts from this environment variable')
-        kinds=('--period=' '--mute=:degraded damaged-member partly-hidden member-tls-failed serves-on-full-disk writes-hang writes-slow no-space disk-full corrupt locked-out certificates-expired certificates-rejected network-split mixed-versions slow-disk overloaded misconfigured cannot-start moved leaderless stopped rolled-back no-quorum login-needs-quorum quorum-lost all-damaged data-lost older-data replaced-data disk-missing split recovering not-created never-formed not-adopted removed new-cluster unreadable not-permitted unanswered tls-failed unknown almost-full clock-wrong force-new-cluster-flag votes-differ joining at-risk peer-unreachable client-port-closed unverified load client-paths quorum-margin cluster-id member-list unstarted-member wildcard-client-url learner even-voters not-ready raft-lag unfinished-operation settings quota database-growth fragmentation history no-backup backup-age continuous-backup v2-keys snapshot-schedule unused-leases certificate-expiry refused-clients patroni-paused client-no-tls peer-no-tls known-bug downgrade metrics-unreadable slow-fsync slow-commit slow-peer slow-requests failed-proposals failed-requests peer-send-failures leader-changes auth-revision open-files host-unreachable disk-space host-clock stray-files temporary-storage container-volume empty-start repair drift measured-disk' '--sudo-password-file=file' '--sudo-password-env=')
+        kinds=('--period=' '--mute=:degraded damaged-member partly-hidden member-tls-failed serves-on-full-disk writes-hang writes-slow no-space disk-full corrupt locked-out certificates-expired certificates-rejected network-split mixed-versions slow-disk overloaded misconfigured cannot-start moved leaderless stopped rolled-back no-quorum login-needs-quorum quorum-lost all-damaged data-lost older-data replaced-data disk-missing split recovering not-created never-formed not-adopted removed new-cluster unreadable not-permitted unanswered tls-failed unknown almost-full clock-wrong force-new-cluster-flag votes-differ joining at-risk peer-unreachable client-port-closed unverified load client-paths quorum-margin cluster-id member-list unstarted-member wildcard-client-url learner even-voters not-ready raft-lag unfinished-operation settings quota database-growth fragmentation history no-backup backup-age continuous-backup v2-keys snapshot-schedule unused-leases certificate-expiry refused-clients patroni-paused client-no-tls peer-no-tls known-bug downgrade metrics-unreadable slow-fsync slow-commit slow-peer slow-requests failed-proposals failed-requests peer-send-failures leader-changes auth-revision open-files host-unreachable disk-space host-clock stray-files temporary-storage container-volume empty-start repair drift measured-disk' '--sudo-password-file=file' '--sudo-password-env=' '1=live')
         ;;
     top)
         flags=('--batch:print one result after another instead of a live view' '--count:number of results to print; implies --batch' '--interval:how often to query each member; metrics are read at most every 5s')
-        kinds=('--count=' '-n=' '--interval=')
+        kinds=('--count=' '-n=' '--interval=' '1=live')
         ;;
     clients)
         flags=('--no-hosts:shows only what etcd'\''s API gives, without SSH' '--sudo-password-file:read the sudo password for the hosts from the first line of this file' '--sudo-password-env:read the sudo password for the hosts from this environment variable')
-        kinds=('--sudo-password-file=file' '--sudo-password-env=')
+        kinds=('--sudo-password-file=file' '--sudo-password-env=' '1=live')
         ;;
     endpoint)
         next=('status:Shows the status of each endpoint' 'health:Checks the health of each endpoint' 'hashkv:Shows the hash of each endpoint'\''s key history')
@@ -552,6 +553,7 @@ _quorate_at() { # what may stand at a place among the command words
         ;;
     space)
         next=('recover:Makes a cluster with a full database writable again')
+        kinds=('1=live')
         ;;
     'space recover')
         flags=('--snapshot:file to save the snapshot to (default: a file in the cluster'\''s state directory)' '--no-snapshot:does not save a snapshot before compacting' '--keep:number of recent revisions to keep' '--allow-outage:continues even if the cluster has no quorum during defragmentation' '--force:continues even if defragmentation can corrupt data in this version of etcd' '--approve:runs without confirmation, but only if the plan matches this hash from --dry-run')
@@ -735,10 +737,10 @@ _quorate_at() { # what may stand at a place among the command words
         kinds=('1=:bash zsh fish')
         ;;
     wait)
-        kinds=('*=')
+        kinds=('*=live')
         ;;
     assert)
-        kinds=('*=')
+        kinds=('*=live')
         ;;
     record)
         next=('start:Starts recording the commands that you type to a script' 'stop:Stops recording commands')

@@ -1,5 +1,6 @@
 package dev.quorate.console.completion;
 
+import dev.quorate.model.nodeconfig.Setting;
 import dev.quorate.adapter.etcd.Bytes;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdClient;
@@ -68,7 +69,9 @@ public final class ClusterSources {
                 new Named(CompletionKind.ENDPOINT, typed -> endpoints()),
                 new Named(CompletionKind.CONTEXT, typed -> contexts()),
                 new Named(CompletionKind.SETTING, typed -> settings()),
-                new FileSource(CompletionKind.FILE),
+                new Named(CompletionKind.HOSTS, this::hosts),
+new Named(CompletionKind.OPTION, typed -> options()),
+new FileSource(CompletionKind.FILE),
                 new FileSource(CompletionKind.SNAPSHOT),
                 new FileSource(CompletionKind.DIRECTORY));
     }
@@ -151,7 +154,17 @@ public final class ClusterSources {
                 .toList();
     }
 
-    private Proposals contexts() {
+    private Proposals hosts(String typed) {
+String list = typed.substring(0, typed.lastIndexOf(',') + 1);
+Proposals members = Proposals.all(inFiles.get().stream().map(Proposal::of).toList()).without(List.of(list.split(","))).each(member -> member.behind(list));
+return list.isEmpty() ? members.and(Proposal.of("all", "all members")) : members;
+}
+
+private static Proposals options() {
+return Proposals.all(Setting.all().stream().map(option -> Proposal.part(option.flag() + "=")).sorted().toList());
+}
+
+private Proposals contexts() {
         return Proposals.all(contexts.names().stream().map(Proposal::of).toList());
     }
 

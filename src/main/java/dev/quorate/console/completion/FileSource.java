@@ -1,5 +1,7 @@
 package dev.quorate.console.completion;
 
+import dev.quorate.kernel.output.Quoting;
+import dev.quorate.base.environment.UserHome;
 import dev.quorate.kernel.command.CompletionKind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -22,12 +24,12 @@ record FileSource(CompletionKind kind) implements CompletionSource {
     public Proposals propose(String typed) {
         String directory = typed.substring(0, typed.lastIndexOf('/') + 1);
         String name = typed.substring(directory.length());
-        try (Stream<Path> files = Files.list(Path.of(directory.isEmpty() ? "." : directory))) {
+        try (Stream<Path> files = Files.list(path(directory))) {
             List<Path> named =
                     files.filter(file -> isNamed(file, name)).limit(MAX_COUNT).toList();
             List<Proposal> proposals = named.stream()
                     .filter(file -> Files.isDirectory(file) || fits(file))
-                    .map(file -> proposal(directory, file))
+                    .map(file -> proposal(directory, file)).filter(FileSource::keepsItsMeaning)
                     .sorted()
                     .toList();
             return new Proposals(proposals, named.size() < MAX_COUNT);
@@ -36,7 +38,15 @@ record FileSource(CompletionKind kind) implements CompletionSource {
         }
     }
 
-    private static boolean isNamed(Path file, String name) {
+    private static Path path(String directory) {
+if (directory.startsWith("~/")) { return Path.of(UserHome.ofThisProcess() + directory.substring(1)); }
+return Path.of(directory.isEmpty() ? "." : directory);
+}
+
+/** In quotes, {@code ~} is not the home directory. */
+private static boolean keepsItsMeaning(Proposal file) { return !file.value().startsWith("~/") || Quoting.of(file.value()).equals(file.value()); }
+
+private static boolean isNamed(Path file, String name) {
         String own = file.getFileName().toString();
         boolean shown = !own.startsWith(".") || name.startsWith(".");
         return shown && own.startsWith(name);

@@ -65,4 +65,7 @@ public record TypedLine(List<Word> before, String typed, int start, char quote, 
     public String written(String word, boolean whole) {
         return Quoting.begun(word, quote, whole);
     }
+
+/** Whether the word begins with a {@code ~/} that the console expands. A word from a shell starts at 0, and would get its ~ quoted. */
+boolean beginsAtHome() { return typed.startsWith("~/") && quote == 0 && start > 0; }
 }

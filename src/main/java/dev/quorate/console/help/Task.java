@@ -15,11 +15,11 @@ import java.util.stream.Stream;
  * @param keywords what the task can be found by, in addition to its title
  * @param text explanations, indented lines to type, and {@link Item}s
  */
-record Task(String title, String keywords, List<String> text) {
+public record Task(String title, String keywords, List<String> text) {
 
     private static final String TITLE = "== ";
 
-    Task {
+    public Task {
         text = List.copyOf(text);
     }
 
@@ -64,4 +64,11 @@ record Task(String title, String keywords, List<String> text) {
     String name() {
         return title.toLowerCase(Locale.ROOT);
     }
+
+/** The words with which the names of tasks continue after {@code begun}. */
+public static List<String> wordsAfter(List<String> begun) {
+return all().stream().map(task -> List.of(task.name().split(" ")))
+.filter(words -> words.size() > begun.size() && words.subList(0, begun.size()).equals(begun))
+.map(words -> words.get(begun.size())).distinct().sorted().toList();
+}
 }

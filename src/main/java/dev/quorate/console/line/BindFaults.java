@@ -1,5 +1,6 @@
 package dev.quorate.console.line;
 
+import dev.quorate.kernel.output.Quoting;
 import dev.quorate.base.failure.Nearest;
 import dev.quorate.kernel.command.Argument;
 import dev.quorate.kernel.command.CommandSpec;
@@ -16,7 +17,9 @@ public final class BindFaults {
 
     private static final Set<String> STATEMENTS = Set.of("if", "else", "for", "let", "on-error", "include");
 
-    private BindFaults() {}
+    private static final Set<String> ABOUT_A_CLUSTER = Set.of("Certificates", "Hosts", "Space");
+
+private BindFaults() {}
 
     static BindException unknownCommand(CommandNode group, Word word) {
         if (word.data()) {
@@ -28,8 +31,7 @@ public final class BindFaults {
         List<String> known =
                 group.listedChildren().stream().map(CommandNode::word).toList();
         String message = "unknown command \"" + under(group, word.text()) + "\"";
-        Optional<String> advice = LegacySpellings.advice(word.text());
-        if (advice.isPresent() && group.path().isEmpty()) {
+        Optional<String> advice = LegacySpellings.advice(under(group, word.text())); if (advice.isPresent()) {
             return new BindException(word, message, advice.get());
         }
         if (STATEMENTS.contains(word.text()) && group.path().isEmpty()) {
@@ -131,8 +133,16 @@ public final class BindFaults {
     static BindException surplusArgument(List<Word> words, int index, CommandSpec command) {
         String shown = SecretWords.ofSurplus(command).shown(words.get(index).text());
         return new BindException(
-                words.get(index), "unexpected argument \"" + shown + "\" for " + command.words(), usage(command));
-    }
+                words.get(index), "unexpected argument \"" + shown + "\" for " + command.words(), surplusHint(command, Quoting.of(shown))); }
+
+/** A word after a command without arguments is usually the name of a member or a cluster. */
+private static String surplusHint(CommandSpec command, String name) {
+if (!command.arguments().isEmpty()) { return usage(command); }
+if (command.answeredByMembers()) {
+return "for a member, write @%2$s %1$s; for a cluster, write %1$s --context %2$s".formatted(command.words(), name);
+}
+return ABOUT_A_CLUSTER.contains(command.group()) ? usage(command) + "; for a cluster, write --context " + name : usage(command);
+}
 
     static BindException noCommand(Word first) {
         return new BindException(first, "options were specified without a command", "to list the commands, run help");

@@ -123,7 +123,8 @@ public final class CommandExecutor {
         } catch (BrokenPipeException e) {
             return new Outcome(BrokenPipeException.STATUS, true);
         } catch (Throwable thrown) {
-            return report(sessions.withSafeHint(reporter.explain(thrown), bound, session), streams, session);
+            FailureException failure = sessions.withSafeHint(reporter.explain(thrown), bound, session);
+return report(sessions.withSelectionHint(failure, bound, session), streams, session);
         }
     }
 

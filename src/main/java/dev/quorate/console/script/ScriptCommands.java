@@ -57,11 +57,6 @@ public final class ScriptCommands implements CommandGroup {
         Use --syntax 1 for scripts that were written before these operators and statements existed.
         Operators are then ordinary characters, and only ${name} is replaced. The flag also applies to
         the scripts that this script runs.
-
-        A script and its included files are limited to 32 MiB, 1,000,000 lines and 1,000 includes.
-        Blocks and includes can be nested 200 levels deep, and scripts 50 levels deep. Variables can
-        contain 64 MiB in total, and can add 16 MiB to one command. A command can have 100,000 words,
-        and a condition 1,000 words.
         """;
 
     private final Supplier<ScriptReader> reader;

@@ -1,5 +1,6 @@
 package dev.quorate.kernel.command;
 
+import java.util.Optional;
 import dev.quorate.base.failure.ExitCode;
 import dev.quorate.base.failure.OperatorException;
 
@@ -13,7 +14,10 @@ public final class ConsoleFlags {
                     "background", "runs the command as a background job, like & at the end of the command")
             .shortName('b');
 
-    private ConsoleFlags() {}
+    /** For a report about the cluster of the session. The console takes it as {@code --context}. */
+public static final Argument<Optional<String>> CLUSTER = Argument.optional("name", ValueTypes.TEXT.named("name").completing(CompletionKind.CONTEXT), "name of the cluster (default: the current cluster)");
+
+private ConsoleFlags() {}
 
     /** @throws OperatorException if {@code values} asks for a job. Call it wherever none can be started. */
     public static void refuseBackground(Values values) {

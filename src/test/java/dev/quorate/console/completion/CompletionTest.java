@@ -1,5 +1,7 @@
 package dev.quorate.console.completion;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorate.Program;
@@ -80,4 +82,10 @@ class CompletionTest {
     private Program completion() {
         return new Program(home).withLeadingOptions(List.of("__complete", "--"));
     }
+
+@ParameterizedTest
+@CsvSource({"cluster up --option quota, quota-backend-bytes=", "wait hea, healthy", "assert healthy and q, quorum", "on a, all", "help resta, restart", "help add a u, user"})
+void completesOptionsConditionsHostsAndTasks(String line, String word) {
+assertThat(completion().run(line.split(" ")).output().lines().map(row -> row.split("\t")[0])).containsExactly(word);
+}
 }

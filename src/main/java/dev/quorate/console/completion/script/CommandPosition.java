@@ -89,6 +89,7 @@ record CommandPosition(String path, List<Entry> words, List<String> also, List<E
         }
         return switch (type.completes()) {
             case VALUE, NOTHING, CHOICE -> "";
+case OPTION -> ""; // a shell would put a space after the =
             case FILE -> "file";
             case DIRECTORY -> "directory";
             case KEY,
@@ -103,7 +104,7 @@ record CommandPosition(String path, List<Entry> words, List<String> also, List<E
                     REVISION,
                     USER,
                     ROLE,
-                    HOST,
+                    HOST, HOSTS, CONDITION,
                     CERTIFICATE,
                     SNAPSHOT,
                     SETTING,

@@ -20,7 +20,7 @@ final class HostFlags {
     /** Takes the place of {@link #HOSTS} in {@code on}. */
     static final Argument<List<String>> TARGETS = Argument.required(
             "hosts",
-            ValueType.of("hosts", HostFlags::targets).completing(CompletionKind.HOST),
+            ValueType.of("hosts", HostFlags::targets).completing(CompletionKind.HOSTS),
             "all, or a comma-separated list of members and hosts");
 
     /** Adds to {@link #HOSTS} in {@code host logs}. */

@@ -1,5 +1,6 @@
 package dev.quorate.feature.admin.space;
 
+import dev.quorate.kernel.command.ConsoleFlags;
 import dev.quorate.change.view.PlanHash;
 import dev.quorate.kernel.command.CommandGroup;
 import dev.quorate.kernel.command.CommandSpec;
@@ -30,6 +31,7 @@ record SpaceCommands(SpaceSurvey survey, SpaceRecovery recovery) implements Comm
     public List<CommandSpec> commands() {
         return List.of(
                 CommandSpec.named("space", "Shows how full the databases are, and what fills them")
+.arguments(ConsoleFlags.CLUSTER)
                         .example("space")
                         .group(GROUP)
                         .answeredByMembers()

@@ -1,5 +1,6 @@
 package dev.quorate.feature.observe.doctor;
 
+import dev.quorate.kernel.command.ConsoleFlags;
 import dev.quorate.adapter.etcd.Endpoint;
 import dev.quorate.adapter.etcd.EtcdSettings;
 import dev.quorate.base.failure.ExitCode;
@@ -44,6 +45,7 @@ public record DoctorCommands(SharedServices shared, AssessmentSource assessments
     @Override
     public List<CommandSpec> commands() {
         return List.of(CommandSpec.named("doctor", "Checks the cluster for problems and suggests how to fix them")
+.arguments(ConsoleFlags.CLUSTER)
                 .group("Health")
                 .answeredByMembers()
                 .writesMetrics()
